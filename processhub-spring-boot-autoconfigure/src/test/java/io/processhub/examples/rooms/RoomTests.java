@@ -31,6 +31,16 @@ class RoomTests {
 	private ManualTime time;
 
 	@Test
+	void closesAfterTwoHours() {
+		Room room = this.hub.client(Room.class, "room-7");
+		assertThat(room.join("anna")).containsExactly("anna");
+
+		this.time.advance(Duration.ofHours(2));
+
+		assertThat(room.join("ben")).containsExactly("ben");
+	}
+
+	@Test
 	void sleepsWhenNobodyComesAndClosesAfterTwoHours() {
 		assertThat(join("anna")).containsExactly("anna");
 		this.time.advance(Duration.ofMinutes(16));
