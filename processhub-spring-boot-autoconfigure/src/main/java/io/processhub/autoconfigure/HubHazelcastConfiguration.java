@@ -170,6 +170,11 @@ class HubHazelcastConfiguration {
 	 */
 	private static HazelcastInstance start(ListableBeanFactory beanFactory, ResourceLoader resourceLoader,
 			Consumer<Config> changes) {
+		if (Arrays.stream(beanFactory.getBeanNamesForType(HazelcastInstance.class, true, false))
+			.allMatch(MEMBER::equals)) {
+			// Nobody else uses Hazelcast
+			beanFactory.getBeanProvider(LoggingSystem.class).ifAvailable(HazelcastLog::quieten);
+		}
 		ProcessHubProperties properties = beanFactory.getBean(ProcessHubProperties.class);
 		ClusterSettings settings = ClusterSettingsMapper.map(properties.cluster(), properties.nodeName(),
 				applicationPackages(beanFactory),
@@ -234,7 +239,6 @@ class HubHazelcastConfiguration {
 			if (config != null) {
 				return join(beanFactory, (refused) -> HazelcastClusterMember.start(config, refused));
 			}
-			beanFactory.getBeanProvider(LoggingSystem.class).ifAvailable(HazelcastLog::quieten);
 			return start(beanFactory, resourceLoader,
 					(created) -> changes.orderedStream().forEach((change) -> change.apply(created)));
 		}
