@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 import io.processhub.EnsureResult;
@@ -199,7 +200,7 @@ public final class HubEngine {
 	 */
 	private <T> CompletableFuture<T> working(Function<HubParts, CompletableFuture<T>> task) {
 		HubParts hub = hub();
-		hub.supervisor.sendNow();
+		hub.supervisor.callers().sendNow();
 		return hub.nodes.cluster().quorum() ? task.apply(hub)
 				: CompletableFuture.failedFuture(hub.context.refusal(null));
 	}
@@ -467,7 +468,7 @@ public final class HubEngine {
 	public void beforeTransaction() {
 		NodeSession hub = this.running;
 		if (hub != null) {
-			hub.parts().supervisor.beforeTransaction();
+			hub.parts().supervisor.callers().beforeTransaction();
 		}
 	}
 

@@ -32,10 +32,9 @@ import io.processhub.ProcessReference;
 import io.processhub.StopReason;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.observation.HubObservations;
-import io.processhub.propagation.Propagation;
 import io.processhub.process.MoveAware;
+import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.StopBatch.Keep;
-import io.processhub.supervisor.state.SavedMark;
 import io.processhub.supervisor.state.UnopenedStateException;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -50,6 +49,10 @@ import io.processhub.time.HubScheduler.Cancellable;
 public final class ProcessSupervisor {
 
 	private final Supervision supervision;
+
+	private final CallingProcesses callers;
+
+	private final ProcessStates states;
 
 	private volatile boolean closed;
 
@@ -77,6 +80,16 @@ public final class ProcessSupervisor {
 			Propagation propagation) {
 		this.supervision = new Supervision(hub, node, settings, codec, scheduler, workers, loopThreads, random,
 				references, listener, observations, propagation);
+		this.callers = new CallingProcesses(this.supervision);
+		this.states = new ProcessStates(this.supervision);
+	}
+
+	public CallingProcesses callers() {
+		return this.callers;
+	}
+
+	public ProcessStates states() {
+		return this.states;
 	}
 
 	/**
@@ -224,43 +237,6 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Note that the process which the calling thread works on waits for others, if there
-	 * is one.
-	 * @param ids the processes that it waits for
-	 * @param starts whether it waits for their start, rather than for their answers
-	 * @param refuse ends this, should it turn out that they wait for the process in turn
-	 * @return {@code false} if one of them waits for that process in turn
-	 */
-	public boolean beginToWait(Collection<String> ids, boolean starts, Runnable refuse) {
-		return this.supervision.waits.begin(ids, starts, refuse);
-	}
-
-	/**
-	 * Note that the process which the calling thread works on waits no more.
-	 */
-	public void endToWait() {
-		this.supervision.waits.end();
-	}
-
-	/**
-	 * Return what processes wait for.
-	 * @return each wait that has not ended
-	 */
-	public Collection<Wait> waits() {
-		return this.supervision.waits.all();
-	}
-
-	/**
-	 * Return what a process waits for.
-	 * @param id the process id
-	 * @param starting whether only if it is not up yet
-	 * @return that, or {@code null} if it waits for nothing
-	 */
-	public @Nullable Wait waiting(String id, boolean starting) {
-		return (!starting || this.supervision.isStarting(id)) ? this.supervision.waits.of(id) : null;
-	}
-
-	/**
 	 * Return the processes that nobody has needed for so long that they are to sleep.
 	 * @return the ids
 	 */
@@ -357,114 +333,11 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return the processes that have handled messages since their states were copied.
-	 * Each is returned once. Only those of types that ask for it.
-	 * @return the process ids
-	 */
-	public List<String> takeChanged() {
-		List<String> ids = new ArrayList<>(this.supervision.changed);
-		ids.forEach(this.supervision.changed::remove);
-		return ids;
-	}
-
-	/**
-	 * Copy the states of processes between two of their messages. Loops have none that
-	 * could be copied.
-	 * @param ids the process ids
-	 * @param limit how long to wait for those that are busy; they count as changed again
-	 * @return completes with the copies by process id
-	 */
-	public CompletionStage<Map<String, Suspended>> copyStates(Collection<String> ids, Duration limit) {
-		StateCopies copies = new StateCopies();
-		for (String id : ids) {
-			Cell cell = this.supervision.cells.get(id);
-			if (cell != null && !copies.request(cell) && !cell.isRunnable()) {
-				this.supervision.changed.add(id);
-			}
-		}
-		return copies.seal(this.supervision.scheduler, limit);
-	}
-
-	/**
-	 * Note that the copies of states are safe.
-	 * @param copies the copies by process id
-	 */
-	public void copied(Map<String, Suspended> copies) {
-		copies.forEach((id, copy) -> {
-			Cell cell = this.supervision.cells.get(id);
-			if (cell != null) {
-				cell.noteSaved(copy.state());
-			}
-		});
-	}
-
-	/**
-	 * Return what is known of the saved state of a process.
-	 * @param id the process id
-	 * @return the last state that was saved here, or {@code null} if none was
-	 */
-	public @Nullable SavedMark saved(String id) {
-		Cell cell = this.supervision.cells.get(id);
-		return (cell != null) ? cell.saved() : null;
-	}
-
-	/**
-	 * Send something when the state is safe that the process has now which the calling
-	 * thread works on: at once, unless that is saved before answers. It is never sent if
-	 * the state is lost.
-	 * @param sending sends it
-	 */
-	public void sendWhenSafe(Runnable sending) {
-		Turn current = this.supervision.waits.present();
-		if (current != null) {
-			current.send(sending);
-		}
-		else {
-			sending.run();
-		}
-	}
-
-	/**
-	 * Let go what the handler on the calling thread has sent, because what it does next
-	 * must not overtake that.
-	 */
-	public void sendNow() {
-		Turn current = this.supervision.waits.present();
-		if (current != null) {
-			current.sendNow();
-		}
-	}
-
-	/**
-	 * Prepare the process that the calling thread works on, if any, for a transaction
-	 * which that is about to open, and in which the process may save its state.
-	 */
-	public void beforeTransaction() {
-		Turn current = this.supervision.waits.present();
-		if (current != null) {
-			RequestedSave.beforeTransaction(current.cell());
-		}
-	}
-
-	/**
 	 * Return how many answers wait until the states that they rest on are saved.
 	 * @return the number
 	 */
 	public int heldAnswers() {
 		return this.supervision.cells.values().stream().mapToInt(Cell::heldAnswers).sum();
-	}
-
-	/**
-	 * Let the states of processes be copied again, because their last copies may be lost.
-	 * @param ids the process ids
-	 */
-	public void copyAgain(Collection<String> ids) {
-		for (String id : ids) {
-			Cell cell = this.supervision.cells.get(id);
-			if (cell != null) {
-				cell.saveAgain();
-			}
-		}
 	}
 
 	/**
@@ -623,27 +496,6 @@ public final class ProcessSupervisor {
 		this.supervision.stopping.keySet().forEach((id) -> all.put(id, 0L));
 		this.supervision.cells.keySet().forEach((id) -> all.put(id, 0L));
 		return stop(all, reason);
-	}
-
-	/**
-	 * Return the states of instances that were stopped because this side of the cluster
-	 * must not work, and of those that another has taken the place of and that can be
-	 * united with it. A process that is started under the assignment that it had takes
-	 * its state from here.
-	 * @return the states by process id
-	 */
-	public Map<String, UnmergedState> leftStates() {
-		return Map.copyOf(this.supervision.left);
-	}
-
-	/**
-	 * Take a state from those that are left.
-	 * @param id the process id
-	 * @param state the state
-	 * @return {@code false} if it is not there any more
-	 */
-	public boolean takeLeftState(String id, UnmergedState state) {
-		return this.supervision.left.remove(id, state);
 	}
 
 	/**

@@ -27,6 +27,8 @@ final class RequestedSave {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+	private static final long LOOK_AGAIN_MILLIS = 100;
+
 	private final Cell cell;
 
 	private final Supervision supervision;
@@ -52,8 +54,6 @@ final class RequestedSave {
 	/**
 	 * Whether the state is in the transaction.
 	 */
-	private static final long LOOK_AGAIN_MILLIS = 100;
-
 	private boolean written;
 
 	private RequestedSave(Instance instance) {

@@ -126,7 +126,7 @@ class RefusedSaveTests {
 				RefusedSaveTests.this.rung++;
 			}
 			if (message.endsWith("send")) {
-				RefusedSaveTests.this.fixture.supervisor.sendWhenSafe(() -> {
+				RefusedSaveTests.this.fixture.supervisor.callers().sendWhenSafe(() -> {
 				});
 			}
 			if (message.endsWith("remind")) {

@@ -68,8 +68,8 @@ class StateCopyTests {
 		copy();
 		TestEnvelope first = this.fixture.call("p", "a");
 		TestEnvelope second = this.fixture.call("p", "b");
-		CompletableFuture<Map<String, Suspended>> copies = this.supervisor
-			.copyStates(this.supervisor.takeChanged(), LIMIT)
+		CompletableFuture<Map<String, Suspended>> copies = this.supervisor.states()
+			.copyStates(this.supervisor.states().takeChanged(), LIMIT)
 			.toCompletableFuture();
 		this.fixture.run();
 		assertThat(List.of(first.answer, second.answer)).allMatch(CompletableFuture::isDone);
@@ -82,8 +82,8 @@ class StateCopyTests {
 		CompletableFuture<Object> answer = new CompletableFuture<>();
 		this.fixture.call("p", answer);
 		this.fixture.run();
-		CompletableFuture<Map<String, Suspended>> copies = this.supervisor
-			.copyStates(this.supervisor.takeChanged(), LIMIT)
+		CompletableFuture<Map<String, Suspended>> copies = this.supervisor.states()
+			.copyStates(this.supervisor.states().takeChanged(), LIMIT)
 			.toCompletableFuture();
 		this.fixture.run();
 		assertThat(copies).isNotDone();
@@ -143,7 +143,7 @@ class StateCopyTests {
 	}
 
 	private Map<String, Suspended> copy() {
-		return this.fixture.run(this.supervisor.copyStates(this.supervisor.takeChanged(), LIMIT));
+		return this.fixture.run(this.supervisor.states().copyStates(this.supervisor.states().takeChanged(), LIMIT));
 	}
 
 	private void start(String id, boolean checkpointed) {

@@ -41,13 +41,13 @@ class SupervisorLeftStateTests {
 		start(1, TOKEN, new Recorder(this.log), null).state = "s";
 		forbid();
 		assertThat(this.log).containsExactly("started", "export", "stopping PARTITIONED");
-		assertThat(this.supervisor.leftStates()).containsOnlyKeys("p");
+		assertThat(this.supervisor.states().leftStates()).containsOnlyKeys("p");
 		assertThat(this.fixture.news).as("nobody is told, for nobody has taken its place").isEmpty();
 		this.supervisor.permit();
 		this.log.clear();
 		start(2, TOKEN, new Recorder(this.log), null);
 		assertThat(this.log).containsExactly("restore s", "started");
-		assertThat(this.supervisor.leftStates()).isEmpty();
+		assertThat(this.supervisor.states().leftStates()).isEmpty();
 	}
 
 	@Test
@@ -58,11 +58,11 @@ class SupervisorLeftStateTests {
 		this.log.clear();
 		start(2, TOKEN + 1, new Recorder(this.log), null);
 		assertThat(this.log).containsExactly("started");
-		UnmergedState left = this.supervisor.leftStates().get("p");
+		UnmergedState left = this.supervisor.states().leftStates().get("p");
 		assertThat(left.mergeable()).isFalse();
 		assertThat(left.assignment()).isEqualTo(new Assignment(1, TOKEN, 0));
-		assertThat(this.supervisor.takeLeftState("p", left)).isTrue();
-		assertThat(this.supervisor.takeLeftState("p", left)).isFalse();
+		assertThat(this.supervisor.states().takeLeftState("p", left)).isTrue();
+		assertThat(this.supervisor.states().takeLeftState("p", left)).isFalse();
 	}
 
 	@Test
@@ -81,7 +81,7 @@ class SupervisorLeftStateTests {
 		int before = this.fixture.codec.encoded();
 		forbid();
 		assertThat(this.fixture.codec.encoded()).as("members that are cut off could hold it up").isEqualTo(before);
-		UnmergedState left = this.supervisor.leftStates().get("p");
+		UnmergedState left = this.supervisor.states().leftStates().get("p");
 		assertThat(this.fixture.codec.decode(left.state())).isEqualTo("s");
 		assertThat(left.state()).isSameAs(left.state());
 		assertThat(this.fixture.codec.encoded()).isEqualTo(before + 1);
@@ -96,7 +96,7 @@ class SupervisorLeftStateTests {
 		this.fixture.codec.padding = PayloadCodec.MAX_SIZE;
 		start(2, TOKEN, new Recorder(this.log), null);
 		assertThat(this.log).containsExactly("started");
-		assertThat(this.supervisor.leftStates()).isEmpty();
+		assertThat(this.supervisor.states().leftStates()).isEmpty();
 	}
 
 	@Test
@@ -108,7 +108,7 @@ class SupervisorLeftStateTests {
 		failing.startFailure = new IllegalStateException("Not yet");
 		this.supervisor.start(List.of(activation(1, TOKEN, failing, null)), true);
 		this.fixture.run();
-		assertThat(this.supervisor.leftStates()).isEmpty();
+		assertThat(this.supervisor.states().leftStates()).isEmpty();
 		forbid();
 		this.supervisor.permit();
 		this.log.clear();
@@ -133,7 +133,7 @@ class SupervisorLeftStateTests {
 		this.fixture.run(this.supervisor.stop(Map.of("p", 1L), StopReason.FENCED));
 		assertThat(this.log).containsExactly("started", "export", "stopping FENCED");
 		assertThat(this.fixture.news).containsExactly("left state p");
-		assertThat(this.supervisor.leftStates().get("p").mergeable()).isTrue();
+		assertThat(this.supervisor.states().leftStates().get("p").mergeable()).isTrue();
 	}
 
 	@Test
@@ -141,7 +141,7 @@ class SupervisorLeftStateTests {
 		start(1, TOKEN, new Merging(this.log), null).state = "s";
 		start(2, TOKEN + 1, new Merging(this.log), null);
 		assertThat(this.log).containsExactly("started", "export", "stopping FENCED", "started");
-		assertThat(this.supervisor.leftStates().get("p").assignment().epoch()).isOne();
+		assertThat(this.supervisor.states().leftStates().get("p").assignment().epoch()).isOne();
 	}
 
 	@Test
@@ -155,7 +155,7 @@ class SupervisorLeftStateTests {
 		start(4, TOKEN, new Merging(this.log), null);
 		forbid();
 		assertThat(this.log).filteredOn("export"::equals).as("there is no state to export").hasSize(1);
-		assertThat(this.supervisor.leftStates()).isEmpty();
+		assertThat(this.supervisor.states().leftStates()).isEmpty();
 	}
 
 	@Test
@@ -167,7 +167,7 @@ class SupervisorLeftStateTests {
 		});
 		this.fixture.run();
 		assertThat(this.log).doesNotContain("export");
-		assertThat(this.supervisor.leftStates()).isEmpty();
+		assertThat(this.supervisor.states().leftStates()).isEmpty();
 	}
 
 	@Test
@@ -180,7 +180,7 @@ class SupervisorLeftStateTests {
 		handled.completeExceptionally(new IllegalStateException("Told to crash"));
 		this.fixture.run();
 		assertThat(this.fixture.destroyed).hasSize(1);
-		assertThat(this.supervisor.leftStates()).containsOnlyKeys("p");
+		assertThat(this.supervisor.states().leftStates()).containsOnlyKeys("p");
 	}
 
 	@Test

@@ -23,9 +23,9 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
-import io.processhub.supervisor.UnmergedState;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.StateOffer;
+import io.processhub.supervisor.UnmergedState;
 
 /**
  * Offers the states of instances that were stopped on this node to the instances that
@@ -89,7 +89,7 @@ public final class StateMerger {
 	 * current.
 	 */
 	public void review() {
-		this.supervisor.leftStates().forEach(this::review);
+		this.supervisor.states().leftStates().forEach(this::review);
 	}
 
 	/**
@@ -98,7 +98,7 @@ public final class StateMerger {
 	 * @param id the process id
 	 */
 	public void review(String id) {
-		UnmergedState left = this.supervisor.leftStates().get(id);
+		UnmergedState left = this.supervisor.states().leftStates().get(id);
 		if (left != null && this.clearance.mayAct()) {
 			review(id, left);
 		}
@@ -110,7 +110,7 @@ public final class StateMerger {
 			// It goes on with that state, here, as soon as it is started
 			return;
 		}
-		if (this.supervisor.takeLeftState(id, left) && record != null && left.mergeable()) {
+		if (this.supervisor.states().takeLeftState(id, left) && record != null && left.mergeable()) {
 			offer(new Offer(id, left));
 		}
 	}

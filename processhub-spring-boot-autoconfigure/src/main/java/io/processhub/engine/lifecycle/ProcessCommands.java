@@ -49,8 +49,8 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.registry.Registry;
-import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.registry.RegistryChange;
+import io.processhub.supervisor.ProcessSupervisor;
 
 /**
  * Starts and stops processes for callers on this node, and returns the results.
@@ -133,7 +133,8 @@ public final class ProcessCommands {
 
 			@Override
 			public boolean beginToWait(ProcessSupervisor supervisor) {
-				return supervisor.beginToWait(stored.stream().map(StoredSpec::id).toList(), true, this::refuseToWait);
+				return supervisor.callers()
+					.beginToWait(stored.stream().map(StoredSpec::id).toList(), true, this::refuseToWait);
 			}
 
 		};

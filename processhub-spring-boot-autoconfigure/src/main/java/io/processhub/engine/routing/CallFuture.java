@@ -75,7 +75,7 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 
 	@Override
 	protected void awaitedNoMore() {
-		this.calls.supervisor().endToWait();
+		this.calls.supervisor().callers().endToWait();
 	}
 
 	/**

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+
 import org.jspecify.annotations.Nullable;
+
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
 import io.processhub.engine.events.Observer;
@@ -112,7 +114,7 @@ public final class MessageSender {
 	 */
 	public CompletableFuture<@Nullable Object> call(String id, int replica, @Nullable ProcessSpec creation,
 			Object message, @Nullable Class<?> answerType, Duration timeout) {
-		this.supervisor.sendNow();
+		this.supervisor.callers().sendNow();
 		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, message, context(),
 				answerType, this.courier.deadline(timeout));
 		call.observe(this.observer.message(HubActivity.CALL, id, message));
@@ -144,10 +146,11 @@ public final class MessageSender {
 
 	private void send(String id, int replica, @Nullable ProcessSpec creation, byte[] payload, Map<String, String> trace,
 			SenderContext context) {
-		this.supervisor.sendWhenSafe(() -> this.router.route(new RemoteParcel(this.courier, id, replica, payload, trace,
-				0, "", this.courier.deadline(this.callTimeout), 0)
-			.creating(creation)
-			.in(context), false));
+		this.supervisor.callers()
+			.sendWhenSafe(() -> this.router.route(new RemoteParcel(this.courier, id, replica, payload, trace, 0, "",
+					this.courier.deadline(this.callTimeout), 0)
+				.creating(creation)
+				.in(context), false));
 	}
 
 	/**

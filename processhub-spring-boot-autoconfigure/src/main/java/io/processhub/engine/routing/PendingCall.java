@@ -214,7 +214,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	@Override
 	public boolean beginToWait(ProcessSupervisor supervisor) {
 		return !this.router.isOnly(this.processId)
-				|| supervisor.beginToWait(List.of(this.processId), false, this::refuseToWait);
+				|| supervisor.callers().beginToWait(List.of(this.processId), false, this::refuseToWait);
 	}
 
 	@Override

@@ -75,14 +75,14 @@ public final class WaitProbes {
 	 * Check the waits of this node as long as there are any.
 	 */
 	void watch() {
-		if (!this.supervisor.waits().isEmpty() && this.watching.compareAndSet(false, true)) {
+		if (!this.supervisor.callers().waits().isEmpty() && this.watching.compareAndSet(false, true)) {
 			this.context.later(INTERVAL, this::look);
 		}
 	}
 
 	private void look() {
 		this.watching.set(false);
-		for (Wait wait : this.supervisor.waits()) {
+		for (Wait wait : this.supervisor.callers().waits()) {
 			long intervals = (this.context.now() - wait.since()) / INTERVAL.toNanos();
 			if (Long.bitCount(intervals) == 1) {
 				follow(wait, new Probe(token(wait), 0, 0, 0));
@@ -131,7 +131,7 @@ public final class WaitProbes {
 	}
 
 	private void arrive(String id, boolean starting, Probe probe) {
-		Wait wait = this.supervisor.waiting(id, starting);
+		Wait wait = this.supervisor.callers().waiting(id, starting);
 		if (wait == null || probe.hops() >= MAX_HOPS) {
 			return;
 		}

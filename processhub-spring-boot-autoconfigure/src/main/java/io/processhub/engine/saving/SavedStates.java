@@ -74,7 +74,7 @@ public final class SavedStates {
 	}
 
 	private @Nullable StateInfo here(String id) {
-		SavedMark mark = this.supervisor.saved(id);
+		SavedMark mark = this.supervisor.states().saved(id);
 		return (mark != null)
 				? new StateInfo(mark.saves(), mark.size(), Duration.ofNanos(this.context.now() - mark.at())) : null;
 	}

@@ -134,7 +134,7 @@ public final class SharedCopies {
 				(areNeeded(after, type) ? missing : outdated).add(record.id());
 			}
 		}
-		this.supervisor.copyAgain(missing);
+		this.supervisor.states().copyAgain(missing);
 		remove(outdated);
 	}
 

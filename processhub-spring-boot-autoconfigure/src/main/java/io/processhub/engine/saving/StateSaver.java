@@ -121,7 +121,7 @@ public final class StateSaver {
 			copyAgainIfLost();
 		}
 		this.savedBefore = saving;
-		List<String> changed = saving ? this.supervisor.takeChanged() : new ArrayList<>();
+		List<String> changed = saving ? this.supervisor.states().takeChanged() : new ArrayList<>();
 		// Each slot is asked once then, rather than once for each batch
 		changed.sort(Comparator.comparingInt(Slots::of));
 		CompletionStage<Void> saved = save(changed, 0);
@@ -136,7 +136,7 @@ public final class StateSaver {
 		Set<String> current = Set.copyOf(this.membership.members());
 		int lineage = this.directory.lineage();
 		if (!this.savedBefore || !current.containsAll(this.membersBefore) || lineage != this.lineageBefore) {
-			this.supervisor.copyAgain(this.supervisor.ids());
+			this.supervisor.states().copyAgain(this.supervisor.ids());
 		}
 		this.membersBefore = current;
 		this.lineageBefore = lineage;
@@ -148,7 +148,7 @@ public final class StateSaver {
 		}
 		int to = Math.min(from + this.batch, ids.size());
 		long began = this.context.now();
-		return this.supervisor.copyStates(ids.subList(from, to), COPY_LIMIT).thenApply((copies) -> {
+		return this.supervisor.states().copyStates(ids.subList(from, to), COPY_LIMIT).thenApply((copies) -> {
 			long took = this.context.now() - began;
 			// More would mean that a process was busy
 			this.workNanos += (took < COPY_LIMIT.toNanos()) ? took : 0;
@@ -176,7 +176,7 @@ public final class StateSaver {
 			if (failure != null) {
 				logger.debug("Hub '" + this.context.hubId() + "' will save " + copies.size() + " states again",
 						failure);
-				this.supervisor.copyAgain(copies.keySet());
+				this.supervisor.states().copyAgain(copies.keySet());
 				return null;
 			}
 			List<String> again = copies.keySet().stream().filter((id) -> {
@@ -184,9 +184,9 @@ public final class StateSaver {
 				return answer == null || !answer.done();
 			}).toList();
 			// Their epochs have just changed, or they are on their way to another node
-			this.supervisor.copyAgain(again);
+			this.supervisor.states().copyAgain(again);
 			copies.keySet().removeAll(again);
-			this.supervisor.copied(copies);
+			this.supervisor.states().copied(copies);
 			return null;
 		});
 	}

@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.Collection;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processes of this node as callers: what they send, and whom they wait for.
+ * Thread-safe.
+ *
+ * @since 0.1.0
+ */
+public final class CallingProcesses {
+
+	private final Supervision supervision;
+
+	CallingProcesses(Supervision supervision) {
+		this.supervision = supervision;
+	}
+
+	/**
+	 * Note that the process which the calling thread works on waits for others, if there
+	 * is one.
+	 * @param ids the processes that it waits for
+	 * @param starts whether it waits for their start, rather than for their answers
+	 * @param refuse ends this, should it turn out that they wait for the process in turn
+	 * @return {@code false} if one of them waits for that process in turn
+	 */
+	public boolean beginToWait(Collection<String> ids, boolean starts, Runnable refuse) {
+		return this.supervision.waits.begin(ids, starts, refuse);
+	}
+
+	/**
+	 * Note that the process which the calling thread works on waits no more.
+	 */
+	public void endToWait() {
+		this.supervision.waits.end();
+	}
+
+	/**
+	 * Return what processes wait for.
+	 * @return each wait that has not ended
+	 */
+	public Collection<Wait> waits() {
+		return this.supervision.waits.all();
+	}
+
+	/**
+	 * Return what a process waits for.
+	 * @param id the process id
+	 * @param starting whether only if it is not up yet
+	 * @return that, or {@code null} if it waits for nothing
+	 */
+	public @Nullable Wait waiting(String id, boolean starting) {
+		return (!starting || this.supervision.isStarting(id)) ? this.supervision.waits.of(id) : null;
+	}
+
+	/**
+	 * Send something when the state is safe that the process has now which the calling
+	 * thread works on: at once, unless that is saved before answers. It is never sent if
+	 * the state is lost.
+	 * @param sending sends it
+	 */
+	public void sendWhenSafe(Runnable sending) {
+		Turn current = this.supervision.waits.present();
+		if (current != null) {
+			current.send(sending);
+		}
+		else {
+			sending.run();
+		}
+	}
+
+	/**
+	 * Let go what the handler on the calling thread has sent, because what it does next
+	 * must not overtake that.
+	 */
+	public void sendNow() {
+		Turn current = this.supervision.waits.present();
+		if (current != null) {
+			current.sendNow();
+		}
+	}
+
+	/**
+	 * Prepare the process that the calling thread works on, if any, for a transaction
+	 * which that is about to open, and in which the process may save its state.
+	 */
+	public void beforeTransaction() {
+		Turn current = this.supervision.waits.present();
+		if (current != null) {
+			RequestedSave.beforeTransaction(current.cell());
+		}
+	}
+
+}
