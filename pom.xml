@@ -43,6 +43,7 @@
 		<!-- What Spring Boot manages; set it on the command line to test against another one. -->
 		<hazelcast.version>5.5.0</hazelcast.version>
 		<archunit.version>1.5.0</archunit.version>
+		<bouncycastle.version>1.87</bouncycastle.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<japicmp.version>0.27.0</japicmp.version>
 		<jmh.version>1.37</jmh.version>
@@ -101,6 +102,11 @@
 				<version>${archunit.version}</version>
 			</dependency>
 			<dependency>
+			<groupId>org.bouncycastle</groupId>
+			<artifactId>bcpkix-jdk18on</artifactId>
+			<version>${bouncycastle.version}</version>
+		</dependency>
+		<dependency>
 				<groupId>org.hdrhistogram</groupId>
 				<artifactId>HdrHistogram</artifactId>
 				<version>${hdrhistogram.version}</version>

@@ -133,6 +133,14 @@ final class SampleCluster implements BeforeAllCallback, AfterAllCallback, AfterE
 	}
 
 	/**
+	 * Return the ports of the cluster and those for messages, as a filter for packets.
+	 */
+	String portFilter() {
+		return "tcp portrange %d-%d or tcp portrange %d-%d".formatted(this.port, this.port + PORT_COUNT - 1,
+				this.port + 100, this.port + 100 + PORT_COUNT - 1);
+	}
+
+	/**
 	 * Return the nodes that run.
 	 * @return the nodes in the order of their launch
 	 */

@@ -37,6 +37,7 @@ public final class ClusterBenchmark {
 		measurements.put("start-one", new StartOneMeasurement());
 		measurements.put("lookup", new LookupMeasurement());
 		measurements.put("call", new CallMeasurement());
+		measurements.put("tls", new TlsMeasurement());
 		measurements.put("durable", new DurableMeasurement());
 		measurements.put("kill", new KillMeasurement(false));
 		measurements.put("kill-oldest", new KillMeasurement(true));

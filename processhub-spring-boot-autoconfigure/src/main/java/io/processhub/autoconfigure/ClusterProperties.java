@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.bind.Name;
 
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.ClusterSettings.FailureDetection;
+import io.processhub.cluster.tls.TlsMode;
 
 /**
  * Properties of the membership in the cluster. If the hubs use the application's
@@ -45,6 +46,7 @@ import io.processhub.cluster.ClusterSettings.FailureDetection;
  * own, which are faster. Where one cannot be made, messages go through Hazelcast.
  * @param directPort Port for these connections. By default the port of the cluster plus
  * 100, or the next free one.
+ * @param ssl Mutual TLS between nodes.
  * @since 0.1.0
  */
 public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int port,
@@ -53,7 +55,20 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 		@DefaultValue("tcp-ip") Discovery discovery, @DefaultValue Kubernetes kubernetes,
 		@DefaultValue Detection failureDetection, @DefaultValue Deserialization deserialization,
 		@DefaultValue("1") int backupCount, @DefaultValue Threads threads, @DefaultValue("false") boolean ownInstance,
-		@DefaultValue("true") boolean directMessages, @Nullable Integer directPort) {
+		@DefaultValue("true") boolean directMessages, @Nullable Integer directPort, @DefaultValue Ssl ssl) {
+
+	/**
+	 * Mutual TLS between nodes.
+	 *
+	 * @param bundle Name of the SSL bundle with the key and the certificate of this node,
+	 * and with the CA of all nodes. By default nodes talk in plain text.
+	 * @param mode Whether nodes without TLS are let in, which 'allow' and 'prefer' do
+	 * while a cluster changes to TLS. By default 'require'.
+	 * @param peerName DNS name that the certificate of each node must have. By default
+	 * any certificate of the CA is let in.
+	 */
+	public record Ssl(@Nullable String bundle, @Nullable TlsMode mode, @Nullable String peerName) {
+	}
 
 	/**
 	 * Service whose pods are the members.

@@ -7,12 +7,15 @@ package io.processhub.autoconfigure;
 
 import java.util.concurrent.ThreadLocalRandom;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
 import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.netty.NettyLinks;
+import io.processhub.cluster.tls.NodeTls;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -22,23 +25,31 @@ final class DirectConnections {
 
 	private static final String PREFIX = "processhub.cluster.";
 
-	private static final boolean NETTY = ClassUtils.isPresent("io.netty.channel.epoll.Epoll",
-			DirectConnections.class.getClassLoader());
+	private static final Log logger = LogFactory.getLog(DirectConnections.class);
 
 	private DirectConnections() {
 	}
 
-	static @Nullable DirectSettings create(ClusterProperties properties, HubExecutors executors,
+	static @Nullable DirectSettings create(ClusterProperties properties, @Nullable NodeTls tls, HubExecutors executors,
 			HubScheduler scheduler) {
 		Integer port = properties.directPort();
 		if (port != null) {
 			Checks.between(PREFIX + "direct-port", port, 1, 65_535);
 		}
 		Checks.atLeast(PREFIX + "threads.control", properties.threads().control(), 1);
-		return (properties.directMessages() && NETTY)
-				? new DirectSettings(new NettyLinks(), (port != null) ? port : 0, scheduler,
-						executors.control(properties.threads().control()), () -> ThreadLocalRandom.current().nextLong())
-				: null;
+		if (!properties.directMessages() || !isPresent("io.netty.channel.epoll.Epoll")) {
+			return null;
+		}
+		if (tls != null && !isPresent("io.netty.handler.ssl.SslHandler")) {
+			logger.info("Messages go through Hazelcast: with TLS, the faster connections need io.netty:netty-handler");
+			return null;
+		}
+		return new DirectSettings(new NettyLinks(tls), (port != null) ? port : 0, scheduler,
+				executors.control(properties.threads().control()), () -> ThreadLocalRandom.current().nextLong());
+	}
+
+	private static boolean isPresent(String type) {
+		return ClassUtils.isPresent(type, DirectConnections.class.getClassLoader());
 	}
 
 }

@@ -19,12 +19,13 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -33,6 +34,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -48,7 +50,9 @@ import io.processhub.cluster.hazelcast.HazelcastCluster;
 import io.processhub.cluster.hazelcast.HazelcastClusterConfig;
 import io.processhub.cluster.hazelcast.HazelcastClusterMember;
 import io.processhub.cluster.hazelcast.HazelcastClusterRuntimeHints;
+import io.processhub.cluster.hazelcast.HazelcastClusterTlsException;
 import io.processhub.cluster.hazelcast.HazelcastClusterVersionException;
+import io.processhub.cluster.tls.NodeTls;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.observation.HubMonitor;
@@ -74,7 +78,8 @@ class HubHazelcastConfiguration {
 	 * The properties of the cluster, without hyphens, that have an effect with an
 	 * instance of the application, too.
 	 */
-	private static final Set<String> USED_WITH_ANY_INSTANCE = Set.of("owninstance", "directmessages", "directport");
+	private static final Set<String> USED_WITH_ANY_INSTANCE = Set.of("owninstance", "directmessages", "directport",
+			"ssl.bundle", "ssl.mode", "ssl.peername");
 
 	private static final Log logger = LogFactory.getLog(HubHazelcastConfiguration.class);
 
@@ -90,6 +95,17 @@ class HubHazelcastConfiguration {
 	private static final String MEMBER = "processHubHazelcastInstance";
 
 	private static final String ENGINES = "processHubEngineFactory";
+
+	/**
+	 * Without a condition: ahead-of-time processing would evaluate that once, and a
+	 * bundle that is named at run time would be ignored.
+	 */
+	@Bean
+	@Nullable NodeTls processHubTls(ProcessHubProperties properties, ObjectProvider<SslBundles> bundles, HubScheduler scheduler,
+			HubExecutors executors) {
+		return ClusterTls.create(properties.cluster().ssl(), bundles::getIfAvailable, scheduler,
+				executors.background());
+	}
 
 	@Bean(ENGINES)
 	@Lazy
@@ -111,6 +127,10 @@ class HubHazelcastConfiguration {
 					"Set 'processhub.cluster.own-instance' to true to give the hubs a member of their own, or make the "
 							+ "HazelcastInstance bean a member.");
 		}
+		NodeTls tls = tls(beanFactory);
+		if (tls != null && !HazelcastClusterMember.isEncrypted(instance)) {
+			throw ClusterTls.foreignInstance(instance.getName());
+		}
 		if (!"false".equals(instance.getConfig().getProperty(SHUTDOWN_HOOK))) {
 			logger.warn("The Hazelcast instance '" + instance.getName()
 					+ "' shuts down as soon as the JVM does, before processes have moved to other nodes: set "
@@ -120,7 +140,7 @@ class HubHazelcastConfiguration {
 				|| beanFactory.getBeanProvider(Config.class).getIfUnique() != null)) {
 			warnOfUnusedProperties(instance, beanFactory.getBean(Environment.class));
 		}
-		DirectSettings direct = DirectConnections.create(properties.cluster(), executors, scheduler);
+		DirectSettings direct = DirectConnections.create(properties.cluster(), tls, executors, scheduler);
 		return new HazelcastEngineFactory(new HazelcastCluster(instance, executors.background(), direct), executors,
 				scheduler, monitors.getIfAvailable(() -> (hubId) -> HubMonitor.NONE),
 				observations.getIfAvailable(() -> HubObservations.NONE), propagation, store.getIfAvailable());
@@ -186,10 +206,13 @@ class HubHazelcastConfiguration {
 			changes.accept(config);
 			HazelcastClusterConfig.check(config);
 			if (properties.cluster().name() == null) {
-				return findable(join(beanFactory, (refused) -> HazelcastClusterMember.start(config, settings, refused)),
+				return findable(
+						join(beanFactory,
+								(refused) -> HazelcastClusterMember.start(config, settings, tls(beanFactory), refused)),
 						settings);
 			}
-			HazelcastInstance member = join(beanFactory, (refused) -> HazelcastClusterMember.start(config, refused));
+			HazelcastInstance member = join(beanFactory,
+					(refused) -> HazelcastClusterMember.start(config, tls(beanFactory), refused));
 			logger.info("This node is in the cluster '%s', as 'processhub.cluster.name' says"
 				.formatted(config.getClusterName()));
 			return findable(member, settings);
@@ -217,6 +240,13 @@ class HubHazelcastConfiguration {
 		catch (HazelcastClusterVersionException ex) {
 			throw ClusterStartFailures.translate(ex);
 		}
+		catch (HazelcastClusterTlsException ex) {
+			throw new HubConfigurationException("", String.valueOf(ex.getMessage()), ex.getAction(), ex);
+		}
+	}
+
+	private static @Nullable NodeTls tls(BeanFactory beanFactory) {
+		return beanFactory.getBeanProvider(NodeTls.class).getIfAvailable();
 	}
 
 	private static List<String> applicationPackages(BeanFactory beanFactory) {
@@ -237,7 +267,7 @@ class HubHazelcastConfiguration {
 				ObjectProvider<Config> configs, ObjectProvider<ConfigChange> changes) {
 			Config config = configs.getIfUnique();
 			if (config != null) {
-				return join(beanFactory, (refused) -> HazelcastClusterMember.start(config, refused));
+				return join(beanFactory, (refused) -> HazelcastClusterMember.start(config, tls(beanFactory), refused));
 			}
 			return start(beanFactory, resourceLoader,
 					(created) -> changes.orderedStream().forEach((change) -> change.apply(created)));

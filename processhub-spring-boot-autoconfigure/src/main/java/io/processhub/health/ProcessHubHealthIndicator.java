@@ -5,12 +5,15 @@
 
 package io.processhub.health;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessHubOperations;
+import io.processhub.cluster.tls.NodeTls;
 
 /**
  * The health of one hub on this node: up while it may work, down without a quorum. If the
@@ -24,13 +27,25 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 
 	private final ProcessHubOperations hub;
 
+	private final @Nullable NodeTls tls;
+
 	/**
 	 * Create a new {@code ProcessHubHealthIndicator}.
 	 * @param hub the hub
 	 */
 	public ProcessHubHealthIndicator(ProcessHubOperations hub) {
+		this(hub, null);
+	}
+
+	/**
+	 * Create a new {@code ProcessHubHealthIndicator} that also shows the TLS of the node.
+	 * @param hub the hub
+	 * @param tls the TLS, or {@code null} if there is none
+	 */
+	public ProcessHubHealthIndicator(ProcessHubOperations hub, @Nullable NodeTls tls) {
 		super("The health of hub '" + hub.hubId() + "' could not be read");
 		this.hub = hub;
+		this.tls = tls;
 	}
 
 	@Override
@@ -50,6 +65,11 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("failed", this.hub.failed())
 			.withDetail("locked", this.hub.isLocked())
 			.withDetail("partitioned", partitioned);
+		if (this.tls != null) {
+			builder.withDetail("tls", this.tls.mode().toString())
+				.withDetail("plainConnections", this.tls.plainConnections())
+				.withDetail("certificateExpires", this.tls.credentials().certificate().getNotAfter().toInstant());
+		}
 	}
 
 }

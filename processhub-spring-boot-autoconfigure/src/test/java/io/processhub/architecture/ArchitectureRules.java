@@ -51,13 +51,13 @@ final class ArchitectureRules {
 	static final List<String> KNOWN_PACKAGES = List.of("", "annotation", "process", "hook", "strategy",
 			"strategy.distribution", "strategy.redundancy", "strategy.migration", "strategy.synchronization",
 			"strategy.partition", "time", "logging", "wire", "directory", "registry", "cluster", "cluster.direct",
-			"cluster.netty", "cluster.hazelcast", "observation", "propagation", "work", "store", "store.jackson",
-			"store.jdbc", "client", "supervisor", "supervisor.handler", "supervisor.state", "engine", "engine.support",
-			"engine.protocol", "engine.view", "engine.records", "engine.saving", "engine.placement", "engine.events",
-			"engine.routing", "engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal", "engine.control",
-			"core", "health", "metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure",
-			"autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics",
-			"autoconfigure.store", "autoconfigure.web", "test");
+			"cluster.tls", "cluster.netty", "cluster.hazelcast", "observation", "propagation", "work", "store",
+			"store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler", "supervisor.state", "engine",
+			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.saving", "engine.placement",
+			"engine.events", "engine.routing", "engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal",
+			"engine.control", "core", "health", "metrics", "context", "actuate.endpoint", "dashboard", "web",
+			"autoconfigure", "autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health",
+			"autoconfigure.metrics", "autoconfigure.store", "autoconfigure.web", "test");
 
 	/**
 	 * The rooms that run without Spring Boot, from the root through {@code core}.
@@ -83,7 +83,8 @@ final class ArchitectureRules {
 	 * What the names of the public types of a closed room start with.
 	 */
 	private static final Map<String, List<String>> PUBLIC_TYPES = Map.of("engine", List.of("HubEngine"),
-			"cluster.hazelcast", List.of("HazelcastCluster"), "cluster.netty", List.of("NettyLinks"));
+			"cluster.hazelcast", List.of("HazelcastCluster"), "cluster.netty", List.of("NettyLinks"), "cluster.tls",
+			List.of("NodeTls", "NodeCredentials", "PeerNames", "TlsMode"));
 
 	private static final Set<String> AMBIENT_CLOCK_CONSTRUCTORS = Set.of(Date.class.getName(), "java.util.Timer",
 			"java.util.GregorianCalendar");

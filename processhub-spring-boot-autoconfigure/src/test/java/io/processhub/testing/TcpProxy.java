@@ -5,6 +5,7 @@
 
 package io.processhub.testing;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,6 +16,8 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stands before a server on the loopback address, and does to its connections what
@@ -39,6 +42,8 @@ public final class TcpProxy implements AutoCloseable {
 
 	private volatile Trouble trouble = Trouble.NONE;
 
+	private volatile @Nullable ByteArrayOutputStream recording;
+
 	/**
 	 * Create a proxy.
 	 * @param target the port of the server
@@ -59,6 +64,14 @@ public final class TcpProxy implements AutoCloseable {
 	 */
 	public int port() {
 		return this.server.getLocalPort();
+	}
+
+	/**
+	 * Copy what passes from now on, in both directions.
+	 */
+	public TcpProxy recordingTo(ByteArrayOutputStream recording) {
+		this.recording = recording;
+		return this;
 	}
 
 	/**
@@ -131,6 +144,10 @@ public final class TcpProxy implements AutoCloseable {
 					reset(to);
 				}
 				if (!this.silent.contains(from)) {
+					ByteArrayOutputStream copy = this.recording;
+					if (copy != null) {
+						copy.write(buffer, 0, length);
+					}
 					to.getOutputStream().write(buffer, 0, length);
 				}
 			}

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Bean;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
+import io.processhub.cluster.tls.NodeTls;
 import io.processhub.core.ProcessHubs;
 import io.processhub.health.ProcessHubHealthIndicator;
 import io.processhub.health.ProcessStoreHealthIndicator;
@@ -39,8 +41,8 @@ public final class ProcessHubHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "processHubHealthIndicator", "processHubHealthContributor" })
-	HealthContributor processHubHealthContributor(ProcessHubs hubs) {
-		return contributor(hubs, ProcessHubHealthIndicator::new);
+	HealthContributor processHubHealthContributor(ProcessHubs hubs, ObjectProvider<NodeTls> tls) {
+		return contributor(hubs, (hub) -> new ProcessHubHealthIndicator(hub, tls.getIfAvailable()));
 	}
 
 	/**

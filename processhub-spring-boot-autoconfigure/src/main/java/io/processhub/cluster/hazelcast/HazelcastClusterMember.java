@@ -15,10 +15,12 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 import io.processhub.cluster.ClusterSettings;
+import io.processhub.cluster.tls.NodeTls;
 
 /**
  * Starts a member of the cluster, and says why if it is not let in.
@@ -39,44 +41,48 @@ public final class HazelcastClusterMember {
 	 * none.
 	 * @param config the configuration, made of the settings
 	 * @param settings the settings, with the name that the cluster has otherwise
+	 * @param tls what encrypts its connections, or {@code null} for plain text
 	 * @param refused told on a thread of Hazelcast's if the cluster has another version,
 	 * before the member ends
 	 * @return the member, which is the caller's to shut down
 	 * @throws HazelcastClusterVersionException if the cluster has another minor version
 	 * of Hazelcast
 	 */
-	public static HazelcastInstance start(Config config, ClusterSettings settings, Runnable refused) {
+	public static HazelcastInstance start(Config config, ClusterSettings settings, @Nullable NodeTls tls,
+			Runnable refused) {
 		Assert.notNull(config, "'config' must not be null");
 		Assert.notNull(settings, "'settings' must not be null");
 		String application = settings.application();
 		if (application == null || !config.getClusterName().equals(settings.name())
 				|| !HazelcastClusterConfig.staysOnThisMachine(config)) {
-			HazelcastInstance instance = start(config, refused);
+			HazelcastInstance instance = start(config, tls, refused);
 			logger.info("This node is in the cluster '%s'; 'processhub.cluster.name' is not set"
 				.formatted(config.getClusterName()));
 			return instance;
 		}
-		return new LocalCluster(application, settings, config).join((member) -> start(member, refused));
+		return new LocalCluster(application, settings, config).join((member) -> start(member, tls, refused));
 	}
 
 	/**
 	 * Start a member. Blocks until it has joined the cluster, or has made one if there is
 	 * none.
 	 * @param config the configuration
+	 * @param tls what encrypts its connections, or {@code null} for plain text
 	 * @param refused told on a thread of Hazelcast's if the cluster has another version,
 	 * before the member ends
 	 * @return the member, which is the caller's to shut down
 	 * @throws HazelcastClusterVersionException if the cluster has another minor version
 	 * of Hazelcast
 	 */
-	public static HazelcastInstance start(Config config, Runnable refused) {
+	public static HazelcastInstance start(Config config, @Nullable NodeTls tls, Runnable refused) {
 		Assert.notNull(config, "'config' must not be null");
 		Assert.notNull(refused, "'refused' must not be null");
 		JoinRefusal refusal = new JoinRefusal(refused);
 		ListenerConfig listener = new ListenerConfig(refusal);
 		config.addListenerConfig(listener);
 		try {
-			HazelcastInstance instance = Hazelcast.newHazelcastInstance(config);
+			HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls)
+					: Hazelcast.newHazelcastInstance(config);
 			instance.getLoggingService().addLogListener(Level.INFO, new OtherVersions(config.getClusterName()));
 			return instance;
 		}
@@ -86,6 +92,15 @@ public final class HazelcastClusterMember {
 		finally {
 			config.getListenerConfigs().remove(listener);
 		}
+	}
+
+	/**
+	 * Return whether a member was started with TLS.
+	 * @param instance the member
+	 * @return whether it was
+	 */
+	public static boolean isEncrypted(HazelcastInstance instance) {
+		return TlsMember.isEncrypted(instance);
 	}
 
 	/**

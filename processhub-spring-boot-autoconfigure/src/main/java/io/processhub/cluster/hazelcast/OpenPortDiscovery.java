@@ -132,7 +132,8 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		}
 		if (!strategy.openSince.isEmpty()) {
 			log.warn(("This node is alone in the cluster '%s', although something listens at %s of '%s': if that is a "
-					+ "node, it may have another 'processhub.cluster.name'")
+					+ "node, it may have another 'processhub.cluster.name', or other certificates or settings under "
+					+ "'processhub.cluster.ssl'")
 				.formatted(clusterName, strategy.openSince.keySet(), this.property));
 		}
 		else if (!this.hosts.unknown().isEmpty()) {

@@ -6,6 +6,7 @@
 package io.processhub.cluster.netty;
 
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -32,7 +33,8 @@ final class ClientHandshake extends Handshake {
 
 	private boolean refused;
 
-	ClientHandshake(String hub, String local, String member, byte[] secret, LinkListener listener) {
+	ClientHandshake(String hub, String local, String member, byte[] secret, LinkListener listener, Duration timeout) {
+		super(timeout);
 		byte[] nonce = new byte[Greeting.NONCE];
 		random.nextBytes(nonce);
 		this.member = member;

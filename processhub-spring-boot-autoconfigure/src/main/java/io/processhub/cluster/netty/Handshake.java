@@ -5,6 +5,7 @@
 
 package io.processhub.cluster.netty;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.buffer.ByteBuf;
@@ -27,11 +28,15 @@ abstract class Handshake extends ChannelInboundHandlerAdapter {
 
 	private static final int MAX_SIZE = 2048;
 
-	private static final long TIMEOUT_MILLIS = 2000;
+	private final Duration timeout;
 
 	private ByteBuf received = Unpooled.EMPTY_BUFFER;
 
 	private boolean done;
+
+	Handshake(Duration timeout) {
+		this.timeout = timeout;
+	}
 
 	@Override
 	public void channelActive(ChannelHandlerContext context) {
@@ -39,7 +44,7 @@ abstract class Handshake extends ChannelInboundHandlerAdapter {
 			if (!this.done) {
 				context.close();
 			}
-		}, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+		}, this.timeout.toMillis(), TimeUnit.MILLISECONDS);
 		begin(context);
 	}
 

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.cluster.direct.Contacts;
 import io.processhub.cluster.direct.Contacts.Contact;
 import io.processhub.cluster.direct.Links;
+import io.processhub.cluster.tls.NodeTls;
 
 /**
  * Connections for all hubs of a member, with one port. Whoever connects has to prove that
@@ -64,12 +65,19 @@ public final class NettyLinks implements Links {
 
 	private final boolean epoll = Epoll.isAvailable();
 
+	private final @Nullable NodeTls tls;
+
+	private final Duration handshakeTimeout;
+
 	private @Nullable Channel server;
 
 	/**
 	 * Create connections, which nobody takes yet.
+	 * @param tls what encrypts them, whatever its mode, or {@code null} for plain text
 	 */
-	public NettyLinks() {
+	public NettyLinks(@Nullable NodeTls tls) {
+		this.tls = tls;
+		this.handshakeTimeout = (tls != null) ? NodeTls.HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT;
 		new SecureRandom().nextBytes(this.secret);
 		IoHandlerFactory handlers = this.epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
 		this.threads = new MultiThreadIoEventLoopGroup(THREADS, new DefaultThreadFactory("processhub-direct", true),
@@ -83,7 +91,8 @@ public final class NettyLinks implements Links {
 			.option(ChannelOption.SO_REUSEADDR, true)
 			.childOption(ChannelOption.TCP_NODELAY, true)
 			.childOption(ChannelOption.SO_KEEPALIVE, true)
-			.childHandler(initializer(() -> new ServerHandshake(this.secret, this.hubs::get)));
+			.childHandler(
+					initializer(false, () -> new ServerHandshake(this.secret, this.hubs::get, this.handshakeTimeout)));
 		Throwable failure = null;
 		for (int i = 0; i < ports; i++) {
 			ChannelFuture bound = bootstrap.bind(host, port + i).awaitUninterruptibly();
@@ -99,11 +108,14 @@ public final class NettyLinks implements Links {
 		return null;
 	}
 
-	private static ChannelHandler initializer(Supplier<ChannelHandler> handler) {
+	private ChannelHandler initializer(boolean client, Supplier<ChannelHandler> handler) {
 		return new ChannelInitializer<>() {
 
 			@Override
 			protected void initChannel(Channel channel) {
+				if (NettyLinks.this.tls != null) {
+					TlsHandlers.add(channel, NettyLinks.this.tls, client);
+				}
 				channel.pipeline().addLast(handler.get());
 			}
 
@@ -167,13 +179,13 @@ public final class NettyLinks implements Links {
 
 		private void connect(String member, Contact contact) {
 			ClientHandshake handshake = new ClientHandshake(this.id, this.contacts.local(), member, contact.secret(),
-					this.listener);
+					this.listener, NettyLinks.this.handshakeTimeout);
 			new Bootstrap().group(NettyLinks.this.threads)
 				.channel(NettyLinks.this.epoll ? EpollSocketChannel.class : NioSocketChannel.class)
 				.option(ChannelOption.TCP_NODELAY, true)
 				.option(ChannelOption.SO_KEEPALIVE, true)
 				.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
-				.handler(initializer(() -> handshake))
+				.handler(initializer(true, () -> handshake))
 				.connect(contact.host(), contact.port())
 				.addListener((connected) -> {
 					if (!connected.isSuccess()) {

@@ -6,6 +6,7 @@
 package io.processhub.cluster.netty;
 
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.function.Function;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -29,7 +30,8 @@ final class ServerHandshake extends Handshake {
 
 	private byte @Nullable [] greeting;
 
-	ServerHandshake(byte[] secret, Function<String, NettyLinks.@Nullable Hub> hubs) {
+	ServerHandshake(byte[] secret, Function<String, NettyLinks.@Nullable Hub> hubs, Duration timeout) {
+		super(timeout);
 		this.secret = secret;
 		this.hubs = hubs;
 	}

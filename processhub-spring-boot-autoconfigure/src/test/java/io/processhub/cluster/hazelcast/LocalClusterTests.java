@@ -116,7 +116,7 @@ class LocalClusterTests {
 	}
 
 	private HazelcastInstance start(Config config, ClusterSettings settings) {
-		return started(HazelcastClusterMember.start(config, settings, () -> {
+		return started(HazelcastClusterMember.start(config, settings, null, () -> {
 		}));
 	}
 
@@ -125,7 +125,7 @@ class LocalClusterTests {
 		((ServerSocketEndpointConfig) Objects
 			.requireNonNull(config.getAdvancedNetworkConfig().getEndpointConfigs().get(EndpointQualifier.MEMBER)))
 			.setPort(port);
-		return started(HazelcastClusterMember.start(config, () -> {
+		return started(HazelcastClusterMember.start(config, null, () -> {
 		}));
 	}
 

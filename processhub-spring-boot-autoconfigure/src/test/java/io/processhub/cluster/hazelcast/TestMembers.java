@@ -16,12 +16,14 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Detection;
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.ClusterSettings.FailureDetection;
 import io.processhub.cluster.ClusterSettings.Threads;
+import io.processhub.cluster.tls.NodeTls;
 import io.processhub.testing.FreePorts;
 
 /**
@@ -63,8 +65,11 @@ final class TestMembers implements AutoCloseable {
 	}
 
 	HazelcastInstance start(Config config) {
-		HazelcastInstance instance = Hazelcast.newHazelcastInstance(config);
-		this.instances.add(instance);
+		return start(config, null);
+	}
+
+	HazelcastInstance start(Config config, @Nullable NodeTls tls) {
+		HazelcastInstance instance = startApart(config, tls);
 		int size = (int) this.instances.stream().filter((each) -> each.getLifecycleService().isRunning()).count();
 		for (HazelcastInstance each : this.instances) {
 			if (each.getLifecycleService().isRunning()) {
@@ -80,7 +85,12 @@ final class TestMembers implements AutoCloseable {
 	 * Start a member that does not find the others.
 	 */
 	HazelcastInstance startApart(Config config) {
-		HazelcastInstance instance = Hazelcast.newHazelcastInstance(config);
+		return startApart(config, null);
+	}
+
+	HazelcastInstance startApart(Config config, @Nullable NodeTls tls) {
+		HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls)
+				: Hazelcast.newHazelcastInstance(config);
 		this.instances.add(instance);
 		return instance;
 	}

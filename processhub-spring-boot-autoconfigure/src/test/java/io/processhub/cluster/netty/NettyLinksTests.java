@@ -5,9 +5,11 @@
 
 package io.processhub.cluster.netty;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +32,11 @@ import io.processhub.cluster.direct.Link;
 import io.processhub.cluster.direct.Links.HubLinks;
 import io.processhub.cluster.direct.Links.LinkListener;
 import io.processhub.cluster.direct.Packet;
+import io.processhub.cluster.tls.NodeTls;
+import io.processhub.cluster.tls.TlsMode;
 import io.processhub.testing.FreePorts;
+import io.processhub.testing.TcpProxy;
+import io.processhub.testing.TestCa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,9 +47,16 @@ class NettyLinksTests {
 
 	private static final String LOOPBACK = "127.0.0.1";
 
-	private final Side first = new Side("a");
+	private final Side first = new Side("a", tls());
 
-	private final Side second = new Side("b");
+	private final Side second = new Side("b", tls());
+
+	/**
+	 * Return the TLS of both sides. Called before the fields of subclasses are set.
+	 */
+	@Nullable NodeTls tls() {
+		return null;
+	}
 
 	@AfterEach
 	void close() {
@@ -115,16 +128,46 @@ class NettyLinksTests {
 	@Test
 	void whatIsNoHandshakeIsCutOff() throws IOException {
 		for (byte[] garbage : List.of("GET / HTTP/1.1\r\n\r\n".getBytes(), new byte[] { 0, 0, 0, 3, 1, 2, 3 },
-				new byte[] { -1, -1, -1, -1 })) {
+				new byte[] { -1, -1, -1, -1, -1 })) {
 			try (Socket socket = new Socket(LOOPBACK, this.second.port)) {
-				socket.setSoTimeout(10_000);
+				socket.setSoTimeout(30_000);
 				OutputStream out = socket.getOutputStream();
 				out.write(garbage);
 				out.flush();
-				assertThat(socket.getInputStream().read()).isEqualTo(-1);
+				// TLS ends with alerts
+				assertThat(socket.getInputStream().readAllBytes()).hasSizeLessThanOrEqualTo((tls() != null) ? 14 : 0);
 			}
 		}
 		connect();
+	}
+
+	@Test
+	void listenerReadsOnlyPlainText() throws IOException {
+		ByteArrayOutputStream wire = new ByteArrayOutputStream();
+		try (TcpProxy proxy = new TcpProxy(this.second.port).recordingTo(wire)) {
+			this.second.port = proxy.port();
+			connect();
+			Link link = Objects.requireNonNull(this.first.link);
+			link.write(Packet.read(2, 0, 1, 0, 0, "secret-message".getBytes(StandardCharsets.UTF_8)));
+			link.flush();
+			Awaitility.await().until(() -> this.second.received.size() == 1);
+		}
+		String seen = wire.toString(StandardCharsets.ISO_8859_1);
+		assertThat(List.of("orders", "secret-message")).allMatch((text) -> seen.contains(text) == (tls() == null));
+	}
+
+	@Test
+	void nobodyIsLetInWithACertificateOfAnotherCa() {
+		assertRefused(new TestCa().issue("stranger").tls(TlsMode.REQUIRE));
+	}
+
+	void assertRefused(@Nullable NodeTls tls) {
+		Side stranger = new Side("c", tls);
+		try (NettyLinks links = stranger.links) {
+			links.open("orders", stranger, stranger).connect("b");
+			assertThat(stranger.next()).isEqualTo("failed");
+			assertThat(this.second.events).isEmpty();
+		}
 	}
 
 	private void connect() {
@@ -140,9 +183,9 @@ class NettyLinksTests {
 
 		private final String name;
 
-		private final NettyLinks links = new NettyLinks();
+		private final NettyLinks links;
 
-		private final int port;
+		private volatile int port;
 
 		private final Contact contact;
 
@@ -158,7 +201,8 @@ class NettyLinksTests {
 
 		private volatile boolean alone;
 
-		Side(String name) {
+		Side(String name, @Nullable NodeTls tls) {
+			this.links = new NettyLinks(tls);
 			this.name = name;
 			this.contact = Objects.requireNonNull(this.links.listen(LOOPBACK, FreePorts.next(), 1));
 			this.port = this.contact.port();
@@ -191,8 +235,8 @@ class NettyLinksTests {
 		@Override
 		public CompletionStage<@Nullable Contact> ask(String member) {
 			Contact other = NettyLinksTests.this.second.contact;
-			return CompletableFuture.completedStage(
-					this.wrongSecret ? new Contact(other.host(), other.port(), this.contact.secret()) : other);
+			return CompletableFuture.completedStage(new Contact(other.host(), NettyLinksTests.this.second.port,
+					(this.wrongSecret ? this.contact : other).secret()));
 		}
 
 		@Override

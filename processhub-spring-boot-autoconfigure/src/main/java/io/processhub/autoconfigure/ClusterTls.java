@@ -1,0 +1,181 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure;
+
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslStoreBundle;
+
+import io.processhub.autoconfigure.ClusterProperties.Ssl;
+import io.processhub.cluster.tls.NodeCredentials;
+import io.processhub.cluster.tls.NodeTls;
+import io.processhub.cluster.tls.PeerNames;
+import io.processhub.cluster.tls.TlsMode;
+import io.processhub.time.HubScheduler;
+
+/**
+ * Makes the TLS of a node from an SSL bundle, and follows the updates of that.
+ */
+final class ClusterTls {
+
+	private static final Log logger = LogFactory.getLog(ClusterTls.class);
+
+	private static final String BUNDLE = "processhub.cluster.ssl.bundle";
+
+	/**
+	 * A new certificate may not be valid yet by the clock of this node, and its file does
+	 * not change again.
+	 */
+	private static final Duration RETRY = Duration.ofMinutes(1);
+
+	private final String name;
+
+	private final @Nullable String peerName;
+
+	private final SslBundles bundles;
+
+	private final Executor later;
+
+	private final NodeTls tls;
+
+	private ClusterTls(String name, Ssl properties, SslBundles bundles, Executor later) {
+		this.name = name;
+		this.peerName = properties.peerName();
+		this.bundles = bundles;
+		this.later = later;
+		this.tls = new NodeTls(credentials(bundles.getBundle(name)),
+				Objects.requireNonNullElse(properties.mode(), TlsMode.REQUIRE));
+	}
+
+	/**
+	 * Return the TLS that the properties ask for.
+	 * @return {@code null} only if they say nothing of TLS
+	 */
+	static @Nullable NodeTls create(Ssl properties, Supplier<@Nullable SslBundles> provider, HubScheduler scheduler,
+			Executor background) {
+		String name = properties.bundle();
+		if (name == null && properties.mode() == null && properties.peerName() == null) {
+			return null;
+		}
+		if (name == null || name.isBlank()) {
+			throw invalid(
+					"Properties under 'processhub.cluster.ssl' are set, but '%s' names no SSL bundle."
+						.formatted(BUNDLE),
+					"Name a bundle, or remove these properties if nodes are to talk in plain text.", null);
+		}
+		SslBundles bundles = provider.get();
+		List<String> names = (bundles != null) ? bundles.getBundleNames() : List.of();
+		if (bundles == null || !names.contains(name)) {
+			throw invalid(
+					"There is no SSL bundle '%s', which '%s' names; the bundles are %s.".formatted(name, BUNDLE, names),
+					"Define it under 'spring.ssl.bundle.pem.%1$s' or 'spring.ssl.bundle.jks.%1$s'.".formatted(name),
+					null);
+		}
+		ClusterTls cluster = new ClusterTls(name, properties, bundles,
+				(task) -> scheduler.schedule(RETRY, () -> background.execute(task)));
+		bundles.addBundleUpdateHandler(name, cluster::update);
+		cluster.logStart();
+		return cluster.tls;
+	}
+
+	/**
+	 * Return the failure for hubs on a member that the application has started.
+	 */
+	static InvalidHubPropertyException foreignInstance(String instance) {
+		return invalid(
+				"'%s' is set, but the hubs would use the application's Hazelcast instance '%s', which has no TLS."
+					.formatted(BUNDLE, instance),
+				"Set 'processhub.cluster.own-instance' to true to give the hubs a member of their own.", null);
+	}
+
+	private void logStart() {
+		logger.info("TLS between nodes is in the mode '%s', with the certificate %s".formatted(this.tls.mode(),
+				this.tls.credentials()));
+		if (this.tls.mode().acceptsPlainText()) {
+			logger.warn("Whoever reaches the port of the cluster can join it without a certificate, until "
+					+ "'processhub.cluster.ssl.mode' is 'require'");
+		}
+	}
+
+	/**
+	 * Throws nothing, or other users of the bundle would not hear of the update.
+	 */
+	private synchronized void update(SslBundle bundle) {
+		if (bundle != this.bundles.getBundle(this.name)) {
+			return;
+		}
+		try {
+			this.tls.rotate(credentials(bundle));
+			logger.info("The SSL bundle '%s' has changed: new connections between nodes use the certificate %s"
+				.formatted(this.name, this.tls.credentials()));
+		}
+		catch (InvalidHubPropertyException ex) {
+			logger.error("%s This node keeps the certificate %s".formatted(ex.getMessage(), this.tls.credentials()));
+			this.later.execute(() -> update(bundle));
+		}
+	}
+
+	private NodeCredentials credentials(SslBundle bundle) {
+		try {
+			checkStores(bundle.getStores());
+			TrustManager[] trust = bundle.getManagers().getTrustManagers();
+			SSLContext context = SSLContext.getInstance(bundle.getProtocol());
+			context.init(bundle.getManagers().getKeyManagers(),
+					(this.peerName != null) ? PeerNames.require(this.peerName, trust) : trust, null);
+			return new NodeCredentials(context, bundle.getOptions().getEnabledProtocols(),
+					bundle.getOptions().getCiphers());
+		}
+		catch (InvalidHubPropertyException ex) {
+			throw ex;
+		}
+		catch (SSLException ex) {
+			throw invalid(
+					"With the SSL bundle '%s', this node would refuse itself: %s.".formatted(this.name,
+							NodeTls.reason(ex)),
+					"The certificate must belong to the private key, be valid now, be issued by a CA of the truststore, "
+							+ "allow both serverAuth and clientAuth, and have the 'processhub.cluster.ssl.peer-name' if "
+							+ "that is set.",
+					ex);
+		}
+		catch (GeneralSecurityException | RuntimeException ex) {
+			throw invalid("The SSL bundle '%s' cannot be used: %s.".formatted(this.name, NodeTls.reason(ex)),
+					"Check its files, passwords and options.", ex);
+		}
+	}
+
+	private void checkStores(SslStoreBundle stores) {
+		if (stores.getKeyStore() == null) {
+			throw invalid("The SSL bundle '%s' has no keystore.".formatted(this.name),
+					"Give it the certificate and the private key of this node.", null);
+		}
+		if (stores.getTrustStore() == null) {
+			throw invalid(
+					"The SSL bundle '%s' has no truststore, so anybody with a certificate of a public CA could join."
+						.formatted(this.name),
+					"Give it the certificate of the CA of the nodes.", null);
+		}
+	}
+
+	private static InvalidHubPropertyException invalid(String description, String action, @Nullable Throwable cause) {
+		return new InvalidHubPropertyException(BUNDLE, description, action, cause);
+	}
+
+}

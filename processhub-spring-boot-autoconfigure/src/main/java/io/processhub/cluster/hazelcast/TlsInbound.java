@@ -1,0 +1,129 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast;
+
+import java.nio.ByteBuffer;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLEngineResult.Status;
+import javax.net.ssl.SSLException;
+
+import com.hazelcast.internal.networking.ChannelOption;
+import com.hazelcast.internal.networking.HandlerStatus;
+import com.hazelcast.internal.networking.InboundHandler;
+
+import io.processhub.cluster.tls.NodeTls;
+
+/**
+ * Decrypts, as the first handler after the socket. Between calls, its buffers are ready
+ * to be written to.
+ */
+final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
+
+	private final TlsLink link;
+
+	private boolean begun;
+
+	/**
+	 * What has been decrypted and did not fit into the buffer of the next handler, which
+	 * may have room for three bytes. Ready to be read.
+	 */
+	private ByteBuffer overflow = ByteBuffer.allocate(0);
+
+	TlsInbound(TlsLink link) {
+		this.link = link;
+	}
+
+	@Override
+	public void handlerAdded() {
+		initSrcBuffer(this.link.bufferSize(ChannelOption.SO_RCVBUF));
+	}
+
+	@Override
+	public HandlerStatus onRead() {
+		this.src.flip();
+		try {
+			if (!this.begun && this.src.hasRemaining()) {
+				this.begun = true;
+				this.link.begin(this.src.get(0));
+			}
+			return switch (this.link.phase()) {
+				case UNDECIDED -> HandlerStatus.CLEAN;
+				case TLS -> decrypt();
+				case PLAIN -> TlsLink.move(this.src, this.dst);
+				case FAILED -> discard();
+			};
+		}
+		catch (SSLException ex) {
+			this.link.fail(ex);
+			return discard();
+		}
+		finally {
+			this.src.compact();
+		}
+	}
+
+	private HandlerStatus decrypt() throws SSLException {
+		while (TlsLink.move(this.overflow, this.dst) == HandlerStatus.CLEAN) {
+			if (!this.src.hasRemaining()) {
+				return HandlerStatus.CLEAN;
+			}
+			SSLEngineResult result = unwrap();
+			if (result.getStatus() == Status.CLOSED) {
+				this.link.close("the peer has ended TLS");
+				return discard();
+			}
+			if (result.bytesProduced() > 0) {
+				this.link.admit();
+			}
+			HandshakeStatus handshake = result.getHandshakeStatus();
+			if (handshake != HandshakeStatus.NOT_HANDSHAKING) {
+				NodeTls.runTasks(this.link.engine());
+				this.channel.outboundPipeline().wakeup();
+			}
+			if (result.getStatus() == Status.BUFFER_UNDERFLOW) {
+				return HandlerStatus.CLEAN;
+			}
+			if (handshake == HandshakeStatus.NEED_WRAP && result.bytesConsumed() == 0) {
+				// Until the outbound handler wakes this one
+				return HandlerStatus.BLOCKED;
+			}
+		}
+		return HandlerStatus.DIRTY;
+	}
+
+	private SSLEngineResult unwrap() throws SSLException {
+		SSLEngine engine = this.link.engine();
+		SSLEngineResult result = engine.unwrap(this.src, this.dst);
+		if (result.getStatus() != Status.BUFFER_OVERFLOW) {
+			return result;
+		}
+		int size = engine.getSession().getApplicationBufferSize();
+		this.overflow = (this.overflow.capacity() < size) ? ByteBuffer.allocate(size) : this.overflow.clear();
+		result = engine.unwrap(this.src, this.overflow);
+		this.overflow.flip();
+		if (result.getStatus() == Status.BUFFER_OVERFLOW) {
+			throw new SSLException("A record of more than " + size + " bytes");
+		}
+		return result;
+	}
+
+	/**
+	 * Read on: a socket that is closed with unread bytes is reset, and the alert lost.
+	 */
+	private HandlerStatus discard() {
+		this.src.position(this.src.limit());
+		return HandlerStatus.CLEAN;
+	}
+
+	@Override
+	public void interceptError(Throwable error) {
+		this.link.broken(error);
+	}
+
+}

@@ -1,0 +1,213 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast;
+
+import java.io.EOFException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.internal.networking.Channel;
+import com.hazelcast.internal.networking.ChannelOption;
+import com.hazelcast.internal.networking.HandlerStatus;
+import com.hazelcast.internal.server.ServerConnection;
+import com.hazelcast.internal.server.ServerContext;
+
+import io.processhub.cluster.Registration;
+import io.processhub.cluster.tls.NodeTls;
+
+/**
+ * TLS on one connection of Hazelcast: what {@link TlsInbound} and {@link TlsOutbound}
+ * share, which run on different threads.
+ * <p>
+ * No {@code close_notify} is sent. Hazelcast has no place for it and needs none: packets
+ * have lengths, and a connection that ends counts as lost.
+ */
+final class TlsLink {
+
+	/**
+	 * How long a connection stays open for its alert, which a socket that does not linger
+	 * would throw away.
+	 */
+	private static final Duration ALERT_TIME = Duration.ofMillis(500);
+
+	private static final int FIRST_RECORD_TYPE = 20;
+
+	private static final int LAST_RECORD_TYPE = 23;
+
+	private final Channel channel;
+
+	private final ServerContext context;
+
+	private final NodeTls tls;
+
+	private final SSLEngine engine;
+
+	private final AtomicReference<Phase> phase;
+
+	/**
+	 * Completes with whether data has come in time. Hazelcast would leave a silent
+	 * connection open.
+	 */
+	private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
+
+	TlsLink(Channel channel, ServerContext context, NodeTls tls) throws SSLException {
+		this.channel = channel;
+		this.context = context;
+		this.tls = tls;
+		this.phase = new AtomicReference<>(channel.isClientMode() ? Phase.TLS : Phase.UNDECIDED);
+		this.engine = tls.engine(channel.isClientMode());
+		this.engine.beginHandshake();
+		channel.addCloseListener((closed) -> this.admitted.cancel(false));
+		this.admitted.completeOnTimeout(false, NodeTls.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+			.thenAccept((inTime) -> {
+				if (!inTime) {
+					refuse("no handshake within %d s".formatted(NodeTls.HANDSHAKE_TIMEOUT.toSeconds()));
+				}
+			});
+	}
+
+	SSLEngine engine() {
+		return this.engine;
+	}
+
+	Phase phase() {
+		return Objects.requireNonNull(this.phase.get());
+	}
+
+	/**
+	 * Return the size of a buffer with room for any record, however small the buffers of
+	 * the socket are.
+	 */
+	int bufferSize(ChannelOption<Integer> socketBuffer) {
+		return Math.max(this.channel.options().getOption(socketBuffer),
+				2 * this.engine.getSession().getPacketBufferSize());
+	}
+
+	/**
+	 * Decide by its first byte whether the peer speaks TLS. The engine would wait for
+	 * five, but a member without TLS sends three and waits, too.
+	 */
+	void begin(byte first) {
+		if (first >= FIRST_RECORD_TYPE && first <= LAST_RECORD_TYPE) {
+			this.phase.compareAndSet(Phase.UNDECIDED, Phase.TLS);
+		}
+		else if (this.tls.mode().acceptsPlainText() && this.phase.compareAndSet(Phase.UNDECIDED, Phase.PLAIN)) {
+			reportPlainText(this.channel, this.tls);
+			admit();
+		}
+		else {
+			refuse("it uses plain text, and 'processhub.cluster.ssl.mode' is '%s' here".formatted(this.tls.mode()));
+		}
+		this.channel.outboundPipeline().wakeup();
+	}
+
+	static void reportPlainText(Channel channel, NodeTls tls) {
+		Registration open = tls.usesPlainText(channel.remoteSocketAddress());
+		channel.addCloseListener((closed) -> open.close());
+	}
+
+	/**
+	 * Note that data has come. Only that tells a client of TLS 1.3 that it is let in: its
+	 * handshake ends before the server has seen its certificate.
+	 */
+	void admit() {
+		if (!this.admitted.isDone()) {
+			this.admitted.complete(true);
+		}
+	}
+
+	/**
+	 * End the connection, after an alert has told the peer why.
+	 */
+	void fail(SSLException failure) {
+		String reason = NodeTls.reason(failure);
+		if (noteFailure(reason)) {
+			CompletableFuture.delayedExecutor(ALERT_TIME.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+				.execute(() -> close(reason));
+			this.channel.outboundPipeline().wakeup();
+		}
+	}
+
+	private void refuse(String reason) {
+		noteFailure(reason);
+		close(reason);
+	}
+
+	private boolean noteFailure(String reason) {
+		if (this.phase.getAndSet(Phase.FAILED) == Phase.FAILED) {
+			return false;
+		}
+		this.tls.failed(this.channel.remoteSocketAddress(), reason);
+		giveUpAddress();
+		return true;
+	}
+
+	/**
+	 * Note that the socket has failed.
+	 */
+	void broken(Throwable error) {
+		if (this.admitted.isDone()) {
+			return;
+		}
+		String reason = "the connection ended during the handshake: " + NodeTls.reason(error);
+		// Whoever only looks whether the port is open hangs up, too
+		if (this.channel.isClientMode()) {
+			noteFailure(reason);
+		}
+		close(reason);
+	}
+
+	/**
+	 * Let a member that joins go on without the peer. Since bytes have come, Hazelcast
+	 * would not count the attempt as failed, and try for five minutes.
+	 */
+	private void giveUpAddress() {
+		if (this.channel.isClientMode() && this.channel.attributeMap().get(Address.class) instanceof Address address) {
+			this.context.onFailedConnection(address);
+		}
+	}
+
+	void close(String reason) {
+		this.phase.set(Phase.FAILED);
+		if (!this.channel.isClosed()
+				&& this.channel.attributeMap().get(ServerConnection.class) instanceof ServerConnection connection) {
+			// Other exceptions are logged with a stack trace
+			connection.close(reason, new EOFException(reason));
+			// The socket stays open until both selectors have woken up
+			this.channel.outboundPipeline().wakeup();
+			this.channel.inboundPipeline().wakeup();
+		}
+	}
+
+	/**
+	 * Move as many bytes as fit.
+	 * @return whether some are left
+	 */
+	static HandlerStatus move(ByteBuffer from, ByteBuffer to) {
+		int count = Math.min(from.remaining(), to.remaining());
+		to.put(to.position(), from, from.position(), count).position(to.position() + count);
+		from.position(from.position() + count);
+		return from.hasRemaining() ? HandlerStatus.DIRTY : HandlerStatus.CLEAN;
+	}
+
+	/**
+	 * What goes over the connection.
+	 */
+	enum Phase {
+
+		UNDECIDED, TLS, PLAIN, FAILED
+
+	}
+
+}
