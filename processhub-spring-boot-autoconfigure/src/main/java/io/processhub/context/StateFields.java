@@ -26,6 +26,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.stereotype.Component;
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
@@ -40,6 +41,9 @@ import io.processhub.supervisor.state.StateAccess;
 final class StateFields implements StateAccess {
 
 	private static final String ALIAS = "com.fasterxml.jackson.annotation.JsonAlias";
+
+	private static final List<String> INJECTING = List.of(Autowired.class.getName(), Value.class.getName(),
+			"jakarta.annotation.Resource", "jakarta.inject.Inject");
 
 	private final Class<?> userClass;
 
@@ -70,15 +74,12 @@ final class StateFields implements StateAccess {
 	static @Nullable StateFields of(Class<?> userClass, String beanName, String hub) {
 		Map<String, Field> fields = new LinkedHashMap<>();
 		for (Field field : marked(userClass)) {
-			String problem = problem(field, userClass, fields);
+			Problem problem = problem(field, userClass, fields);
 			if (problem != null) {
 				throw new HubConfigurationException(hub,
 						"The @ProcessState field '%s' of the @HubProcess bean '%s' %s.".formatted(field.getName(),
-								beanName, problem),
-						"%s in %s.".formatted(
-								Modifier.isFinal(field.getModifiers()) ? "Remove 'final'"
-										: "Remove @ProcessState, or what contradicts it,",
-								field.getDeclaringClass().getName()));
+								beanName, problem.what()),
+						"%s in %s.".formatted(problem.action(), field.getDeclaringClass().getName()));
 			}
 			field.setAccessible(true);
 			fields.put(field.getName(), field);
@@ -95,21 +96,30 @@ final class StateFields implements StateAccess {
 		return marked;
 	}
 
-	private static @Nullable String problem(Field field, Class<?> userClass, Map<String, Field> others) {
+	private static @Nullable Problem problem(Field field, Class<?> userClass, Map<String, Field> others) {
 		if (HandoverAware.class.isAssignableFrom(userClass)) {
-			return "is of no use, for the class hands over its state itself, as it is HandoverAware";
+			return new Problem("is of no use, for the class hands over its state itself, as it is HandoverAware",
+					"Remove either HandoverAware or @ProcessState");
 		}
 		if (Modifier.isStatic(field.getModifiers()) || Modifier.isTransient(field.getModifiers())) {
-			return "is static or transient, so it is not part of a state";
+			return new Problem("is static or transient, so it is not part of a state",
+					"Remove either that modifier or @ProcessState");
+		}
+		if (isInjected(field)) {
+			return new Problem("is injected, so it is not part of a state", "Remove @ProcessState from it");
 		}
 		if (Modifier.isFinal(field.getModifiers()) && !isFilled(field)) {
-			return "is final, so it could not get the state of the instance before; only collections and maps are filled";
+			return new Problem(
+					"is final, so it could not get the state of the instance before; only collections and maps are filled",
+					"Remove 'final' (Kotlin: use 'var')");
 		}
-		if (AnnotatedElementUtils.hasAnnotation(field, Autowired.class)
-				|| AnnotatedElementUtils.hasAnnotation(field, Value.class)) {
-			return "is injected, so it is not part of a state";
-		}
-		return others.containsKey(field.getName()) ? "has the name of another one in a subclass" : null;
+		return others.containsKey(field.getName())
+				? new Problem("has the name of another one in a subclass", "Rename it") : null;
+	}
+
+	private static boolean isInjected(Field field) {
+		return INJECTING.stream().anyMatch(MergedAnnotations.from(field)::isPresent)
+				|| AnnotatedElementUtils.hasAnnotation(field.getType(), Component.class);
 	}
 
 	private static boolean isFilled(Field field) {
@@ -157,6 +167,10 @@ final class StateFields implements StateAccess {
 						ex);
 			}
 		});
+	}
+
+	private record Problem(String what, String action) {
+
 	}
 
 	/**

@@ -37,6 +37,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.stereotype.Service;
 import org.springframework.test.context.ContextConfiguration;
 
 import io.processhub.ProcessHubOperations;
@@ -205,6 +206,14 @@ class StateFieldsTests {
 			.withMessageContaining("'value'")
 			.withMessageContaining("'broken'")
 			.withMessageContaining(StateFieldsTests.class.getName());
+	}
+
+	@Test
+	void beanFromTheConstructorIsNotState() {
+		assertThatExceptionOfType(HubConfigurationException.class)
+			.isThrownBy(() -> StateFields.of(BeanField.class, "broken", "hub"))
+			.withMessageContaining("is injected")
+			.withMessageContaining("Remove @ProcessState");
 	}
 
 	record Item(String name, BigDecimal price, Instant since) {
@@ -440,6 +449,22 @@ class StateFieldsTests {
 		@Autowired
 		@ProcessState
 		private @Nullable Object value;
+
+	}
+
+	@Service
+	interface Warehouse {
+
+	}
+
+	static class BeanField {
+
+		@ProcessState
+		private final Warehouse value;
+
+		BeanField(Warehouse value) {
+			this.value = value;
+		}
 
 	}
 

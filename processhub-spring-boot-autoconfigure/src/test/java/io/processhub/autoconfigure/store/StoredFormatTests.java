@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -33,6 +33,7 @@ import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.process.HandoverAware;
 
@@ -49,8 +50,8 @@ class StoredFormatTests {
 	private Path directory;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "first", "tombstones" })
-	void processesRunAgainAsTheyWere(String file) {
+	@CsvSource({ "first, false", "tombstones, false", "first, true", "tombstones, true" })
+	void processesRunAgainAsTheyWere(String file, boolean asFields) {
 		String url = "jdbc:h2:file:" + this.directory.resolve(file);
 		DatabasePopulatorUtils.execute(
 				new ResourceDatabasePopulator(false, false, "UTF-8",
@@ -59,7 +60,7 @@ class StoredFormatTests {
 		new LoopbackCluster().application(0)
 			.withConfiguration(
 					AutoConfigurations.of(ProcessStoreAutoConfiguration.class, DataSourceAutoConfiguration.class))
-			.withUserConfiguration(Account.class)
+			.withUserConfiguration(asFields ? FieldAccount.class : Account.class)
 			.withPropertyValues("spring.application.name=bank", "processhub.store.type=jdbc",
 					"spring.datasource.url=" + url)
 			.run((context) -> {
@@ -96,6 +97,25 @@ class StoredFormatTests {
 		@Override
 		public void restoreState(@Nullable Balance state) {
 			this.balance = (state != null) ? state : this.balance;
+		}
+
+	}
+
+	@HubProcess(value = "account", durable = Durability.STORE)
+	static class FieldAccount {
+
+		@ProcessState
+		private BigDecimal euros = BigDecimal.ZERO;
+
+		@ProcessState
+		private @Nullable Instant changed;
+
+		@ProcessState
+		private final List<String> notes = new ArrayList<>();
+
+		@OnMessage
+		String tell(Question question) {
+			return new Balance(this.euros, this.changed, this.notes).toString();
 		}
 
 	}
