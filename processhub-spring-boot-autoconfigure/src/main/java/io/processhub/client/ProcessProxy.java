@@ -56,12 +56,12 @@ public final class ProcessProxy implements InvocationHandler {
 	};
 
 	/**
-	 * An invocation of each method that was called, for the next ones to be made from.
+	 * The methods that were called, by their interface.
 	 */
-	private static final ClassValue<ConcurrentMap<Method, MethodInvocation>> CALLED = new ClassValue<>() {
+	private static final ClassValue<ConcurrentMap<Method, Called>> CALLED = new ClassValue<>() {
 
 		@Override
-		protected ConcurrentMap<Method, MethodInvocation> computeValue(Class<?> type) {
+		protected ConcurrentMap<Method, Called> computeValue(Class<?> type) {
 			return new ConcurrentHashMap<>();
 		}
 
@@ -134,9 +134,10 @@ public final class ProcessProxy implements InvocationHandler {
 		if (ReflectionUtils.isObjectMethod(method)) {
 			return ofObject(proxy, method, arguments);
 		}
-		MethodInvocation message = CALLED.get(this.type)
-			.computeIfAbsent(method, (each) -> MethodInvocation.of(this.type, each, null))
-			.with(arguments);
+		Called called = CALLED.get(this.type)
+			.computeIfAbsent(method, (each) -> new Called(MethodInvocation.of(this.type, each, null),
+					ResolvableType.forMethodReturnType(each, this.type)));
+		MethodInvocation message = called.invocation().with(arguments);
 		Class<?> returned = method.getReturnType();
 		if (returned == void.class && !this.client) {
 			this.target.send(message);
@@ -146,14 +147,13 @@ public final class ProcessProxy implements InvocationHandler {
 			CompletableFuture<@Nullable Object> answer = this.target.call(message, null);
 			return this.client
 					? answer.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(thrown(failure)))
-						.thenApply((value) -> DeclaredCollections.fit(value,
-								() -> ResolvableType.forMethodReturnType(method).getGeneric(0).getType()))
+						.thenApply((value) -> DeclaredCollections.fit(value, called.returned().getGeneric(0)))
 					: answer;
 		}
 		boolean fitting = returned == void.class || DeclaredCollections.areFit(returned);
 		try {
 			return DeclaredCollections.fit(this.target.call(message, fitting ? null : returned).join(),
-					method::getGenericReturnType);
+					called.returned());
 		}
 		catch (CompletionException ex) {
 			throw here(allowed(thrown(ex), ex, method));
@@ -225,6 +225,16 @@ public final class ProcessProxy implements InvocationHandler {
 			default ->
 				this.type.getSimpleName() + " of process '" + this.target.id() + "' in hub '" + this.target.hub() + "'";
 		};
+	}
+
+	/**
+	 * What all calls of a method have in common.
+	 *
+	 * @param invocation an invocation to make others from
+	 * @param returned the return type, with the type arguments of the interface
+	 */
+	private record Called(MethodInvocation invocation, ResolvableType returned) {
+
 	}
 
 	/**

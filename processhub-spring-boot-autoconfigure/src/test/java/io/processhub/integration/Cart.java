@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What customers do with a process.
  */
-interface Cart {
+interface Cart extends Choice<EnumSet<DayOfWeek>> {
 
 	void add(String item) throws SoldOutException;
 

@@ -11,10 +11,12 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.JdbcUpdateAffectedIncorrectNumberOfRowsException;
 import org.springframework.web.server.ResponseStatusException;
 
 import io.processhub.integration.Cart.SoldOutException;
@@ -66,9 +68,15 @@ final class CartProcess implements Cart {
 	}
 
 	@Override
+	public Optional<EnumSet<DayOfWeek>> choose(String key, Map<String, List<EnumSet<DayOfWeek>>> offers) {
+		return offers.getOrDefault(key, List.of()).stream().findFirst().map(EnumSet::clone);
+	}
+
+	@Override
 	public void fail(String how) {
 		switch (how) {
 			case "status" -> throw new ResponseStatusException(HttpStatus.CONFLICT, "Somebody was quicker");
+			case "rows" -> throw new JdbcUpdateAffectedIncorrectNumberOfRowsException("UPDATE", 1, 0);
 			case "error" -> throw new StackOverflowError("Too deep");
 			case "missing" -> {
 				this.items.add("once");

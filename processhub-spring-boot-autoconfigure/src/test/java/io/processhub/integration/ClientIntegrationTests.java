@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
@@ -88,6 +89,26 @@ class ClientIntegrationTests {
 		assertThat(cart.isEmpty()).isFalse();
 		assertThat(cart.checkOut("home").join()).isEqualTo("3 to home");
 		assertThat(cart.days(EnumSet.of(DayOfWeek.MONDAY))).containsExactly(Map.entry(DayOfWeek.MONDAY, 1));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void inheritedGenericMethodHasTheDeclaredCollections(boolean local) {
+		Cart cart = (local ? here : there).client(Cart.class, startOnTheFirstNode("generic-" + local));
+		EnumSet<DayOfWeek> days = EnumSet.of(DayOfWeek.MONDAY);
+		assertThat(cart.choose("a", Map.of("a", List.of(days)))).containsInstanceOf(EnumSet.class).contains(days);
+	}
+
+	@Test
+	void processIsCalledThroughAnInterfaceThatItsOwnExtends() {
+		Choice<?> choice = there.client(Choice.class, startOnTheFirstNode("inherited"));
+		assertThat(choice.choose("a", Map.of())).isEmpty();
+	}
+
+	@Test
+	void exceptionOfDataAccessComesFromAnotherNode() {
+		Cart cart = there.client(Cart.class, startOnTheFirstNode("data"));
+		assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> cart.fail("rows"));
 	}
 
 	@ParameterizedTest

@@ -309,6 +309,16 @@ public final class HazelcastClusterConfig {
 					"org.springframework.http.ProblemDetail", "org.springframework.util.LinkedMultiValueMap",
 					"org.springframework.util.MultiValueMapAdapter",
 					"org.springframework.security.access.AccessDeniedException");
+		// By name, for their packages have classes that are not safe to deserialize
+		filter.getWhitelist()
+			.addClasses("org.springframework.orm.ObjectOptimisticLockingFailureException",
+					"org.springframework.orm.ObjectRetrievalFailureException",
+					"org.springframework.orm.jpa.JpaOptimisticLockingFailureException",
+					"org.springframework.orm.jpa.JpaObjectRetrievalFailureException",
+					"org.springframework.jdbc.CannotGetJdbcConnectionException",
+					"org.springframework.jdbc.JdbcUpdateAffectedIncorrectNumberOfRowsException",
+					"jakarta.persistence.PersistenceException", "jakarta.persistence.EntityNotFoundException",
+					"jakarta.persistence.EntityExistsException", "jakarta.persistence.NoResultException");
 		allowed.forEach((prefix) -> filter.getWhitelist().addPrefixes(prefix));
 		config.getSerializationConfig().setJavaSerializationFilterConfig(filter);
 	}

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.supervisor.handler.DeclaredCollections;
@@ -95,7 +96,7 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 			for (Field field : fields(thrown.getClass())) {
 				if (values.get(field.getName()) instanceof byte[] value) {
 					try {
-						field.set(thrown, DeclaredCollections.fit(codec.decode(value), field::getGenericType));
+						field.set(thrown, DeclaredCollections.fit(codec.decode(value), ResolvableType.forField(field)));
 					}
 					catch (IllegalAccessException | RuntimeException ex) {
 						// The exception is worth more than this

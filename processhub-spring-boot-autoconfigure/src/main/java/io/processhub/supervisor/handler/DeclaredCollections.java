@@ -5,12 +5,11 @@
 
 package io.processhub.supervisor.handler;
 
-import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,33 +40,64 @@ public final class DeclaredCollections {
 	/**
 	 * Return a value as a method declares it.
 	 * @param value the value
-	 * @param declared returns the type that the method declares
+	 * @param declared the type that the method declares
 	 * @return the value, or a collection or map of the declared class with the same
 	 * elements
 	 */
-	@SuppressWarnings("unchecked")
-	public static @Nullable Object fit(@Nullable Object value, Supplier<Type> declared) {
-		if (!(value instanceof Collection) && !(value instanceof Map)) {
-			return value;
+	public static @Nullable Object fit(@Nullable Object value, ResolvableType declared) {
+		if (value instanceof Optional<?> optional && isNested(declared)) {
+			Object fitting = fit(optional.orElse(null), declared.getGeneric(0));
+			return (fitting != optional.orElse(null)) ? Optional.ofNullable(fitting) : value;
 		}
-		ResolvableType type = ResolvableType.forType(declared.get());
-		Class<?> raw = type.toClass();
-		if (raw.isInstance(value)) {
-			return value;
+		if (value instanceof Map<?, ?> map && mayDiffer(value, Map.class, declared)) {
+			return fitMap(map, declared);
 		}
-		if (value instanceof Map<?, ?> map && Map.class.isAssignableFrom(raw)) {
-			Map<Object, Object> fitting = CollectionFactory.createMap(raw, type.asMap().getGeneric(0).resolve(),
-					map.size());
-			fitting.putAll(map);
-			return fitting;
-		}
-		if (value instanceof Collection<?> collection && Collection.class.isAssignableFrom(raw)) {
-			Collection<Object> fitting = CollectionFactory.createCollection(raw,
-					type.asCollection().getGeneric(0).resolve(), collection.size());
-			fitting.addAll(collection);
-			return fitting;
+		if (value instanceof Collection<?> collection && mayDiffer(value, Collection.class, declared)) {
+			return fitCollection(collection, declared);
 		}
 		return value;
+	}
+
+	private static boolean mayDiffer(Object value, Class<?> kind, ResolvableType declared) {
+		return kind.isAssignableFrom(declared.toClass())
+				&& (!declared.toClass().isInstance(value) || isNested(declared));
+	}
+
+	private static boolean isNested(ResolvableType declared) {
+		for (ResolvableType generic : declared.getGenerics()) {
+			if (areFit(generic.toClass()) || generic.hasGenerics()) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static Object fitMap(Map<?, ?> map, ResolvableType declared) {
+		ResolvableType values = declared.asMap().getGeneric(1);
+		if (declared.toClass().isInstance(map) && allFit(map.values(), values)) {
+			return map;
+		}
+		Map<Object, @Nullable Object> fitting = CollectionFactory.createMap(declared.toClass(),
+				declared.asMap().resolveGeneric(0), map.size());
+		map.forEach((key, each) -> fitting.put(key, fit(each, values)));
+		return fitting;
+	}
+
+	private static Object fitCollection(Collection<?> collection, ResolvableType declared) {
+		ResolvableType elements = declared.asCollection().getGeneric(0);
+		Class<?> raw = declared.toClass();
+		if (raw.isInstance(collection) && allFit(collection, elements)) {
+			return collection;
+		}
+		// For a Collection, the factory would make a set, which drops what is there twice
+		Collection<@Nullable Object> fitting = CollectionFactory
+			.createCollection((raw != Collection.class) ? raw : List.class, elements.resolve(), collection.size());
+		collection.forEach((each) -> fitting.add(fit(each, elements)));
+		return fitting;
+	}
+
+	private static boolean allFit(Collection<?> values, ResolvableType declared) {
+		return values.stream().allMatch((each) -> fit(each, declared) == each);
 	}
 
 }

@@ -7,7 +7,6 @@ package io.processhub.supervisor.handler;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.concurrent.ConcurrentMap;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.process.ProcessLifecycle;
@@ -39,10 +39,13 @@ final class InterfaceMethods {
 	InterfaceMethods(Class<?> userClass, Receivers receivers) {
 		this.userClass = userClass;
 		this.receivers = receivers;
-		for (Class<?> type : ClassUtils.getAllInterfacesForClassAsSet(userClass)) {
-			if (!type.getPackageName().equals(OWN_PACKAGE)) {
-				this.interfaces.put(type.getName(), type);
-			}
+		ClassUtils.getAllInterfacesForClassAsSet(userClass).forEach(this::add);
+	}
+
+	private void add(Class<?> type) {
+		if (!type.getPackageName().equals(OWN_PACKAGE)) {
+			this.interfaces.put(type.getName(), type);
+			Arrays.stream(type.getInterfaces()).forEach(this::add);
 		}
 	}
 
@@ -94,19 +97,20 @@ final class InterfaceMethods {
 					&& Arrays.equals(types, invocation.parameterTypes())) {
 				boolean readOnly = OnMessageHandlers
 					.isReadOnly(ClassUtils.getMostSpecificMethod(method, this.userClass));
+				ResolvableType[] declared = new ResolvableType[types.length];
+				Arrays.setAll(declared, (i) -> ResolvableType.forMethodParameter(method, i, this.userClass));
 				return new Target(new MessageHandler(this.receivers.reach(method, MethodInvokers.forInvocation(method)),
-						readOnly), method.getParameterTypes(), method.getGenericParameterTypes());
+						readOnly), method.getParameterTypes(), declared);
 			}
 		}
 		return null;
 	}
 
-	private record Target(MessageHandler handler, Class<?>[] parameterTypes, Type[] declared) {
+	private record Target(MessageHandler handler, Class<?>[] parameterTypes, ResolvableType[] declared) {
 
 		void fit(@Nullable Object[] arguments) {
 			for (int i = 0; i < Math.min(arguments.length, this.declared.length); i++) {
-				Type type = this.declared[i];
-				arguments[i] = DeclaredCollections.fit(arguments[i], () -> type);
+				arguments[i] = DeclaredCollections.fit(arguments[i], this.declared[i]);
 			}
 		}
 
