@@ -14,8 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JavaSerializationFilterConfig;
+import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.ManagedContext;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
@@ -41,16 +43,22 @@ final class InstanceSerialization {
 
 	private final InternalSerializationService serialization;
 
+	/**
+	 * The same, but it does not wait for a member that hangs.
+	 */
+	private final InternalSerializationService impatient;
+
 	private final @Nullable JavaSerializationFilterConfig filter;
 
 	private final ConfiguredTypes configured;
 
 	InstanceSerialization(HazelcastInstance instance) {
 		this((InternalSerializationService) ((SerializationServiceSupport) instance).getSerializationService(),
-				instance.getConfig());
+				instance.getConfig(), schemas(instance));
 	}
 
-	private InstanceSerialization(InternalSerializationService serialization, Config config) {
+	InstanceSerialization(InternalSerializationService serialization, Config config, @Nullable SharedSchemas schemas) {
+		this.impatient = (schemas != null) ? service(config, schemas) : serialization;
 		this.serialization = serialization;
 		this.filter = config.getSerializationConfig().getJavaSerializationFilterConfig();
 		this.configured = ConfiguredTypes.of(config.getSerializationConfig(), config.getClassLoader());
@@ -62,12 +70,22 @@ final class InstanceSerialization {
 	 * @return serialization that works without an instance
 	 */
 	static InstanceSerialization of(Config config) {
-		InternalSerializationService serialization = new DefaultSerializationServiceBuilder()
-			.setClassLoader(config.getClassLoader())
+		return new InstanceSerialization(service(config, new LocalSchemas()), config, null);
+	}
+
+	private static InternalSerializationService service(Config config, SchemaService schemas) {
+		return new DefaultSerializationServiceBuilder().setClassLoader(config.getClassLoader())
 			.setConfig(config.getSerializationConfig())
-			.setSchemaService(new LocalSchemas())
+			.setSchemaService(schemas)
 			.build();
-		return new InstanceSerialization(serialization, config);
+	}
+
+	private static @Nullable SharedSchemas schemas(HazelcastInstance instance) {
+		SerializationConfig config = instance.getConfig().getSerializationConfig();
+		// A second service would initialize serializers of the application again
+		boolean plain = config.getSerializerConfigs().isEmpty() && config.getGlobalSerializerConfig() == null;
+		return (plain && instance instanceof HazelcastInstanceProxy proxy)
+				? new SharedSchemas(proxy.getOriginal().node.getSchemaService()::putAsync) : null;
 	}
 
 	/**
@@ -77,6 +95,15 @@ final class InstanceSerialization {
 	 */
 	boolean isConfigured(Class<?> type) {
 		return this.configured.contains(type.getName());
+	}
+
+	/**
+	 * Serialize a value, unless a member {@link SharedSchemas#isPending lacks its
+	 * schema}.
+	 */
+	byte[] toBytesIfShared(Object value) {
+		return this.serialization.isCompactSerializable(value)
+				? Objects.requireNonNull(this.impatient.<Data>toData(value).toByteArray()) : toBytes(value);
 	}
 
 	byte[] toBytes(Object value) {
@@ -93,7 +120,7 @@ final class InstanceSerialization {
 		return Objects.requireNonNull(data.toByteArray());
 	}
 
-	private boolean isAllowed(String type) {
+	boolean isAllowed(String type) {
 		if (this.filter == null) {
 			return true;
 		}

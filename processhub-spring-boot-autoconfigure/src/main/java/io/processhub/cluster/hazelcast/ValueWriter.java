@@ -34,7 +34,8 @@ import io.processhub.wire.WireWriter;
 final class ValueWriter {
 
 	private static final Set<String> PLAIN = Set.of("java.util.ArrayList", "java.util.Arrays$ArrayList",
-			"java.util.HashSet", "java.util.LinkedHashSet", "java.util.HashMap", "java.util.LinkedHashMap");
+			"java.util.HashSet", "java.util.LinkedHashSet", "java.util.HashMap", "java.util.LinkedHashMap",
+			"java.util.WeakHashMap");
 
 	private final InstanceSerialization serialization;
 
@@ -83,13 +84,8 @@ final class ValueWriter {
 		else if (value instanceof Enum<?> constant) {
 			to.begin(ValueKind.ENUM).writeString(constant.getDeclaringClass().getName()).writeString(constant.name());
 		}
-		else if (isPlain(value) && value instanceof Map<?, ?> map) {
-			to.begin(ValueKind.MAP);
-			writeEntries(map, to);
-		}
-		else if (isPlain(value) && value instanceof Collection<?> collection) {
-			to.begin((value instanceof Set) ? ValueKind.SET : ValueKind.LIST);
-			writeElements(collection, to);
+		else if ((value instanceof Map || value instanceof Collection) && isPlain(value)) {
+			plain(value, to);
 		}
 		else if (value instanceof Map.Entry<?, ?> entry && !ClassParts.isOfApplication(value.getClass())) {
 			to.begin(ValueKind.ENTRY);
@@ -121,19 +117,39 @@ final class ValueWriter {
 			// Such as an empty list, which is a class of its own
 			return collection;
 		}
-		return collection && type.startsWith("java.util.") && value.getClass().isMemberClass()
+		return collection && type.startsWith("java.util.") && type.contains("$")
 				&& !type.startsWith("java.util.Collections$") && !type.startsWith("java.util.ImmutableCollections$");
 	}
 
 	private List<Way> ways(Object value, Target to) {
 		if (isMadeOfParts(value.getClass()) && !this.serialization.isConfigured(value.getClass())) {
 			return this.refused.contains(value.getClass()) ? List.of(this::components)
-					: List.of(this::byHazelcast, this::componentsOfRefused);
+					: List.of(to.brief ? this::byHazelcast : this::withoutWaiting, this::componentsOfRefused);
 		}
 		if ((value instanceof Object[] && !(value instanceof String[])) || JdkContainers.isOne(value)) {
 			return to.brief ? List.of(this::byHazelcast, this::container) : List.of(this::container);
 		}
-		return List.of(this::byHazelcast);
+		return isCollectionOfLibrary(value) ? List.of(this::byHazelcast, this::plain) : List.of(this::byHazelcast);
+	}
+
+	/**
+	 * Return whether a value is a list, set or map of a class that other nodes may not
+	 * deserialize, such as those of a JPA entity.
+	 */
+	private boolean isCollectionOfLibrary(Object value) {
+		return (value instanceof List || value instanceof Set || value instanceof Map) && !(value instanceof SortedSet)
+				&& !(value instanceof SortedMap) && !this.serialization.isAllowed(value.getClass().getName());
+	}
+
+	private void plain(Object value, Target to) {
+		if (value instanceof Map<?, ?> map) {
+			to.begin(ValueKind.MAP);
+			writeEntries(map, to);
+		}
+		else {
+			to.begin((value instanceof Set) ? ValueKind.SET : ValueKind.LIST);
+			writeElements((Collection<?>) value, to);
+		}
 	}
 
 	/**
@@ -159,8 +175,25 @@ final class ValueWriter {
 		ways.get(ways.size() - 1).write(value, to);
 	}
 
+	private void withoutWaiting(Object value, Target to) {
+		try {
+			writeObject(this.serialization.toBytesIfShared(value), to);
+		}
+		catch (HazelcastSerializationException ex) {
+			if (!SharedSchemas.isPending(ex)) {
+				throw ex;
+			}
+			// Only the short form has no limit of depth, so it may be worth waiting for
+			inOneWay(List.of(this::components, this::byHazelcast), value, to);
+		}
+	}
+
 	private void byHazelcast(Object value, Target to) {
-		to.begin(ValueKind.OBJECT).writeBytes(this.serialization.toBytes(value));
+		writeObject(this.serialization.toBytes(value), to);
+	}
+
+	private static void writeObject(byte[] bytes, Target to) {
+		to.begin(ValueKind.OBJECT).writeBytes(bytes);
 		if (to.writer.size() > PayloadCodec.MAX_SIZE) {
 			throw new TooLargeException();
 		}

@@ -28,6 +28,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
 import kotlin.Pair;
 import kotlin.Unit;
 import kotlin.collections.CollectionsKt;
@@ -46,6 +48,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.support.ManagedList;
+import org.springframework.beans.factory.support.ManagedSet;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.cluster.PayloadCodec;
@@ -122,10 +126,32 @@ class InstancePayloadCodecTests {
 	}
 
 	@Test
+	void collectionOfALibraryIsAPlainOne() {
+		assertThat(there.decode(here.encode(ManagedList.of(new Amount(1))))).isEqualTo(List.of(new Amount(1)));
+		assertThat(there.decode(here.encode(ManagedSet.of("a")))).isEqualTo(Set.of("a"));
+	}
+
+	@Test
+	void classGoesByItsPartsUntilAllMembersKnowIt() {
+		CompletableFuture<Boolean> replication = new CompletableFuture<>();
+		InstanceSerialization serialization = new InstanceSerialization(
+				new DefaultSerializationServiceBuilder().build(), members.config(),
+				new SharedSchemas((schema) -> replication));
+		PayloadCodec codec = new InstancePayloadCodec("hub", serialization, null);
+		Line line = new Line("a", 3, BigDecimal.ONE);
+		Nested value = new Nested(List.of(line), Map.of("a", line), Set.of("b"));
+		byte[] meanwhile = codec.encode(value);
+		assertThat(there.decode(meanwhile)).isEqualTo(value);
+		replication.complete(true);
+		assertThat(codec.encode(value)).hasSizeLessThan(meanwhile.length);
+	}
+
+	@Test
 	void partsOfOtherCollectionsAreCollections() {
 		Map<String, Line> map = new TreeMap<>(Map.of("a", new Line("a", 3, BigDecimal.ONE)));
 		List<String> list = new ArrayList<>(List.of("a", "b", "c"));
 		assertThat(there.decode(here.encode(map.keySet()))).isEqualTo(Set.of("a"));
+		assertThat(there.decode(here.encode(Map.of("a", 1).keySet()))).isEqualTo(Set.of("a"));
 		assertThat(there.decode(here.encode(map.values()))).isEqualTo(List.copyOf(map.values()));
 		assertThat(there.decode(here.encode(new HashMap<>(map).entrySet()))).isEqualTo(map.entrySet());
 		assertThat(there.decode(here.encode(Map.entry("a", 1)))).isEqualTo(Map.entry("a", 1));
