@@ -12,7 +12,7 @@ import io.processhub.annotation.OnMessage;
  * The process that is called.
  */
 @HubProcess(Counter.TYPE)
-class Counter {
+class Counter implements Adder {
 
 	static final String TYPE = "counter";
 
@@ -20,7 +20,12 @@ class Counter {
 
 	@OnMessage
 	long add(Add command) {
-		this.value += command.amount();
+		return add(command.amount());
+	}
+
+	@Override
+	public long add(long amount) {
+		this.value += amount;
 		return this.value;
 	}
 

@@ -69,6 +69,16 @@ public class LocalCallBenchmark {
 	}
 
 	@Benchmark
+	public long client() {
+		return this.hub.client(Adder.class, id()).add(1);
+	}
+
+	@Benchmark
+	public Object clientWithoutCall() {
+		return this.hub.client(Adder.class, id());
+	}
+
+	@Benchmark
 	@Threads(4)
 	public long callFromFourThreads() {
 		return this.hub.<Long>call(id(), MESSAGE).join();
