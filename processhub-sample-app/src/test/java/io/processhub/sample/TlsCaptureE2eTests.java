@@ -39,7 +39,8 @@ class TlsCaptureE2eTests {
 
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("512m", "--sample.replay.enabled=false",
-			RollingRestart.PATIENCE);
+			RollingRestart.PATIENCE)
+		.withDatabase();
 
 	@TempDir
 	static Path directory;
@@ -56,7 +57,7 @@ class TlsCaptureE2eTests {
 		cluster.startAnew(Certificates.arguments(Certificates.makeIn(directory.resolve("tls")).directory(), "require"));
 		String wire = capture(() -> {
 			work(3);
-			cluster.node(1).kill();
+			cluster.node(2).kill();
 			cluster.ensureNodes(3);
 			cluster.awaitSettled(PATIENCE);
 			assertThat(cluster.liveIds()).containsAll(SampleCluster.ids(ID, DEVICES));
@@ -67,6 +68,8 @@ class TlsCaptureE2eTests {
 	}
 
 	private static void work(int nodes) {
+		// The first one has the file of the database
+		cluster.ensureNodes(1);
 		cluster.ensureNodes(nodes);
 		cluster.node(0).post("/api/devices?count=%d&prefix=%s".formatted(DEVICES, ID)).expect(HttpStatus.CREATED);
 		for (SampleNode node : cluster.nodes()) {
