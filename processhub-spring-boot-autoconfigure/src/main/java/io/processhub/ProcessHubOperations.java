@@ -217,6 +217,90 @@ public interface ProcessHubOperations {
 	}
 
 	/**
+	 * Send a message that cannot get lost. It is kept in the database of the store until
+	 * it has been handled: exactly once by a process with {@code durable = STORE}, at
+	 * least once by others.
+	 * <p>
+	 * In a transaction, the message is part of that. In a handler of a stored process, it
+	 * is part of the commit that saves the state. In both cases the commit comes later,
+	 * so do not wait for the result there.
+	 * @param id the process id
+	 * @param message the message, which is stored as JSON
+	 * @param options {@link SendOptions#durable()}, perhaps with a delay or a key
+	 * @return completes when the message is committed; fails with a
+	 * {@link ProcessUnavailableException} if it was not, or if that is not known
+	 * @throws MessageSerializationException if the message could not be read again
+	 * @throws IllegalStateException if there is no store for messages, or the open
+	 * transaction is read-only or on another database
+	 */
+	default CompletableFuture<Void> send(String id, Object message, SendOptions options) {
+		throw new UnsupportedOperationException("These operations have no store");
+	}
+
+	/**
+	 * Return an object whose methods {@link #send(String, Object, SendOptions) send
+	 * durable messages}. Each waits for the commit of its message, unless that is part of
+	 * a transaction or of the state of a process. Methods with a result cannot be called.
+	 * @param <T> the type of the interface
+	 * @param type an interface of the process
+	 * @param id the process id
+	 * @param options the options of each message
+	 * @return the sender
+	 */
+	default <T> T sender(Class<T> type, String id, SendOptions options) {
+		throw new UnsupportedOperationException("These operations have no store");
+	}
+
+	/**
+	 * List durable messages that have not been handled, by process id and then in the
+	 * order in which they were stored. Asks the database.
+	 * @param query which messages
+	 * @return a page of them
+	 * @throws IllegalStateException if there is no store for messages
+	 */
+	default CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
+		throw new UnsupportedOperationException("These operations have no store");
+	}
+
+	/**
+	 * Have a durable message handled now that has failed or is delayed. Its attempts are
+	 * counted anew.
+	 * @param messageId the {@link MessageInfo#id() number of the message}
+	 * @return whether there was such a message
+	 */
+	default CompletableFuture<Boolean> repeatMessage(long messageId) {
+		throw new UnsupportedOperationException("These operations have no store");
+	}
+
+	/**
+	 * Delete a durable message, and its key. One that is due may be handled all the same.
+	 * @param messageId the {@link MessageInfo#id() number of the message}
+	 * @return whether there was such a message
+	 */
+	default CompletableFuture<Boolean> dropMessage(long messageId) {
+		throw new UnsupportedOperationException("These operations have no store");
+	}
+
+	/**
+	 * List the processes in the store, awake or asleep, in the database's order of their
+	 * ids. Asks the database, and wakes none.
+	 * @param query which processes
+	 * @return a page of them, which is empty if no process type is stored
+	 */
+	default CompletableFuture<StoredPage<StoredProcessInfo>> stored(StoredQuery query) {
+		throw new UnsupportedOperationException("These operations have no store");
+	}
+
+	/**
+	 * Read the last saved state of a process in the store, without waking it.
+	 * @param id the process id
+	 * @return the state as JSON, or nothing if the store has none
+	 */
+	default CompletableFuture<Optional<String>> storedState(String id) {
+		throw new UnsupportedOperationException("These operations have no store");
+	}
+
+	/**
 	 * Send a message to every instance of a process and forget it.
 	 * @param id the process id
 	 * @param message the message

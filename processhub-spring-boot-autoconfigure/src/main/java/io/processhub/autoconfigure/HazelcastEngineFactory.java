@@ -27,7 +27,6 @@ import io.processhub.observation.HubMonitorFactory;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.strategy.SynchronizationStrategy.Channel;
-import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.time.HubScheduler;
 
@@ -49,7 +48,7 @@ final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private final Propagation propagation;
 
-	private final @Nullable ProcessStore store;
+	private final @Nullable HubEngineStore store;
 
 	private final LoadSource load = new JvmLoadSource();
 
@@ -57,7 +56,7 @@ final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	HazelcastEngineFactory(HazelcastCluster cluster, HubExecutors executors, HubScheduler scheduler,
 			HubMonitorFactory monitors, HubObservations observations, Propagation propagation,
-			@Nullable ProcessStore store) {
+			@Nullable HubEngineStore store) {
 		this.cluster = cluster;
 		this.executors = executors;
 		this.scheduler = scheduler;
@@ -87,8 +86,7 @@ final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 						ports.codec(), this.scheduler, this.executors.workers(settings.hubId()),
 						this.executors.background(), this.executors.loopThreads(), random, this.load,
 						this.monitors.create(settings.hubId()), this.observations, this.propagation,
-						this.executors.continuations(settings.hubId()),
-						(this.store != null) ? new HubEngineStore(this.store, this.executors.store()) : null),
+						this.executors.continuations(settings.hubId()), this.store),
 				types);
 	}
 

@@ -55,10 +55,12 @@ import io.processhub.cluster.hazelcast.HazelcastClusterVersionException;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.engine.HubEngineFactory;
+import io.processhub.engine.HubEngineStore;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubMonitorFactory;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.time.HubScheduler;
 
@@ -140,10 +142,13 @@ class HubHazelcastConfiguration {
 				|| beanFactory.getBeanProvider(Config.class).getIfUnique() != null)) {
 			warnOfUnusedProperties(instance, beanFactory.getBean(Environment.class));
 		}
+		ProcessStore processes = store.getIfAvailable();
 		DirectSettings direct = DirectConnections.create(properties.cluster(), tls, executors, scheduler);
 		return new HazelcastEngineFactory(new HazelcastCluster(instance, executors.background(), direct), executors,
 				scheduler, monitors.getIfAvailable(() -> (hubId) -> HubMonitor.NONE),
-				observations.getIfAvailable(() -> HubObservations.NONE), propagation, store.getIfAvailable());
+				observations.getIfAvailable(() -> HubObservations.NONE), propagation,
+				(processes != null) ? new HubEngineStore(processes, executors.store(),
+						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable()) : null);
 	}
 
 	@Bean

@@ -48,11 +48,13 @@ import io.processhub.core.ProcessHubs;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStrategies;
-import io.processhub.store.ProcessStore;
 import io.processhub.propagation.Propagation;
 import io.processhub.propagation.ThreadPropagation;
+import io.processhub.store.MessagePolicy;
+import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.ProcessType;
+import io.processhub.time.Durations;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -120,6 +122,21 @@ public final class ProcessHubAutoConfiguration {
 	private static boolean hasStore(ConfigurableListableBeanFactory beanFactory) {
 		return beanFactory.getBeanNamesForType(StoreCodec.class, true, false).length > 0
 				&& beanFactory.getBeanNamesForType(ProcessStore.class, true, false).length > 0;
+	}
+
+	@Bean
+	@ConditionalOnBean(StoreCodec.class)
+	@ConditionalOnMissingBean
+	MessagePolicy processHubMessagePolicy(ProcessHubProperties properties, StoreCodec codec) {
+		ProcessHubProperties.Retry retry = properties.messages().retry();
+		Duration keepKeys = properties.messages().keepKeys();
+		Checks.atLeast("processhub.messages.retry.max-attempts", retry.maxAttempts(), 1);
+		Checks.positive("processhub.messages.retry.initial-delay", retry.initialDelay());
+		Checks.between("processhub.messages.retry.multiplier", retry.multiplier(), 1.0, 100.0);
+		Checks.positive("processhub.messages.retry.max-delay", retry.maxDelay());
+		Checks.positive("processhub.messages.keep-keys", keepKeys);
+		return new MessagePolicy(codec, retry.maxAttempts(), Durations.bounded(retry.initialDelay()),
+				retry.multiplier(), Durations.bounded(retry.maxDelay()), Durations.bounded(keepKeys));
 	}
 
 	@Bean

@@ -5,6 +5,7 @@
 
 package io.processhub.autoconfigure;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -61,13 +62,31 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	}
 
 	/**
-	 * Properties of what goes with messages besides themselves.
+	 * Properties of messages.
 	 *
 	 * @param propagate Names of the values of a thread that go with its messages to the
 	 * handlers: keys of the MDC, or of registered ThreadLocalAccessors.
+	 * @param retry Further attempts at a durable message whose handler has thrown an
+	 * exception.
+	 * @param keepKeys Time for which the key of a durable message is kept after that was
+	 * handled.
 	 */
-	public record Messages(@DefaultValue List<String> propagate) {
+	public record Messages(@DefaultValue List<String> propagate, @DefaultValue Retry retry,
+			@DefaultValue("1d") Duration keepKeys) {
+	}
 
+	/**
+	 * Properties of further attempts at durable messages.
+	 *
+	 * @param maxAttempts Number of attempts, including the first, after which a durable
+	 * message is kept as failed.
+	 * @param initialDelay Pause after the first attempt.
+	 * @param multiplier Factor by which each further pause is longer.
+	 * @param maxDelay Longest pause between two attempts.
+	 * @since 0.1.0
+	 */
+	public record Retry(@DefaultValue("20") int maxAttempts, @DefaultValue("1s") Duration initialDelay,
+			@DefaultValue("2") double multiplier, @DefaultValue("10m") Duration maxDelay) {
 	}
 
 	/**

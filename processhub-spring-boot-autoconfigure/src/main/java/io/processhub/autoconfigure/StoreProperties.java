@@ -25,12 +25,12 @@ public record StoreProperties(@DefaultValue("none") Type type, @Nullable String 
 	/**
 	 * A relational database.
 	 *
-	 * @param initializeSchema When to create the table. With 'never', create it with
+	 * @param initializeSchema When to create the tables. With 'never', create them with
 	 * Flyway or Liquibase.
-	 * @param schema Location of the script that creates the table.
+	 * @param schema Location of the script that creates the table of processes.
 	 * @param platform Database that '@@platform@@' in the location stands for: 'h2',
 	 * 'postgresql', 'mariadb' or 'mysql'. By default it is detected.
-	 * @param tablePrefix Prefix of the name of the table.
+	 * @param tablePrefix Prefix of the names of the tables.
 	 */
 	public record Jdbc(@DefaultValue("embedded") SchemaInitialization initializeSchema,
 			@DefaultValue("classpath:io/processhub/store/jdbc/schema-@@platform@@.sql") String schema,

@@ -21,18 +21,24 @@ import org.springframework.util.Assert;
 import io.processhub.EnsureFuture;
 import io.processhub.HubEvent;
 import io.processhub.HubNode;
+import io.processhub.MessageInfo;
+import io.processhub.MessageQuery;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.StartFuture;
 import io.processhub.StartOptions;
 import io.processhub.StateInfo;
 import io.processhub.StopFuture;
 import io.processhub.StopOptions;
-import io.processhub.engine.HubEngine;
+import io.processhub.StoredPage;
+import io.processhub.StoredProcessInfo;
+import io.processhub.StoredQuery;
 import io.processhub.client.ProcessProxy;
+import io.processhub.engine.HubEngine;
 import io.processhub.hook.ChildDataAlterer;
 import io.processhub.hook.HookHandler;
 import io.processhub.hook.HookKey;
@@ -153,6 +159,48 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	public void send(ProcessSpec spec, Object message) {
 		check(spec, message);
 		this.engine.send(spec, message);
+	}
+
+	@Override
+	public CompletableFuture<Void> send(String id, Object message, SendOptions options) {
+		check(id, message);
+		Assert.notNull(options, "'options' must not be null");
+		return this.engine.send(id, message, options);
+	}
+
+	@Override
+	public <T> T sender(Class<T> type, String id, SendOptions options) {
+		Assert.notNull(id, "'id' must not be null");
+		Assert.notNull(options, "'options' must not be null");
+		return ProcessProxy.create(type, new DurableTarget(this.engine, type, id, options), false);
+	}
+
+	@Override
+	public CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
+		Assert.notNull(query, "'query' must not be null");
+		return this.engine.messages(query);
+	}
+
+	@Override
+	public CompletableFuture<Boolean> repeatMessage(long messageId) {
+		return this.engine.repeatMessage(messageId);
+	}
+
+	@Override
+	public CompletableFuture<Boolean> dropMessage(long messageId) {
+		return this.engine.dropMessage(messageId);
+	}
+
+	@Override
+	public CompletableFuture<StoredPage<StoredProcessInfo>> stored(StoredQuery query) {
+		Assert.notNull(query, "'query' must not be null");
+		return this.engine.stored(query);
+	}
+
+	@Override
+	public CompletableFuture<Optional<String>> storedState(String id) {
+		Assert.notNull(id, "'id' must not be null");
+		return this.engine.storedState(id);
 	}
 
 	@Override

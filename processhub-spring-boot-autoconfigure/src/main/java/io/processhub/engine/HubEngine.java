@@ -29,21 +29,28 @@ import io.processhub.EnsureResult;
 import io.processhub.HubEvent;
 import io.processhub.HubNode;
 import io.processhub.HubNotRunningException;
+import io.processhub.MessageInfo;
+import io.processhub.MessageQuery;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
 import io.processhub.StateInfo;
 import io.processhub.StopOptions;
 import io.processhub.StopResult;
+import io.processhub.StoredPage;
+import io.processhub.StoredProcessInfo;
+import io.processhub.StoredQuery;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.engine.routing.Parcel;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
  * The entry point to the engine: a hub on this node. Thread-safe; no method blocks. What
@@ -319,6 +326,46 @@ public final class HubEngine {
 
 	public void send(ProcessSpec spec, Object message) {
 		workingHub().sender.send(spec, message);
+	}
+
+	public CompletableFuture<Void> send(String id, Object message, SendOptions options) {
+		return workingHub().messages().sender().send(id, message, options);
+	}
+
+	/**
+	 * Send the invocation of a method as a durable message.
+	 * @param id the process id
+	 * @param type the interface
+	 * @param invocation the invocation
+	 * @param options the options
+	 * @return completes when the message is committed, or at once if it is part of a
+	 * commit that the caller has yet to reach
+	 */
+	public CompletableFuture<Void> send(String id, Class<?> type, MethodInvocation invocation, SendOptions options) {
+		return workingHub().messages().sender().send(id, type, invocation, options);
+	}
+
+	public CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
+		HubParts hub = hub();
+		return result(hub, hub.messages().backlog().list(query));
+	}
+
+	public CompletableFuture<Boolean> repeatMessage(long id) {
+		return working((hub) -> result(hub, hub.messages().backlog().repeat(id)));
+	}
+
+	public CompletableFuture<Boolean> dropMessage(long id) {
+		return working((hub) -> result(hub, hub.messages().backlog().drop(id)));
+	}
+
+	public CompletableFuture<StoredPage<StoredProcessInfo>> stored(StoredQuery query) {
+		HubParts hub = hub();
+		return result(hub, hub.catalog.list(query));
+	}
+
+	public CompletableFuture<Optional<String>> storedState(String id) {
+		HubParts hub = hub();
+		return result(hub, hub.catalog.state(id));
 	}
 
 	public void broadcast(String id, Object message) {

@@ -9,7 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
 import io.processhub.HubNode;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
@@ -17,10 +21,19 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.control.DeclaredSets;
 import io.processhub.engine.control.DueProcesses;
-import io.processhub.engine.control.NodeCommands;
 import io.processhub.engine.control.IdleProcesses;
 import io.processhub.engine.control.ManualMoves;
+import io.processhub.engine.control.NodeCommands;
 import io.processhub.engine.control.ProcessReset;
+import io.processhub.engine.durable.DurableMessages;
+import io.processhub.engine.durable.DurableSender;
+import io.processhub.engine.durable.MessageBacklog;
+import io.processhub.engine.durable.MessageNotices;
+import io.processhub.engine.durable.MessagePoller;
+import io.processhub.engine.durable.MessageReader;
+import io.processhub.engine.durable.MessageResults;
+import io.processhub.engine.durable.MessageTable;
+import io.processhub.engine.durable.MessageWriter;
 import io.processhub.engine.events.History;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.events.MembershipLog;
@@ -30,10 +43,6 @@ import io.processhub.engine.heal.Recovery;
 import io.processhub.engine.heal.Rejoin;
 import io.processhub.engine.heal.StateMerger;
 import io.processhub.engine.lifecycle.Activator;
-import io.processhub.engine.reconcile.Gathering;
-import io.processhub.engine.saving.CheckpointWriter;
-import io.processhub.engine.saving.OutageCopies;
-import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.lifecycle.DirectoryReports;
 import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.lifecycle.LocalStart;
@@ -46,16 +55,7 @@ import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.lifecycle.StartErrors;
 import io.processhub.engine.lifecycle.StartResults;
 import io.processhub.engine.lifecycle.Starter;
-import io.processhub.engine.saving.Fence;
-import io.processhub.engine.saving.SavedStates;
-import io.processhub.engine.saving.SleepingProcesses;
-import io.processhub.engine.saving.StateSaver;
 import io.processhub.engine.lifecycle.Stopper;
-import io.processhub.engine.saving.LostProcesses;
-import io.processhub.engine.saving.StoreAccess;
-import io.processhub.engine.saving.StoreRequests;
-import io.processhub.engine.saving.StoreWriter;
-import io.processhub.engine.saving.StoredProcesses;
 import io.processhub.engine.lifecycle.Successors;
 import io.processhub.engine.move.IncomingProcesses;
 import io.processhub.engine.move.MoveBatches;
@@ -64,8 +64,8 @@ import io.processhub.engine.move.MovePlanner;
 import io.processhub.engine.move.MoveRollback;
 import io.processhub.engine.move.Mover;
 import io.processhub.engine.move.Parking;
-import io.processhub.engine.move.SpecReplacer;
 import io.processhub.engine.move.ProcessReturner;
+import io.processhub.engine.move.SpecReplacer;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Pins;
 import io.processhub.engine.placement.ProcessLookup;
@@ -75,6 +75,7 @@ import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.reconcile.Adoption;
+import io.processhub.engine.reconcile.Gathering;
 import io.processhub.engine.reconcile.InstanceReview;
 import io.processhub.engine.reconcile.Recall;
 import io.processhub.engine.reconcile.Reconciler;
@@ -89,6 +90,19 @@ import io.processhub.engine.routing.DeliveryErrors;
 import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.WaitProbes;
+import io.processhub.engine.saving.CheckpointWriter;
+import io.processhub.engine.saving.Fence;
+import io.processhub.engine.saving.LostProcesses;
+import io.processhub.engine.saving.OutageCopies;
+import io.processhub.engine.saving.SavedStates;
+import io.processhub.engine.saving.SharedCopies;
+import io.processhub.engine.saving.SleepingProcesses;
+import io.processhub.engine.saving.StateSaver;
+import io.processhub.engine.saving.StoreAccess;
+import io.processhub.engine.saving.StoreCatalog;
+import io.processhub.engine.saving.StoreRequests;
+import io.processhub.engine.saving.StoreWriter;
+import io.processhub.engine.saving.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
@@ -226,6 +240,10 @@ final class HubParts {
 	final DueProcesses due;
 
 	final SpecReplacer replacer;
+
+	final StoreCatalog catalog;
+
+	final @Nullable DurableMessages durable;
 
 	HubParts(HubNode localNode, HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
 			Map<String, ProcessType> types, HookDispatcher hooks, Runnable whenQuorumIsBack) {
@@ -372,6 +390,30 @@ final class HubParts {
 				ports.membership(), durability.checkpointInterval());
 		this.parking = new Parking(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.supervisor, this.router, this.unopened, this.replicas, this.sharedCopies);
+		this.catalog = new StoreCatalog(this.context, requests);
+		this.durable = (store != null && store.messages() != null && HubEngineStore.whyNoMessages(store) == null)
+				? durableMessages(new MessageTable(this.context, requests, store.store().messages(), store.messages()),
+						clearance, specs, observer)
+				: null;
+	}
+
+	private DurableMessages durableMessages(MessageTable table, Clearance clearance, SpecReader specs,
+			Observer observer) {
+		MessageWriter writer = new MessageWriter(this.context, table);
+		MessageResults results = new MessageResults(this.context, table, writer, this.ports.monitor());
+		MessageReader reader = new MessageReader(this.context, this.supervisor, clearance, table, results);
+		MessageNotices notices = new MessageNotices(this.context, this.registry, this.nodes, this.requests, clearance,
+				this.creation, reader);
+		return new DurableMessages(table,
+				new DurableSender(this.calls, table, writer, notices, specs, observer, this.ports.propagation()),
+				writer, reader, results, new MessagePoller(this.context, this.nodes, clearance, table, notices),
+				new MessageBacklog(table, notices));
+	}
+
+	DurableMessages messages() {
+		Assert.state(this.durable != null, () -> "Hub '%s' has no store for durable messages. %s"
+			.formatted(this.context.hubId(), HubEngineStore.whyNoMessages(this.ports.store())));
+		return this.durable;
 	}
 
 	private void returned(String member, Frame frame) {

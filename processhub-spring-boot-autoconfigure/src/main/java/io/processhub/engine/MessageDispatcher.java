@@ -28,6 +28,7 @@ import io.processhub.engine.view.Announcement;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.wire.WireException;
+import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
@@ -185,6 +186,11 @@ final class MessageDispatcher implements MessageReceiver {
 			case PIN -> {
 				this.hub.moves.pinned(frame.body());
 				answer(member, frame, CompletableFuture.completedStage(nothing(null)));
+			}
+			case NOTICE -> {
+				if (this.hub.durable != null) {
+					this.hub.durable.reader().read(frame.body().readAll(WireReader::readString));
+				}
 			}
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");

@@ -148,6 +148,9 @@ final class NodeSession {
 				this.hub.saver.start();
 				this.hub.idle.start();
 				this.hub.due.start();
+				if (this.hub.durable != null) {
+					this.hub.durable.start();
+				}
 				this.hub.trigger.sweep();
 				return taking ? this.configured.start() : CompletableFuture.completedStage(null);
 			})
@@ -279,7 +282,8 @@ final class NodeSession {
 				giveUpSaving(stopped.toCompletableFuture());
 				return stopped;
 			})
-			.thenCompose((stopped) -> flush(SAFETY_PATIENCE))
+			.thenCompose((stopped) -> flushMessages())
+			.thenCompose((stored) -> flush(SAFETY_PATIENCE))
 			.thenCompose((flushed) -> this.hub.nodes.become(Status.DOWN))
 			.<Void>thenApply((told) -> null)
 			.whenComplete((left, failure) -> {
@@ -315,6 +319,12 @@ final class NodeSession {
 		return TimeLimit.bound(this.hub.context, this.hub.reports.flush(), patience, () -> null);
 	}
 
+	private CompletionStage<Void> flushMessages() {
+		return (this.hub.durable != null)
+				? TimeLimit.bound(this.hub.context, this.hub.durable.flush(), STORE_PATIENCE, () -> null)
+				: CompletableFuture.completedStage(null);
+	}
+
 	private CompletionStage<Void> empty(long deadline) {
 		boolean late = this.hub.context.now() - deadline > 0;
 		HubView view = this.hub.nodes.cluster().view();
@@ -338,6 +348,9 @@ final class NodeSession {
 		this.hub.reconciler.stop();
 		this.hub.supervisor.unwatch();
 		this.membership.close();
+		if (this.hub.durable != null) {
+			this.hub.durable.close();
+		}
 		this.hub.router.close(new HubNotRunningException(this.hub.context.hubId(), null,
 				"Hub '%s' has stopped on this node".formatted(this.hub.context.hubId())));
 	}

@@ -120,4 +120,17 @@ public interface HubMonitor {
 	default void synchronizing(long bytes) {
 	}
 
+	/**
+	 * A process on this node has handled a durable message.
+	 */
+	default void durableMessageHandled() {
+	}
+
+	/**
+	 * An attempt of a process on this node to handle a durable message has failed.
+	 * @param last whether the message is kept as failed now
+	 */
+	default void durableMessageFailed(boolean last) {
+	}
+
 }

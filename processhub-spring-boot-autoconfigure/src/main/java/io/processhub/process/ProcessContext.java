@@ -8,6 +8,7 @@ package io.processhub.process;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -232,5 +233,16 @@ public interface ProcessContext {
 	 * @throws IllegalStateException if this instance has 10,000 timers already
 	 */
 	ProcessTimer scheduleWithFixedDelay(Duration initialDelay, Duration delay, Object message);
+
+	/**
+	 * Return what identifies the durable message that is being handled. It is the same
+	 * each time that the message comes, so other systems can take it as an idempotency
+	 * key.
+	 * @return the key of the message, or {@code #} and its number if it has none; nothing
+	 * if no durable message is being handled
+	 */
+	default Optional<String> messageKey() {
+		return Optional.empty();
+	}
 
 }

@@ -5,6 +5,7 @@
 
 package io.processhub.propagation;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -42,6 +43,21 @@ public interface Propagation {
 	 * @return the values by name
 	 */
 	Map<String, Object> capture();
+
+	/**
+	 * Return those of the values that go with what is stored: text, which can be read
+	 * after all nodes were down, and does not expire.
+	 * @return the values by their names
+	 */
+	default Map<String, String> captureTexts() {
+		Map<String, String> texts = new HashMap<>();
+		capture().forEach((name, value) -> {
+			if (value instanceof String text) {
+				texts.put(name, text);
+			}
+		});
+		return texts.isEmpty() ? Map.of() : texts;
+	}
 
 	/**
 	 * Give the calling thread the values of a sender.

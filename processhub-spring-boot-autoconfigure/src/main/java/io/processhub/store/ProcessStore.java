@@ -136,4 +136,35 @@ public interface ProcessStore {
 	 */
 	Map<Integer, Long> epochs(String hub, Collection<Integer> slots);
 
+	/**
+	 * List the processes that have not been removed, in the store's order of ids.
+	 * @param hub the hub id
+	 * @param prefix what their ids begin with, which may be empty
+	 * @param after the id to begin after, which is empty at first
+	 * @param limit how many to return at most
+	 * @return the processes
+	 */
+	default List<ListedProcess> list(String hub, String prefix, String after, int limit) {
+		throw new UnsupportedOperationException("This store cannot list its processes");
+	}
+
+	/**
+	 * Read the state of a process without taking it.
+	 * @param hub the hub id
+	 * @param id the process id
+	 * @return the state, {@link StoredState#NONE} if there is no such process
+	 */
+	default StoredState state(String hub, String id) {
+		throw new UnsupportedOperationException("This store cannot show states");
+	}
+
+	/**
+	 * Return the durable messages in this store. Does not block.
+	 * @return the messages
+	 * @throws UnsupportedOperationException if it cannot have any; says what to do
+	 */
+	default MessageStore messages() {
+		throw new UnsupportedOperationException("The ProcessStore of the application does not implement messages()");
+	}
+
 }

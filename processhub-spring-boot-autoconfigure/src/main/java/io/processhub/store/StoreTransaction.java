@@ -24,6 +24,17 @@ public interface StoreTransaction {
 	boolean save(String hub, StateSave save);
 
 	/**
+	 * Save a state and its messages as part of the transaction. Needed only if the store
+	 * has {@link ProcessStore#messages() messages}.
+	 * @param hub the hub id
+	 * @param commit the state and its messages
+	 * @return {@code false} if the entry has another epoch, or was removed
+	 */
+	default boolean saveWithMessages(String hub, StateCommit commit) {
+		throw new UnsupportedOperationException("This store has no messages");
+	}
+
+	/**
 	 * Return what becomes of what is saved in the transaction now. Called in the
 	 * transaction, before the state is saved.
 	 * @return completes when the transaction has ended, with whether that has committed:

@@ -98,4 +98,34 @@ public final class CallingProcesses {
 		}
 	}
 
+	/**
+	 * Return the stored process whose handler runs on the calling thread.
+	 * @return the process, or {@code null} if there is none
+	 * @throws io.processhub.ProcessUnavailableException if it was given up while the
+	 * handler ran
+	 */
+	public @Nullable StoredSender storedSender() {
+		Turn current = this.supervision.waits.present();
+		if (current == null || current.cell().type().form() == null) {
+			return null;
+		}
+		Cell cell = current.cell();
+		synchronized (cell) {
+			if (cell.phase() == CellPhase.Phase.GONE) {
+				throw this.supervision.unavailable(cell.id);
+			}
+			return (current.current() != null) ? StoredSender.of(cell) : null;
+		}
+	}
+
+	/**
+	 * Return whether the calling thread works on a process.
+	 * @param id the process id
+	 * @return whether it does
+	 */
+	public boolean isAt(String id) {
+		Turn current = this.supervision.waits.present();
+		return current != null && current.cell().id.equals(id);
+	}
+
 }

@@ -189,6 +189,10 @@ final class Cell extends CellEnding {
 		if (this.blocked || !anything || this.supervision.pulse.isStalled() || (gate != null && gate.isFull())) {
 			return Work.NONE;
 		}
+		if (gate != null && isDurableNext() && gate.isLastAtRisk()) {
+			// If its handler fails, that must not cost the calls before it
+			return Work.NONE;
+		}
 		return running.isRoleUntold() ? Work.TELL_ROLE : (isToBeCopied()) ? Work.COPY : Work.HANDLE;
 	}
 

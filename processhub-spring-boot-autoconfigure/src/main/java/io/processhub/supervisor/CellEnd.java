@@ -97,7 +97,8 @@ final class CellEnd {
 	/**
 	 * Hand on messages that are for another instance.
 	 */
-	static void displace(Cell cell, List<Envelope> messages) {
+	static void displace(Cell cell, List<Envelope> left) {
+		List<Envelope> messages = DurableDelivery.giveBack(left);
 		if (!messages.isEmpty()) {
 			cell.supervision.tell(cell.id, (listener) -> listener.displaced(cell.id, messages));
 		}

@@ -128,6 +128,15 @@ final class Gate {
 		return this.unsaved.size() + this.saving.size();
 	}
 
+	/**
+	 * Return whether the last message that was handled would be lost with the instance. A
+	 * durable one would come again.
+	 */
+	boolean isLastAtRisk() {
+		return !this.unsaved.isEmpty()
+				&& !(this.unsaved.get(this.unsaved.size() - 1).envelope() instanceof DurableDelivery);
+	}
+
 	boolean isFull() {
 		return size() >= CAPACITY;
 	}

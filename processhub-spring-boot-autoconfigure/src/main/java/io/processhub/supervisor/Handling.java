@@ -65,6 +65,10 @@ final class Handling {
 	 * to be left alone
 	 */
 	@Nullable Outcome run() {
+		if (this.envelope instanceof DurableDelivery delivery && !delivery.isFor(this.instance)) {
+			delivery.giveBack();
+			return Outcome.dropped(this.envelope);
+		}
 		Object message;
 		MessageHandler handler;
 		try {
@@ -141,6 +145,9 @@ final class Handling {
 			return Outcome.undeliverable(this.supervision, this.cell.id, this.envelope, ex);
 		}
 		try (scope) {
+			if (this.envelope instanceof DurableDelivery delivery) {
+				delivery.begin(this.cell);
+			}
 			return Outcome.handled(this.envelope,
 					handler.handle(this.instance.requiredTarget(), message, this.instance));
 		}
@@ -213,7 +220,11 @@ final class Handling {
 	 */
 	private void failed(Throwable error) {
 		ErrorPolicy policy = this.cell.type().onError();
-		if (policy == ErrorPolicy.RESTART || (policy == ErrorPolicy.REPLY && !this.envelope.isCall())) {
+		if (this.envelope instanceof DurableDelivery delivery && delivery.isPartOfState()) {
+			// The message comes again, so nothing that it has changed may stay
+			this.instance.rollBack(error);
+		}
+		else if (policy == ErrorPolicy.RESTART || (policy == ErrorPolicy.REPLY && !this.envelope.isCall())) {
 			if (!(this.envelope instanceof InstanceTimer)) {
 				this.instance.crashedOverMessage();
 			}

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,8 @@ final class Instance implements ProcessContext {
 	 * Whether it crashed over a message from outside, which is gone with it.
 	 */
 	private boolean overMessage;
+
+	private volatile boolean rolledBack;
 
 	private int checks;
 
@@ -257,6 +260,20 @@ final class Instance implements ProcessContext {
 		}
 	}
 
+	/**
+	 * Have the instance replaced by one with the last saved state, because the handler of
+	 * a durable message has failed.
+	 */
+	void rollBack(Throwable error) {
+		this.rolledBack = true;
+		crashedOverMessage();
+		crash(error);
+	}
+
+	boolean isRolledBack() {
+		return this.rolledBack;
+	}
+
 	void crashedOverMessage() {
 		this.overMessage = true;
 	}
@@ -346,6 +363,14 @@ final class Instance implements ProcessContext {
 	@Override
 	public ProcessReference self() {
 		return this.cell.supervision.references.apply(id());
+	}
+
+	@Override
+	public Optional<String> messageKey() {
+		synchronized (this.cell) {
+			return (this.cell.current() instanceof DurableDelivery delivery) ? Optional.of(delivery.key())
+					: Optional.empty();
+		}
 	}
 
 	@Override

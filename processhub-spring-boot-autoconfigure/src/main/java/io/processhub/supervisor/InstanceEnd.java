@@ -49,7 +49,13 @@ final class InstanceEnd {
 		}
 		keepState(crash);
 		Callbacks.destroy(this.instance, this.cell.type());
-		restart(crash, this.instance.hasCrashedOverMessage());
+		if (this.instance.isRolledBack()) {
+			// The message has pauses and a limit of its own, and others go on meanwhile
+			restart(this.cell.restartsSoFar(), Duration.ZERO);
+		}
+		else {
+			restart(crash, this.instance.hasCrashedOverMessage());
+		}
 	}
 
 	/**

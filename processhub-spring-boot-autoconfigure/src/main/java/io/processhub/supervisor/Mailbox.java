@@ -116,6 +116,10 @@ abstract class Mailbox {
 		return takeMessages(false);
 	}
 
+	final boolean isDurableNext() {
+		return this.head != null && this.head.envelope instanceof DurableDelivery;
+	}
+
 	/**
 	 * Take all messages out.
 	 * @param leavesTicks whether the ticks of timers stay, rather than being dropped

@@ -116,6 +116,9 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 			if (this.kind == Kind.SENT && this.value instanceof Runnable sending) {
 				sending.run();
 			}
+			else if (this.envelope instanceof DurableDelivery delivery) {
+				delivery.handled(this.error);
+			}
 			else if (this.envelope.isCall()) {
 				if (this.error != null) {
 					this.envelope.fail(this.error);

@@ -237,6 +237,16 @@ public final class ProcessSupervisor {
 	}
 
 	/**
+	 * Return the instance to read the durable messages of a process for.
+	 * @param id the process id
+	 * @return the instance, or {@code null} if none takes messages here at the moment
+	 */
+	public @Nullable Recipient recipient(String id) {
+		Cell cell = this.supervision.cells.get(id);
+		return (cell != null) ? Recipient.of(cell) : null;
+	}
+
+	/**
 	 * Return the processes that nobody has needed for so long that they are to sleep.
 	 * @return the ids
 	 */
@@ -366,7 +376,7 @@ public final class ProcessSupervisor {
 		}
 		this.supervision.cells.remove(id, cell);
 		batch.seal();
-		return messages;
+		return DurableDelivery.giveBack(messages);
 	}
 
 	/**

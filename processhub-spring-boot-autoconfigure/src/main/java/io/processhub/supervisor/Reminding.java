@@ -8,7 +8,6 @@ package io.processhub.supervisor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -89,21 +88,7 @@ final class Reminding implements Runnable {
 		Reminder reminder = Reminder.of(when, supervision.scheduler,
 				ReminderMessage.of(cell.type().form(), supervision.codec, message));
 		cell.type().readMessage(reminder, supervision.codec);
-		replace(instance, name, reminder.in(texts(supervision.propagation.capture())));
-	}
-
-	/**
-	 * Return what is to go with a reminder: text, which can be read after all nodes were
-	 * down, and does not expire.
-	 */
-	private static Map<String, String> texts(Map<String, Object> context) {
-		Map<String, String> texts = new HashMap<>();
-		context.forEach((name, value) -> {
-			if (value instanceof String text) {
-				texts.put(name, text);
-			}
-		});
-		return texts.isEmpty() ? Map.of() : texts;
+		replace(instance, name, reminder.in(supervision.propagation.captureTexts()));
 	}
 
 	static boolean cancel(Instance instance, String name) {

@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -166,7 +167,8 @@ final class RequestedSave {
 				this.number = gate.next();
 			}
 			this.reminders = this.cell.reminders();
-			Checkpoint taken = this.cell.checkpoint(state);
+			Checkpoint taken = this.cell.checkpoint(state)
+				.with((this.saving != null) ? this.saving.unsavedMessages() : List.of());
 			this.checkpoint = taken;
 			return taken;
 		}
@@ -175,6 +177,7 @@ final class RequestedSave {
 	private void saved(Checkpoint taken) {
 		this.cell.noteSaved(taken.state());
 		if (this.saving != null) {
+			this.saving.settle(taken.messages(), true);
 			synchronized (this.cell) {
 				this.saving.gate().saved(this.number, taken.state(), this.reminders);
 			}

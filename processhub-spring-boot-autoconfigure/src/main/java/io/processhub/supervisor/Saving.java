@@ -7,6 +7,7 @@ package io.processhub.supervisor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -16,8 +17,10 @@ import io.processhub.ProcessCallException;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.SafeLog;
+import io.processhub.store.MessageChange;
 import io.processhub.supervisor.state.Checkpoint;
 import io.processhub.supervisor.state.HandledCalls.Answer;
+import io.processhub.supervisor.state.UnsavedMessage;
 
 /**
  * Saves the state of a process after each change, and holds its answers back until that
@@ -33,6 +36,9 @@ final class Saving {
 	 * What waits. Guarded by the monitor of the cell.
 	 */
 	private final Gate gate = new Gate();
+
+	/// {@code null} until the process has sent or handled a durable message.
+	private volatile @Nullable UnsavedMessages messages;
 
 	Saving(Cell cell) {
 		this.cell = cell;
@@ -51,6 +57,31 @@ final class Saving {
 	 */
 	boolean isReady() {
 		return this.supervision.listener.savesStates(this.cell.type());
+	}
+
+	/**
+	 * Let the change of a durable message be committed with the next state, even if that
+	 * is the same.
+	 */
+	UnsavedMessage include(MessageChange change) {
+		synchronized (this.cell) {
+			UnsavedMessages unsaved = Objects.requireNonNullElseGet(this.messages, UnsavedMessages::new);
+			this.messages = unsaved;
+			this.gate.saveAgain();
+			return unsaved.add(change);
+		}
+	}
+
+	List<UnsavedMessage> unsavedMessages() {
+		UnsavedMessages unsaved = this.messages;
+		return (unsaved != null) ? unsaved.all() : List.of();
+	}
+
+	void settle(List<UnsavedMessage> settled, boolean committed) {
+		UnsavedMessages unsaved = this.messages;
+		if (unsaved != null) {
+			unsaved.settle(settled, committed);
+		}
 	}
 
 	/**
@@ -164,19 +195,21 @@ final class Saving {
 		Checkpoint checkpoint = null;
 		synchronized (this.cell) {
 			if (this.gate.save(state, this.cell.reminders()) && isReady()) {
-				checkpoint = this.cell.checkpoint(state);
+				checkpoint = this.cell.checkpoint(state).with(unsavedMessages());
 			}
 		}
 		if (checkpoint == null) {
 			saved(state);
 			return;
 		}
+		List<UnsavedMessage> committing = checkpoint.messages();
 		send(checkpoint).whenComplete((done, failure) -> {
 			if (failure != null) {
 				refused(failure);
 			}
 			else {
 				this.cell.noteSaved(state);
+				settle(committing, true);
 				saved(state);
 			}
 		});
@@ -244,6 +277,15 @@ final class Saving {
 		synchronized (this.cell) {
 			lost = this.gate.takeUnsaved();
 		}
+		settle(unsavedMessages(), false);
+		// Unless another message is to blame, these may bring the next instance to the
+		// same end
+		Throwable blame = this.cell.requiredInstance().hasCrashedOverMessage() ? null : crash;
+		for (Outcome outcome : lost) {
+			if (blame != null && outcome.envelope() instanceof DurableDelivery delivery) {
+				delivery.handled(blame);
+			}
+		}
 		fail(lost, "it crashed before its state was saved, and what the message has changed is lost: "
 				+ ErrorText.of((crash != null) ? crash : new IllegalStateException("unknown")), crash);
 	}
@@ -257,7 +299,10 @@ final class Saving {
 		synchronized (this.cell) {
 			left = this.gate.takeAll();
 		}
-		if (regular) {
+		List<UnsavedMessage> unsaved = unsavedMessages();
+		settle(unsaved, false);
+		// The state ends with the process, but an answer would promise the messages
+		if (regular && unsaved.isEmpty()) {
 			left.forEach((outcome) -> outcome.answer(this.supervision, this.cell.id));
 			return;
 		}
@@ -276,7 +321,8 @@ final class Saving {
 	private void fail(List<Outcome> outcomes, String why, @Nullable Throwable cause) {
 		for (Outcome outcome : outcomes) {
 			try {
-				if (outcome.envelope().isCall() && !outcome.isSent()) {
+				if ((outcome.envelope().isCall() || outcome.envelope() instanceof DurableDelivery)
+						&& !outcome.isSent()) {
 					outcome.envelope().fail(unavailable(why, cause));
 				}
 			}

@@ -33,6 +33,7 @@ import io.processhub.engine.HubEngineStrategies;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.time.HubScheduler;
@@ -50,6 +51,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	private final Random random = new Random(1);
 
 	private final ProcessStore store;
+
+	private final @Nullable MessagePolicy messages;
 
 	private final Work work;
 
@@ -81,8 +84,9 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 * @param store the store of processes that survive all nodes
 	 */
 	InMemoryEngineFactory(Work work, HubScheduler scheduler, HubObservations observations, Propagation propagation,
-			List<String> deserializationAllowed, @Nullable ClassLoader classLoader, boolean virtual,
-			ProcessStore store) {
+			List<String> deserializationAllowed, @Nullable ClassLoader classLoader, boolean virtual, ProcessStore store,
+			@Nullable MessagePolicy messages) {
+		this.messages = messages;
 		this.store = store;
 		this.work = work;
 		this.scheduler = work.count(scheduler);
@@ -117,7 +121,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	private HubEnginePorts ports(InMemoryMember member, PayloadCodec codec) {
 		return new HubEnginePorts(member, member, member, member, codec, this.scheduler, this.executor, this.executor,
 				this.loopThreads, this.random, LoadSource.IDLE, HubMonitor.NONE, this.observations, this.propagation,
-				this.executor, new HubEngineStore(this.store, this.executor));
+				this.executor, new HubEngineStore(this.store, this.executor, this.messages));
 	}
 
 	/**
@@ -136,7 +140,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		Instant now = Instant.ofEpochMilli(this.scheduler.currentTimeMillis());
 		return this.hubs.values()
 			.stream()
-			.anyMatch((hub) -> hub.hasSleepers() && !this.store.due(hub.id(), now, 1).isEmpty());
+			.anyMatch((hub) -> (hub.hasSleepers() && !this.store.due(hub.id(), now, 1).isEmpty())
+					|| (this.store instanceof InMemoryProcessStore inMemory && inMemory.hasDueMessages(hub.id(), now)));
 	}
 
 	Work work() {

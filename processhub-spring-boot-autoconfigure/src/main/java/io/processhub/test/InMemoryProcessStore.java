@@ -5,8 +5,6 @@
 
 package io.processhub.test;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +18,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.store.ListedProcess;
+import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -40,12 +42,15 @@ public class InMemoryProcessStore implements ProcessStore {
 
 	private final Map<String, Map<String, Entry>> hubs = new HashMap<>();
 
+	private @Nullable InMemoryMessageStore messages;
+
 	/**
 	 * Forget all processes of a hub.
 	 * @param hub the id of the hub
 	 */
 	public synchronized void clear(String hub) {
 		this.hubs.remove(hub);
+		messageStore().clear(hub);
 	}
 
 	private Map<String, Entry> entries(String hub) {
@@ -86,6 +91,7 @@ public class InMemoryProcessStore implements ProcessStore {
 				entry.epoch = request.epoch();
 				entry.incarnation = request.incarnation();
 				entry.node = request.node();
+				entry.changedAt = Instant.now();
 				entry.spec = request.spec();
 			}
 			if (taken && copy != null && late) {
@@ -100,12 +106,12 @@ public class InMemoryProcessStore implements ProcessStore {
 
 	@Override
 	public synchronized List<Boolean> save(String hub, List<StateSave> saves) {
-		List<Boolean> saved = new ArrayList<>();
-		for (StateSave save : saves) {
-			Entry entry = entries(hub).get(save.id());
-			saved.add(entry != null && entry.save(save));
-		}
-		return saved;
+		return saves.stream().map((save) -> write(hub, save)).toList();
+	}
+
+	synchronized boolean write(String hub, StateSave save) {
+		Entry entry = entries(hub).get(save.id());
+		return entry != null && entry.save(save);
 	}
 
 	synchronized boolean accepts(String hub, StateSave save) {
@@ -150,6 +156,7 @@ public class InMemoryProcessStore implements ProcessStore {
 			if (entry != null && fits) {
 				entry.asleep = true;
 				entry.wakeAt = request.wakeAt();
+				entry.changedAt = Instant.now();
 			}
 			asleep.add(fits);
 		}
@@ -210,6 +217,45 @@ public class InMemoryProcessStore implements ProcessStore {
 		return epochs;
 	}
 
+	@Override
+	public synchronized List<ListedProcess> list(String hub, String prefix, String after, int limit) {
+		return entries(hub).values()
+			.stream()
+			.filter((entry) -> !entry.removed && entry.request.id().startsWith(prefix)
+					&& entry.request.id().compareTo(after) > 0)
+			.limit(limit)
+			.map((entry) -> new ListedProcess(entry.process(), entry.asleep, entry.wakeAt,
+					entry.asleep ? null : entry.state.calls(), entry.changedAt))
+			.toList();
+	}
+
+	@Override
+	public synchronized StoredState state(String hub, String id) {
+		Entry entry = entries(hub).get(id);
+		return (entry != null) ? entry.state : StoredState.NONE;
+	}
+
+	@Override
+	public MessageStore messages() {
+		return messageStore();
+	}
+
+	private synchronized InMemoryMessageStore messageStore() {
+		if (this.messages == null) {
+			this.messages = new InMemoryMessageStore(this);
+		}
+		return this.messages;
+	}
+
+	boolean hasDueMessages(String hub, Instant now) {
+		return messageStore().hasDue(hub, now);
+	}
+
+	synchronized long revision(String hub, String id) {
+		Entry entry = entries(hub).get(id);
+		return (entry != null) ? entry.revision : 0;
+	}
+
 	private static final class Entry {
 
 		private final TakeRequest request;
@@ -233,6 +279,8 @@ public class InMemoryProcessStore implements ProcessStore {
 		private boolean removed;
 
 		private long removedAt;
+
+		private Instant changedAt = Instant.now();
 
 		/**
 		 * The processes of the same id that were removed before.
@@ -266,6 +314,7 @@ public class InMemoryProcessStore implements ProcessStore {
 			if (fits && this.revision <= save.revision()) {
 				this.state = save.state();
 				this.revision = save.revision();
+				this.changedAt = Instant.now();
 			}
 			return fits;
 		}

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
+import io.processhub.store.MessageTransaction;
+import io.processhub.store.NewMessage;
+import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreTransaction;
 import io.processhub.store.jdbc.TransactionEnd;
@@ -20,7 +23,7 @@ import io.processhub.store.jdbc.TransactionEnd;
  * A transaction of the application, whichever database it is on. The store gets the state
  * when it commits.
  */
-final class InMemoryTransaction implements StoreTransaction {
+final class InMemoryTransaction implements StoreTransaction, MessageTransaction {
 
 	private static final boolean AVAILABLE = ClassUtils.isPresent(
 			"org.springframework.transaction.support.TransactionSynchronization",
@@ -46,6 +49,24 @@ final class InMemoryTransaction implements StoreTransaction {
 	public boolean save(String hub, StateSave save) {
 		this.save = () -> this.store.save(hub, List.of(save));
 		return this.store.accepts(hub, save);
+	}
+
+	@Override
+	public boolean saveWithMessages(String hub, StateCommit commit) {
+		this.save = () -> this.store.messages().save(hub, List.of(commit));
+		return this.store.accepts(hub, commit.save());
+	}
+
+	@Override
+	public CompletionStage<Boolean> add(String hub, NewMessage message) {
+		InMemoryTransaction part = new InMemoryTransaction(this.store);
+		part.save = () -> this.store.messages().add(hub, List.of(message));
+		return part.end();
+	}
+
+	@Override
+	public void enlist(Participant participant) {
+		TransactionEnd.enlist(participant);
 	}
 
 	@Override

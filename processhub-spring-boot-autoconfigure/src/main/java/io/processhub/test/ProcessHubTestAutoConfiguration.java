@@ -16,9 +16,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.thread.Threading;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -28,6 +28,7 @@ import io.processhub.core.ProcessHubs;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.time.HubScheduler;
 
@@ -60,7 +61,8 @@ public final class ProcessHubTestAutoConfiguration {
 			Propagation propagation, ProcessStore store) {
 		return new InMemoryEngineFactory(work, scheduler, observations.getIfAvailable(() -> HubObservations.NONE),
 				propagation, deserializationAllowed(environment, beanFactory), resourceLoader.getClassLoader(),
-				Threading.VIRTUAL.isActive(environment), store);
+				Threading.VIRTUAL.isActive(environment), store,
+				beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable());
 	}
 
 	private static List<String> deserializationAllowed(Environment environment, BeanFactory beanFactory) {

@@ -46,7 +46,7 @@ public final class LoopbackCluster {
 			.withPropertyValues(properties(index));
 	}
 
-	private String[] properties(int index) {
+	public String[] properties(int index) {
 		return new String[] { "processhub.cluster.name=" + this.name, "processhub.cluster.port=" + (this.port + index),
 				"processhub.cluster.port-auto-increment=false",
 				"processhub.cluster.members=127.0.0.1:%d,127.0.0.1:%d".formatted(this.port, this.port + 1) };

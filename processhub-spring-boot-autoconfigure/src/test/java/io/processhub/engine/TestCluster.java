@@ -405,7 +405,7 @@ final class TestCluster {
 					if (!member.dead) {
 						task.run();
 					}
-				})));
+				}), null));
 		Map<String, ProcessType> types = new LinkedHashMap<>();
 		this.types.apply(member.name).forEach((name) -> types.put(name, this.typeChange.apply(type(member, name))));
 		return new HubEngine(this.settingsChange.apply(settings()), new HubEngineStrategies(this.distribution.get(),

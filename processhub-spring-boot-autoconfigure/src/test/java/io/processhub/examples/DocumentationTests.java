@@ -34,8 +34,8 @@ class DocumentationTests {
 			Path.of("src/test/resources/io/processhub/examples"));
 
 	@ParameterizedTest
-	@ValueSource(strings = { "../README.md", "getting-started.md", "hooks.md", "many-hubs.md", "messages.md",
-			"on-demand.md", "processes.md", "testing.md", "tracing.md", "web.md" })
+	@ValueSource(strings = { "../README.md", "durable-messages.md", "getting-started.md", "hooks.md", "many-hubs.md",
+			"messages.md", "on-demand.md", "processes.md", "testing.md", "tracing.md", "web.md" })
 	void snippetsAreFromExamples(String guide) throws IOException {
 		List<String> snippets = SNIPPET.matcher(Files.readString(Path.of("../docs", guide)))
 			.results()

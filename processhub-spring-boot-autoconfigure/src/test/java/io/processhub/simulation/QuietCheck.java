@@ -5,20 +5,20 @@
 
 package io.processhub.simulation;
 
-import java.util.HashSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.ProcessInstance;
 import io.processhub.ProcessInfo;
+import io.processhub.ProcessInstance;
 import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
 
@@ -59,6 +59,7 @@ final class QuietCheck {
 		Map<String, ProcessRecord> directory = this.cluster.directory();
 		Violation problem = lost(directory.values().stream().map(ProcessRecord::process).collect(Collectors.toSet()));
 		problem = (problem != null) ? problem : this.workload.rooms().problem(directory);
+		problem = (problem != null) ? problem : this.cluster.accounts().problem();
 		problem = (problem != null) ? problem : running(directory);
 		problem = (problem != null) ? problem : replicas(directory);
 		for (SimulatedMember member : this.cluster.members()) {
@@ -75,6 +76,7 @@ final class QuietCheck {
 		}
 		Set<String> risen = new TreeSet<>(present);
 		risen.removeIf(Rooms::isOwn);
+		risen.removeIf((id) -> id.startsWith(Accounts.TYPE));
 		risen.removeAll(this.workload.acknowledged());
 		risen.removeAll(this.workload.unclear());
 		return risen.isEmpty() ? null

@@ -220,7 +220,7 @@ final class Rooms {
 					&& ledger.timesHandled(reminder.getKey()) == 0)
 			.map(Map.Entry::getKey)
 			.toList();
-		return missed.isEmpty() ? null : new Violation("D7", "reminders that never came: " + missed);
+		return missed.isEmpty() ? null : new Violation("D3", "reminders that never came: " + missed);
 	}
 
 	/**

@@ -55,6 +55,8 @@ final class SimulatedCluster {
 
 	private final SimulatedStore store;
 
+	private final Accounts accounts = new Accounts(this);
+
 	private final Ledger ledger;
 
 	private final Map<Integer, SimulatedMember> members = new LinkedHashMap<>();
@@ -128,6 +130,10 @@ final class SimulatedCluster {
 	 */
 	SimulatedBoard board() {
 		return this.board;
+	}
+
+	Accounts accounts() {
+		return this.accounts;
 	}
 
 	SimulatedStore store() {

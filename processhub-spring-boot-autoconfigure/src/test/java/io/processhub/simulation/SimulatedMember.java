@@ -28,10 +28,10 @@ import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.Membership;
 import io.processhub.cluster.Messaging;
 import io.processhub.cluster.Registration;
-import io.processhub.core.ProcessHubTemplate;
-import io.processhub.directory.Slot;
 import io.processhub.cluster.direct.DirectMessaging;
 import io.processhub.cluster.direct.DirectSettings;
+import io.processhub.core.ProcessHubTemplate;
+import io.processhub.directory.Slot;
 import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineStore;
@@ -146,7 +146,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 		HubEnginePorts ports = new HubEnginePorts(this, directories.apply(this.directory),
 				(this.messaging != null) ? this.messaging : this, this, cluster.codec(), this, executor, executor,
 				Thread::new, random, LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE, executor,
-				new HubEngineStore(cluster.store(), (task) -> later(this.world.nanosBetween(500, 20_000), task)));
+				new HubEngineStore(cluster.store(), (task) -> later(this.world.nanosBetween(500, 20_000), task),
+						cluster.plan().hasAccounts() ? Accounts.POLICY : null));
 		this.engine = cluster.plan().engine(this, ports);
 		this.template = new ProcessHubTemplate(this.engine);
 	}

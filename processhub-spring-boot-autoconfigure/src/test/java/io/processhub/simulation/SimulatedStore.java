@@ -5,17 +5,23 @@
 
 package io.processhub.simulation;
 
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 
+import org.springframework.util.ReflectionUtils;
+
 import io.processhub.directory.Slots;
+import io.processhub.store.MessageStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
+import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
+import io.processhub.store.UncertainCommitException;
 import io.processhub.test.InMemoryProcessStore;
 
 /**
@@ -98,6 +104,51 @@ class SimulatedStore extends InMemoryProcessStore {
 			super.remove(hub, requests);
 			return true;
 		});
+	}
+
+	/**
+	 * Return the messages, without failures.
+	 */
+	MessageStore reliableMessages() {
+		return super.messages();
+	}
+
+	@Override
+	public MessageStore messages() {
+		return (MessageStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { MessageStore.class },
+				(proxy, method, arguments) -> {
+					Supplier<Object> request = () -> ReflectionUtils.invokeMethod(method, reliableMessages(),
+							arguments);
+					return switch (method.getName()) {
+						case "transaction" -> null;
+						case "add" -> addMaybe(request);
+						case "save" ->
+							saveMaybe(((List<?>) arguments[1]).stream().map(StateCommit.class::cast).toList());
+						default -> maybe(request);
+					};
+				});
+	}
+
+	private Object addMaybe(Supplier<Object> request) {
+		maybe(() -> true);
+		try {
+			return maybe(request);
+		}
+		catch (IllegalStateException ex) {
+			throw new UncertainCommitException(ex);
+		}
+	}
+
+	private List<Boolean> saveMaybe(List<StateCommit> commits) {
+		if (this.world.chance(FAILURES)) {
+			this.world.at(this.world.between(0, 8_000_000), () -> commit(commits));
+			throw new IllegalStateException("The commit is still on its way");
+		}
+		return maybe(() -> commit(commits));
+	}
+
+	List<Boolean> commit(List<StateCommit> commits) {
+		return reliableMessages().save(HUB, commits);
 	}
 
 }

@@ -8,6 +8,7 @@ package io.processhub.simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
@@ -134,6 +135,13 @@ class SimulationPlan {
 	}
 
 	/**
+	 * Return whether there are {@link Accounts}, too.
+	 */
+	boolean hasAccounts() {
+		return false;
+	}
+
+	/**
 	 * Return whether there are processes that start when they are called, sleep when they
 	 * are idle and remind themselves, sets that are declared, and moves by hand.
 	 */
@@ -180,7 +188,11 @@ class SimulationPlan {
 		ProcessType type = new ProcessType(TYPE, RestartPolicy.PERMANENT, null, null, factory, handlers(member));
 		ProcessType kept = type.durable(durability(member.name())).storedAs(FORM);
 		OnDemand onDemand = hasRooms() ? new OnDemand(Rooms.PATTERN, Duration.ofSeconds(2)) : null;
-		return new HubEngine(settings(member.name()), strategies(), ports, Map.of(TYPE, kept.startedBy(onDemand)));
+		Map<String, ProcessType> types = new TreeMap<>(Map.of(TYPE, kept.startedBy(onDemand)));
+		if (hasAccounts()) {
+			types.put(Accounts.TYPE, member.cluster().accounts().type(member));
+		}
+		return new HubEngine(settings(member.name()), strategies(), ports, types);
 	}
 
 	HubEngineStrategies strategies() {

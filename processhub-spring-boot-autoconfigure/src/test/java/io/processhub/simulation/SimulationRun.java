@@ -82,6 +82,9 @@ final class SimulationRun {
 		if (this.cluster.plan().hasOutages()) {
 			outages(begin + 60_000);
 		}
+		if (this.cluster.plan().hasAccounts()) {
+			this.cluster.accounts().payUntil(begin + 60_000);
+		}
 		int restart = this.cluster.plan().isStored() ? this.course.actions().size() * 2 / 3 : -1;
 		for (Action action : this.course.actions()) {
 			advance(begin + action.millis());

@@ -17,12 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.processhub.annotation.Durability;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Random courses of events over a simulated cluster, for some {@link Seeds}.
@@ -136,6 +137,19 @@ class SimulationTests {
 			boolean hasRooms() {
 				return true;
 			}
+
+			@Override
+			boolean hasOutages() {
+				return outages;
+			}
+
+		}, seeds() / 4);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void invariantsHoldWithDurableMessages(boolean outages) {
+		checkInvariants(new AccountsPlan() {
 
 			@Override
 			boolean hasOutages() {

@@ -5,13 +5,13 @@
 
 package io.processhub.test;
 
-import io.processhub.contract.ProcessStoreContract;
+import io.processhub.contract.MessageStoreContract;
 import io.processhub.store.ProcessStore;
 
 /**
  * Tests for the store that other tests use.
  */
-class InMemoryProcessStoreTests extends ProcessStoreContract {
+class InMemoryProcessStoreTests extends MessageStoreContract {
 
 	private final InMemoryProcessStore store = new InMemoryProcessStore();
 

@@ -88,7 +88,27 @@ final class JdbcStores {
 					+ "it, and other nodes do not see them. That is for tests only; otherwise set 'spring.datasource.url'");
 		}
 		flushAtCommit(jdbc);
-		return new JdbcProcessStore(connections, dataSource, properties.tablePrefix(), clock);
+		return new JdbcProcessStore(connections, dataSource, properties.tablePrefix(), clock,
+				whyNoMessages(dataSource, properties));
+	}
+
+	/**
+	 * An application that sends no durable messages starts without their table.
+	 */
+	private static @Nullable String whyNoMessages(DataSource dataSource, StoreProperties.Jdbc properties) {
+		String table = properties.tablePrefix() + "MESSAGE";
+		try {
+			new JdbcTemplate(dataSource).queryForList("SELECT ID, MESSAGE_KEY FROM " + table + " WHERE 1 = 0");
+			return null;
+		}
+		catch (BadSqlGrammarException ex) {
+			String reason = ("The table %s is missing, or cannot be read. Create it with the script %s, or set '%s' to "
+					+ "'always', and start again. The database says: %s")
+				.formatted(table, ProcessStoreSchema.messagesScript(dataSource, properties), INITIALIZE,
+						ErrorText.rootMessage(ex).lines().findFirst().orElse(""));
+			logger.warn("This node can neither send nor handle durable messages. " + reason);
+			return reason;
+		}
 	}
 
 	private static InvalidHubPropertyException unusable(String table, DataAccessException error,

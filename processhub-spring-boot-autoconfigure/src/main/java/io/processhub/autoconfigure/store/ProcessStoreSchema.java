@@ -32,7 +32,7 @@ import org.springframework.util.StringUtils;
 import io.processhub.autoconfigure.StoreProperties;
 
 /**
- * Creates the table of the store, unless it is there.
+ * Creates the tables of the store, unless they are there.
  */
 final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 
@@ -41,7 +41,9 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	/**
 	 * The name of the table, or the beginning of those of its indexes.
 	 */
-	private static final Pattern NAMES = Pattern.compile(DEFAULT_PREFIX + "(PROCESS\\b)?");
+	private static final Pattern NAMES = Pattern.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b)?");
+
+	private static final String MESSAGES = "classpath:io/processhub/store/jdbc/messages-@@platform@@.sql";
 
 	private final String tablePrefix;
 
@@ -59,14 +61,33 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	private static DatabaseInitializationSettings settings(DataSource dataSource, StoreProperties.Jdbc properties) {
 		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
 		settings.setMode(DatabaseInitializationMode.valueOf(properties.initializeSchema().name()));
+		settings.setSchemaLocations(List.of(resolve(dataSource, properties, properties.schema()),
+				"optional:" + messagesScript(dataSource, properties)));
+		return settings;
+	}
+
+	/**
+	 * Return the location of the script for the table of messages, which only some
+	 * databases have.
+	 */
+	static String messagesScript(DataSource dataSource, StoreProperties.Jdbc properties) {
+		try {
+			return resolve(dataSource, properties, MESSAGES);
+		}
+		catch (IllegalStateException ex) {
+			// Spring Boot does not know the database
+			return MESSAGES;
+		}
+	}
+
+	private static String resolve(DataSource dataSource, StoreProperties.Jdbc properties, String location) {
 		PlatformPlaceholderDatabaseDriverResolver resolver = new PlatformPlaceholderDatabaseDriverResolver();
 		if (isMariadb(dataSource)) {
 			resolver = resolver.withDriverPlatform(DatabaseDriver.MYSQL, DatabaseDriver.MARIADB.getId());
 		}
-		settings.setSchemaLocations(StringUtils.hasText(properties.platform())
-				? resolver.resolveAll(properties.platform(), properties.schema())
-				: resolver.resolveAll(dataSource, properties.schema()));
-		return settings;
+		return (StringUtils.hasText(properties.platform()) ? resolver.resolveAll(properties.platform(), location)
+				: resolver.resolveAll(dataSource, location))
+			.get(0);
 	}
 
 	/**

@@ -141,7 +141,7 @@ public final class SpecReader {
 		return new ChildMapping(this.context, this.nodes, this.distribution, nodes);
 	}
 
-	void checkId(@Nullable String id) {
+	public void checkId(@Nullable String id) {
 		if (id == null || id.isBlank()) {
 			throw invalid(id, "A process id must not be " + ((id == null) ? "null" : "empty"));
 		}

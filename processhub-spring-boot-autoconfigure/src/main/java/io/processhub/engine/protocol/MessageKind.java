@@ -103,7 +103,10 @@ public enum MessageKind {
 	PIN,
 
 	/** Take no processes, or take them again; the answer says how far that is. */
-	DRAIN;
+	DRAIN,
+
+	/** Durable messages wait for processes of the receiver. */
+	NOTICE;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -24,7 +24,12 @@ public final class Protocol {
 	/**
 	 * The version that this node speaks.
 	 */
-	public static final int NEWEST = 2;
+	public static final int NEWEST = 3;
+
+	/**
+	 * The version from which nodes give each other notice of durable messages.
+	 */
+	public static final int DURABLE_MESSAGES = 3;
 
 	private Protocol() {
 	}

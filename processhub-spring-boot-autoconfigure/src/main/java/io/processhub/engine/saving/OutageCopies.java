@@ -227,6 +227,10 @@ public final class OutageCopies {
 			if (save == process.lastCopied || this.pending.get(process.id) != process) {
 				return;
 			}
+			// A copy would count without its durable messages
+			if (!save.state().messages().isEmpty()) {
+				return;
+			}
 			process.lastCopied = save;
 			Assignment assignment = process.assignment.get();
 			process.token = (assignment != null) ? assignment.token() : process.token;

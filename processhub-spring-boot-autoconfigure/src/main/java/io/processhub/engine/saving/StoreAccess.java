@@ -49,6 +49,8 @@ public final class StoreAccess {
 
 	private final Executor executor;
 
+	private final OpenCommits commits = new OpenCommits();
+
 	private boolean watching;
 
 	private boolean told;
@@ -71,6 +73,10 @@ public final class StoreAccess {
 		this.context = context;
 		this.store = store;
 		this.executor = executor;
+	}
+
+	OpenCommits commits() {
+		return this.commits;
 	}
 
 	boolean isThere() {
@@ -207,7 +213,7 @@ public final class StoreAccess {
 	 * @param <T> the type of the answer
 	 */
 	@FunctionalInterface
-	interface Request<T extends @Nullable Object> {
+	public interface Request<T extends @Nullable Object> {
 
 		T ask(ProcessStore store);
 

@@ -92,6 +92,20 @@ public final class StoreRequests {
 		return repeat(() -> attempt(entries, request, ofEntry(refused)), Long.MAX_VALUE);
 	}
 
+	OpenCommits commits() {
+		return this.store.commits();
+	}
+
+	/**
+	 * Ask the store once, for somebody who waits.
+	 * @param <T> the type of the answer
+	 * @param request the request
+	 * @return fails with a {@link ProcessUnavailableException} if the store does
+	 */
+	public <T> CompletionStage<T> forCaller(StoreAccess.Request<T> request) {
+		return attempt(request).exceptionally(this::unavailable);
+	}
+
 	/**
 	 * Remove processes from the store, however long that takes.
 	 * @return completes when the store has done so, but for entries that it refuses
@@ -111,13 +125,13 @@ public final class StoreRequests {
 			StoreAccess.EntryRequest<E, T> request, List<T> refused) {
 		return repeat(() -> attempt(entries, request, ofEntry(refused)),
 				this.context.now() + CALLERS_PATIENCE.toNanos())
-			.exceptionally((failure) -> {
-				Throwable cause = FailureCode.unwrap(failure);
-				throw new ProcessUnavailableException(this.context.hubId(), null,
-						"The process store of hub '%s' has failed: %s".formatted(this.context.hubId(),
-								ErrorText.message(cause)),
-						cause);
-			});
+			.exceptionally(this::unavailable);
+	}
+
+	private <T> T unavailable(Throwable failure) {
+		Throwable cause = FailureCode.unwrap(failure);
+		throw new ProcessUnavailableException(this.context.hubId(), null, "The process store of hub '%s' has failed: %s"
+			.formatted(this.context.hubId(), ErrorText.message(cause)), cause);
 	}
 
 	/**
@@ -151,7 +165,7 @@ public final class StoreRequests {
 	/**
 	 * Ask the store once.
 	 */
-	<T extends @Nullable Object> CompletionStage<T> attempt(StoreAccess.Request<T> request) {
+	public <T extends @Nullable Object> CompletionStage<T> attempt(StoreAccess.Request<T> request) {
 		return attempt(() -> this.store.ask(request));
 	}
 

@@ -27,6 +27,8 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubMonitor;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.store.StoreTransaction;
@@ -124,7 +126,7 @@ public final class StoreWriter {
 	 */
 	public CompletionStage<Void> save(String id, Supplier<@Nullable Assignment> assignment, Checkpoint state,
 			long revision) {
-		Save save = new Save(id, assignment, revision, state, new CompletableFuture<>());
+		Save save = new Save(id, assignment, revision, state, changes(state, revision), new CompletableFuture<>());
 		synchronized (this) {
 			this.waiting.add(save);
 		}
@@ -144,14 +146,19 @@ public final class StoreWriter {
 
 	private void writeNext() {
 		List<Save> saves = new ArrayList<>();
-		List<StateSave> states = new ArrayList<>();
+		List<StateCommit> states = new ArrayList<>();
 		synchronized (this) {
 			while (!this.waiting.isEmpty() && saves.size() < this.batch) {
 				Save save = this.waiting.remove();
 				Assignment assignment = save.assignment().get();
 				if (assignment != null) {
 					saves.add(save);
-					states.add(new StateSave(save.id(), assignment.epoch(), save.revision(), stored(save.state())));
+					StateSave state = new StateSave(save.id(), assignment.epoch(), save.revision(),
+							stored(save.state()));
+					states.add(new StateCommit(state, save.changes()));
+					if (!save.changes().isEmpty()) {
+						this.store.commits().begin(state);
+					}
 				}
 			}
 		}
@@ -187,15 +194,14 @@ public final class StoreWriter {
 				: new StoredState(1, null, state.calls());
 	}
 
-	private @Nullable Throwable write(List<Save> saves, List<StateSave> states) {
+	private @Nullable Throwable write(List<Save> saves, List<StateCommit> states) {
 		long began = this.context.now();
-		Map<StateSave, StoreRefusedException> refused = new IdentityHashMap<>();
+		Map<StateCommit, StoreRefusedException> refused = new IdentityHashMap<>();
 		try {
-			List<Boolean> saved = this.store.ask(states, (store, some) -> store.save(this.context.hubId(), some),
-					(state, refusal) -> {
-						refused.put(state, refusal);
-						return List.of(false);
-					});
+			List<Boolean> saved = this.store.ask(states, this::commit, (state, refusal) -> {
+				refused.put(state, refusal);
+				return List.of(false);
+			});
 			this.context.background().execute(() -> finish(saves, saved, states.stream().map(refused::get).toList()));
 			return null;
 		}
@@ -206,6 +212,20 @@ public final class StoreWriter {
 				.formatted(this.context.hubId(), saves.size(), saves.get(0).id(), ErrorText.withRoot(ex)));
 			return ex;
 		}
+	}
+
+	private List<Boolean> commit(ProcessStore store, List<StateCommit> commits) {
+		String hub = this.context.hubId();
+		List<StateSave> states = commits.stream().map(StateCommit::save).toList();
+		List<Boolean> saved = commits.stream().allMatch((commit) -> commit.changes().isEmpty())
+				? store.save(hub, states) : store.messages().save(hub, commits);
+		states.forEach(this.store.commits()::end);
+		return saved;
+	}
+
+	private static List<StateCommit.Change> changes(Checkpoint state, long revision) {
+		return state.messages().isEmpty() ? List.of()
+				: state.messages().stream().map((message) -> message.with(revision)).toList();
 	}
 
 	private void finish(List<Save> saves, List<Boolean> saved, List<@Nullable StoreRefusedException> refused) {
@@ -250,6 +270,8 @@ public final class StoreWriter {
 
 		private String id = "";
 
+		private @Nullable StateSave written;
+
 		Joined(StoreTransaction transaction) {
 			this.transaction = transaction;
 		}
@@ -258,10 +280,8 @@ public final class StoreWriter {
 		public void save(String id, @Nullable Assignment assignment, Checkpoint state) {
 			this.id = id;
 			String hub = StoreWriter.this.context.hubId();
-			StoredState stored = stored(state);
-			boolean saved = assignment != null
-					&& this.transaction.save(hub, new StateSave(id, assignment.epoch(), nextRevision(), stored));
-			if (!saved) {
+			if (assignment == null
+					|| !save(hub, new StateSave(id, assignment.epoch(), nextRevision(), stored(state)), state)) {
 				StoreWriter.this.context.background().execute(() -> fence(id));
 				throw new ProcessUnavailableException(hub, id,
 						"The state of process '%s' of hub '%s' cannot be saved: another node has taken the process"
@@ -269,12 +289,23 @@ public final class StoreWriter {
 			}
 		}
 
+		private boolean save(String hub, StateSave save, Checkpoint state) {
+			this.written = save;
+			// The transaction may have messages of its own
+			StoreWriter.this.store.commits().begin(save);
+			return state.messages().isEmpty() ? this.transaction.save(hub, save)
+					: this.transaction.saveWithMessages(hub, new StateCommit(save, changes(state, save.revision())));
+		}
+
 		@Override
 		public CompletionStage<Boolean> end() {
 			return this.transaction.end().whenComplete((committed, failure) -> {
+				if (failure == null && this.written != null) {
+					StoreWriter.this.store.commits().end(this.written);
+				}
 				if (failure != null && !this.id.isEmpty()) {
 					// Only the store knows what the next instance begins with
-					StoreWriter.this.context.background().execute(() -> fence(this.id));
+					fence(this.id);
 				}
 			});
 		}
@@ -285,7 +316,7 @@ public final class StoreWriter {
 	 * A state that waits.
 	 */
 	private record Save(String id, Supplier<@Nullable Assignment> assignment, long revision, Checkpoint state,
-			CompletableFuture<Void> done) {
+			List<StateCommit.Change> changes, CompletableFuture<Void> done) {
 
 	}
 

@@ -11,10 +11,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -145,19 +147,23 @@ public final class StoredProcesses {
 
 	private CompletionStage<?> take(List<Activation> batch, Taken taken) {
 		List<Activation> wanted = batch.stream().filter(this::isWanted).toList();
+		Set<String> unsettled = wanted.stream()
+			.filter((each) -> this.store.commits().mayLand(each.spec().id(), each.epoch()))
+			.map((each) -> each.spec().id())
+			.collect(Collectors.toSet());
 		return this.ended.remove().thenCompose((removed) -> this.taker.take(wanted)).handle((answers, failure) -> {
 			if (failure != null) {
 				return this.context.after(RETRY_DELAY, () -> take(batch, taken));
 			}
 			synchronized (taken) {
-				answers.forEach((answer) -> taken(answer, taken));
+				answers.forEach((answer) -> taken(answer, unsettled, taken));
 				batch.stream().filter((each) -> !wanted.contains(each)).forEach((each) -> unwanted(each, taken));
 			}
 			return CompletableFuture.completedStage(null);
 		}).thenCompose((stage) -> stage);
 	}
 
-	private void taken(StoreTaker.Answer answer, Taken taken) {
+	private void taken(StoreTaker.Answer answer, Set<String> unsettled, Taken taken) {
 		Activation activation = answer.activation();
 		TakeResult result = answer.result();
 		if (answer.failure() != null) {
@@ -165,6 +171,10 @@ public final class StoredProcesses {
 		}
 		else if (result == null) {
 			unwanted(activation, taken);
+		}
+		else if (unsettled.contains(activation.spec().id())) {
+			// As if another node had it: it is taken again, under a higher epoch
+			taken(activation, new TakeResult(result.epoch(), result.removed(), null), taken);
 		}
 		else {
 			if (result.created() && !isWanted(activation)) {

@@ -25,12 +25,15 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
+import io.processhub.store.ListedProcess;
+import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreTransaction;
 import io.processhub.store.StoredProcess;
+import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 import io.processhub.store.jdbc.StateRows.Row;
@@ -79,6 +82,12 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	private final RemovedRows removed;
 
+	private final MessageRows messageRows;
+
+	private final MessageStore messages;
+
+	private final @Nullable String noMessages;
+
 	/**
 	 * Create a store.
 	 * @param dataSource the database, which has the table
@@ -98,6 +107,21 @@ public final class JdbcProcessStore implements ProcessStore {
 	 * @param clock the source of the time that rows were changed at
 	 */
 	public JdbcProcessStore(DataSource dataSource, DataSource ofTransactions, String tablePrefix, Clock clock) {
+		this(dataSource, ofTransactions, tablePrefix, clock,
+				"This JdbcProcessStore was created without a table of messages");
+	}
+
+	/**
+	 * Create a store that may have durable messages, too.
+	 * @param dataSource the connections of the store
+	 * @param ofTransactions the connections of the application, to the same database
+	 * @param tablePrefix what the names of the tables begin with
+	 * @param clock tells when rows have changed
+	 * @param noMessages why there is no table of messages, or {@code null} if there is
+	 * one
+	 */
+	public JdbcProcessStore(DataSource dataSource, DataSource ofTransactions, String tablePrefix, Clock clock,
+			@Nullable String noMessages) {
 		this.ofTransactions = ofTransactions;
 		this.jdbc = new StoreTemplate(dataSource);
 		this.transaction = new CommittedReads(dataSource);
@@ -108,6 +132,10 @@ public final class JdbcProcessStore implements ProcessStore {
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
 		this.sleeping = new SleepingRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
+		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states);
+		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, ofTransactions, tablePrefix + "MESSAGE",
+				this.messageRows);
+		this.noMessages = noMessages;
 	}
 
 	@Override
@@ -128,7 +156,7 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public @Nullable StoreTransaction transaction() {
-		return OpenTransaction.on(this.ofTransactions, this.states);
+		return OpenTransaction.on(this.ofTransactions, this.states, this.messageRows);
 	}
 
 	@Override
@@ -241,6 +269,34 @@ public final class JdbcProcessStore implements ProcessStore {
 				epochs.merge(slots.get(row.getInt(1)), epoch, Math::max);
 			}
 		}, arguments.toArray());
+	}
+
+	@Override
+	public List<ListedProcess> list(String hub, String prefix, String after, int limit) {
+		// Depending on its collation, PostgreSQL does not find the beginning by the
+		// pattern
+		return this.transaction.read(() -> this.jdbc.query(
+				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE, WAKE_AT, CASE WHEN PHASE = " + RUNS
+						+ " THEN BOOK END, CHANGED_AT FROM " + this.table + " WHERE PROCESS_ID > ? AND PROCESS_ID >= ? "
+						+ "AND PROCESS_ID LIKE ? ESCAPE '!' AND HUB_ID = ? AND PHASE < " + REMOVED
+						+ " ORDER BY PROCESS_ID LIMIT " + limit,
+				(row, number) -> new ListedProcess(process(row, number), row.getInt(6) == SLEEPS,
+						MessageRows.time(row, 7), row.getBytes(8), Instant.ofEpochMilli(row.getLong(9))),
+				after, prefix, prefix.replaceAll("[!%_]", "!$0") + "%", hub));
+	}
+
+	@Override
+	public StoredState state(String hub, String id) {
+		Row row = this.transaction.read(() -> this.states.read(this.jdbc, hub, List.of(id), true)).get(id);
+		return (row != null) ? row.state() : StoredState.NONE;
+	}
+
+	@Override
+	public MessageStore messages() {
+		if (this.noMessages != null) {
+			throw new UnsupportedOperationException(this.noMessages);
+		}
+		return this.messages;
 	}
 
 }

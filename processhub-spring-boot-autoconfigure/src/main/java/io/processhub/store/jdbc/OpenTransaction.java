@@ -17,6 +17,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
+import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreTransaction;
 
@@ -29,7 +30,10 @@ final class OpenTransaction implements StoreTransaction {
 
 	private final StateRows states;
 
-	private OpenTransaction(JdbcTemplate jdbc, StateRows states) {
+	private final MessageRows messages;
+
+	private OpenTransaction(JdbcTemplate jdbc, StateRows states, MessageRows messages) {
+		this.messages = messages;
 		this.jdbc = jdbc;
 		this.states = states;
 	}
@@ -40,14 +44,19 @@ final class OpenTransaction implements StoreTransaction {
 	 * @param states writes the states
 	 * @return the transaction, or {@code null} if there is none
 	 */
-	static @Nullable OpenTransaction on(DataSource database, StateRows states) {
-		if (!TransactionEnd.isOpen()) {
-			return null;
-		}
+	static @Nullable OpenTransaction on(DataSource database, StateRows states, MessageRows messages) {
+		DataSource bound = TransactionEnd.isOpen() ? bound(database) : null;
+		return (bound != null) ? new OpenTransaction(new StoreTemplate(bound), states, messages) : null;
+	}
+
+	/**
+	 * Return what the calling thread has a connection to the database bound to.
+	 */
+	static @Nullable DataSource bound(DataSource database) {
 		Object target = target(database);
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().keySet()) {
 			if (resource instanceof DataSource bound && target(bound) == target) {
-				return new OpenTransaction(new StoreTemplate(bound), states);
+				return bound;
 			}
 		}
 		return null;
@@ -62,6 +71,11 @@ final class OpenTransaction implements StoreTransaction {
 	@Override
 	public boolean save(String hub, StateSave save) {
 		return this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false);
+	}
+
+	@Override
+	public boolean saveWithMessages(String hub, StateCommit commit) {
+		return this.messages.save(this.jdbc, hub, List.of(commit)).get(0);
 	}
 
 	@Override

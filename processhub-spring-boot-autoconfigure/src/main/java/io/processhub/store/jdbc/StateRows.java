@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 import org.jspecify.annotations.Nullable;
@@ -40,12 +41,27 @@ final class StateRows {
 	 * Read the rows of some processes.
 	 */
 	Map<String, Row> read(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates) {
+		return read(jdbc, hub, ids, withStates, "");
+	}
+
+	/**
+	 * Read the rows of some processes, which nobody else can change until the transaction
+	 * ends.
+	 */
+	Map<String, Row> lock(JdbcTemplate jdbc, String hub, Collection<String> ids) {
+		// In the order in which all others lock them
+		String order = "PostgreSQL".equals(StoreTemplate.product(jdbc)) ? " COLLATE \"C\"" : "";
+		return read(jdbc, hub, new TreeSet<>(ids), false, "ORDER BY PROCESS_ID" + order + " FOR UPDATE");
+	}
+
+	private Map<String, Row> read(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates,
+			String rest) {
 		Map<String, Row> rows = new HashMap<>();
 		RowsById.query(jdbc,
 				"SELECT PROCESS_ID, PHASE, INCARNATION, EPOCH, REVISION"
 						+ (withStates ? ", STATE_VERSION, STATE, BOOK" : "") + " FROM " + this.table,
-				"", hub, ids, (row) -> rows.put(row.getString(1), new Row(row.getInt(2), row.getLong(3), row.getLong(4),
-						row.getLong(5), withStates ? state(row) : StoredState.NONE)));
+				rest, hub, ids, (row) -> rows.put(row.getString(1), new Row(row.getInt(2), row.getLong(3),
+						row.getLong(4), row.getLong(5), withStates ? state(row) : StoredState.NONE)));
 		return rows;
 	}
 
@@ -75,8 +91,7 @@ final class StateRows {
 			Map<String, Row> rows = read(jdbc, hub, doubtful.stream().map(StateSave::id).toList(), false);
 			for (StateSave save : doubtful) {
 				Row row = rows.get(save.id());
-				saved.put(save.id(), row != null && row.phase() == JdbcProcessStore.RUNS && row.epoch() == save.epoch()
-						&& row.revision() >= save.revision());
+				saved.put(save.id(), row != null && row.accepts(save) && row.revision() >= save.revision());
 			}
 		}
 		return saved;
@@ -115,6 +130,10 @@ final class StateRows {
 	 * @param revision that of the state, negative if it was saved under an earlier epoch
 	 */
 	record Row(int phase, long incarnation, long epoch, long revision, StoredState state) {
+
+		boolean accepts(StateSave save) {
+			return this.phase == JdbcProcessStore.RUNS && this.epoch == save.epoch();
+		}
 
 	}
 

@@ -125,8 +125,13 @@ final class StoreTemplate extends JdbcTemplate {
 		}
 	}
 
+	static String product(JdbcTemplate jdbc) {
+		return String
+			.valueOf(jdbc.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName()));
+	}
+
 	private long packetLimit() {
-		String product = execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
+		String product = product(this);
 		boolean limited = "MySQL".equals(product) || "MariaDB".equals(product);
 		Long limit = limited ? queryForObject("SELECT @@max_allowed_packet", Long.class) : null;
 		return (limit != null) ? limit : Long.MAX_VALUE;

@@ -14,6 +14,8 @@ import java.util.concurrent.CompletionStage;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
+import io.processhub.store.MessageTransaction;
+
 /**
  * Tells what becomes of what is written in a transaction of Spring's from now on.
  *
@@ -54,6 +56,16 @@ public final class TransactionEnd implements TransactionSynchronization {
 		return end.committed;
 	}
 
+	/**
+	 * Let somebody take part in the end of the transaction of the calling thread, unless
+	 * an equal one does.
+	 * @param participant the participant
+	 */
+	public static void enlist(MessageTransaction.Participant participant) {
+		// Spring keeps them in a set
+		TransactionSynchronizationManager.registerSynchronization(new Enlisted(participant));
+	}
+
 	@Override
 	public void savepoint(Object savepoint) {
 		this.later.add(savepoint);
@@ -72,6 +84,22 @@ public final class TransactionEnd implements TransactionSynchronization {
 		else {
 			this.committed.complete(status == STATUS_COMMITTED && !this.undone);
 		}
+	}
+
+	private record Enlisted(MessageTransaction.Participant participant) implements TransactionSynchronization {
+
+		@Override
+		public void beforeCommit(boolean readOnly) {
+			this.participant.beforeCommit();
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			if (status != STATUS_COMMITTED) {
+				this.participant.notCommitted();
+			}
+		}
+
 	}
 
 }

@@ -6,7 +6,6 @@
 package io.processhub.supervisor.handler;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -91,19 +90,20 @@ final class InterfaceMethods {
 	}
 
 	private @Nullable Target resolve(Class<?> type, MethodInvocation invocation) {
-		for (Method method : type.getMethods()) {
-			String[] types = Arrays.stream(method.getParameterTypes()).map(Class::getName).toArray(String[]::new);
-			if (!Modifier.isStatic(method.getModifiers()) && method.getName().equals(invocation.method())
-					&& Arrays.equals(types, invocation.parameterTypes())) {
-				boolean readOnly = OnMessageHandlers
-					.isReadOnly(ClassUtils.getMostSpecificMethod(method, this.userClass));
-				ResolvableType[] declared = new ResolvableType[types.length];
-				Arrays.setAll(declared, (i) -> ResolvableType.forMethodParameter(method, i, this.userClass));
-				return new Target(new MessageHandler(this.receivers.reach(method, MethodInvokers.forInvocation(method)),
-						readOnly), method.getParameterTypes(), declared);
-			}
+		Method method = invocation.methodOf(type);
+		if (method == null) {
+			return null;
 		}
-		return null;
+		boolean readOnly = OnMessageHandlers.isReadOnly(ClassUtils.getMostSpecificMethod(method, this.userClass));
+		ResolvableType[] declared = new ResolvableType[method.getParameterCount()];
+		Arrays.setAll(declared, (i) -> ResolvableType.forMethodParameter(method, i, this.userClass));
+		return new Target(
+				new MessageHandler(this.receivers.reach(method, MethodInvokers.forInvocation(method)), readOnly),
+				method.getParameterTypes(), declared);
+	}
+
+	@Nullable Class<?> named(String interfaceName) {
+		return this.interfaces.get(interfaceName);
 	}
 
 	private record Target(MessageHandler handler, Class<?>[] parameterTypes, ResolvableType[] declared) {

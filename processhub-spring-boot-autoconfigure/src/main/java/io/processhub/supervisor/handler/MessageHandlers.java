@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor.handler;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The message handlers of a process type. Thread-safe.
  *
@@ -32,6 +34,15 @@ public interface MessageHandlers {
 	}
 
 	/**
+	 * Return an interface through which the process can be called.
+	 * @param name its name
+	 * @return the interface, or {@code null} if the process does not implement it
+	 */
+	default @Nullable Class<?> implemented(String name) {
+		return null;
+	}
+
+	/**
 	 * Return what is to be handled in place of a message.
 	 * @param message the message, or what it came in
 	 * @return the message itself
@@ -56,6 +67,11 @@ public interface MessageHandlers {
 			@Override
 			public Class<?> messageClass(String name) {
 				return handlers.messageClass(name);
+			}
+
+			@Override
+			public @Nullable Class<?> implemented(String name) {
+				return handlers.implemented(name);
 			}
 
 			@Override

@@ -6,6 +6,7 @@
 package io.processhub.supervisor.handler;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
@@ -59,8 +60,8 @@ public final class MethodInvocation {
 	 * @return the invocation
 	 */
 	public static MethodInvocation of(Class<?> interfaceType, Method method, @Nullable Object @Nullable [] arguments) {
-		String[] types = Arrays.stream(method.getParameterTypes()).map(Class::getName).toArray(String[]::new);
-		return new MethodInvocation(interfaceType.getName(), method.getName(), types, NO_ARGUMENTS).with(arguments);
+		return new MethodInvocation(interfaceType.getName(), method.getName(), typeNames(method), NO_ARGUMENTS)
+			.with(arguments);
 	}
 
 	/**
@@ -71,6 +72,25 @@ public final class MethodInvocation {
 	public MethodInvocation with(@Nullable Object @Nullable [] arguments) {
 		return new MethodInvocation(this.interfaceName, this.method, this.parameterTypes,
 				(arguments != null) ? arguments : NO_ARGUMENTS, this.signature);
+	}
+
+	/**
+	 * Find the method that is invoked.
+	 * @param type the interface
+	 * @return the method, or {@code null} if the interface has none like it
+	 */
+	public @Nullable Method methodOf(Class<?> type) {
+		for (Method each : type.getMethods()) {
+			if (!Modifier.isStatic(each.getModifiers()) && each.getName().equals(this.method)
+					&& Arrays.equals(typeNames(each), this.parameterTypes)) {
+				return each;
+			}
+		}
+		return null;
+	}
+
+	private static String[] typeNames(Method method) {
+		return Arrays.stream(method.getParameterTypes()).map(Class::getName).toArray(String[]::new);
 	}
 
 	public String interfaceName() {

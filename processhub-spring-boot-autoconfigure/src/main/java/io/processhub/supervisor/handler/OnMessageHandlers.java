@@ -18,6 +18,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -171,6 +173,11 @@ public final class OnMessageHandlers implements MessageHandlers {
 	public boolean overrides(Class<?> interfaceType, Method method) {
 		return interfaceType.isAssignableFrom(this.userClass)
 				&& !method.equals(ClassUtils.getMethod(this.userClass, method.getName(), method.getParameterTypes()));
+	}
+
+	@Override
+	public @Nullable Class<?> implemented(String name) {
+		return this.interfaceMethods.named(name);
 	}
 
 	@Override

@@ -6,6 +6,7 @@
 package io.processhub.supervisor.state;
 
 import java.time.Instant;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +18,10 @@ import io.processhub.wire.WireWriter;
  *
  * @param state the serialized state, or {@code null} if there is none
  * @param calls the serialized calls and reminders, or {@code null} if there are none
+ * @param messages the durable messages to commit with it, which are no part of its bytes
  * @since 0.1.0
  */
-public record Checkpoint(byte @Nullable [] state, byte @Nullable [] calls) {
+public record Checkpoint(byte @Nullable [] state, byte @Nullable [] calls, List<UnsavedMessage> messages) {
 
 	/**
 	 * No serialized value begins like this.
@@ -30,6 +32,14 @@ public record Checkpoint(byte @Nullable [] state, byte @Nullable [] calls) {
 	 * Neither calls nor reminders.
 	 */
 	private static final byte[] NO_CALLS = { 0, 0 };
+
+	public Checkpoint(byte @Nullable [] state, byte @Nullable [] calls) {
+		this(state, calls, List.of());
+	}
+
+	public Checkpoint with(List<UnsavedMessage> messages) {
+		return messages.isEmpty() ? this : new Checkpoint(this.state, this.calls, messages);
+	}
 
 	public static Checkpoint of(byte @Nullable [] state, HandledCalls calls, Reminders reminders) {
 		return new Checkpoint(state, calls.toBytes(reminders));

@@ -63,11 +63,21 @@ public record ReminderMessage(@Nullable String type, byte[] bytes) {
 			message = codec.decode(reminder.message());
 		}
 		else {
-			Class<?> simple = SIMPLE.get(name);
-			message = form.codec().read(reminder.message(), (simple != null) ? simple : classes.apply(name));
+			message = form.codec().read(reminder.message(), classOf(name, classes));
 		}
 		Assert.state(message != null, "A reminder has no message");
 		return message;
+	}
+
+	/**
+	 * Return the class of a message that was stored.
+	 * @param name its name
+	 * @param classes finds those that a process handles
+	 * @return the class
+	 */
+	public static Class<?> classOf(String name, Function<String, Class<?>> classes) {
+		Class<?> simple = SIMPLE.get(name);
+		return (simple != null) ? simple : classes.apply(name);
 	}
 
 }

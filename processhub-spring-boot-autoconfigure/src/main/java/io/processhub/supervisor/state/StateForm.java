@@ -59,7 +59,7 @@ public record StateForm(StoreCodec codec, Type stateType, Class<?> argumentType,
 	 * @return the JSON
 	 * @throws RuntimeException if it cannot be written, or not be read again
 	 */
-	byte[] write(Object value, Class<?> type) {
+	public byte[] write(Object value, Type type) {
 		byte[] json = this.codec.write(value, type);
 		check(json, type, true);
 		return json;

@@ -185,7 +185,8 @@ class DatabaseServerTests {
 			this.server = start();
 			this.database.setJdbcUrl(this.server.url());
 			String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(this.server.url().split(":")[1]);
-			DatabasePopulatorUtils.execute(new ResourceDatabasePopulator(new ClassPathResource(script)), this.database);
+			DatabasePopulatorUtils.execute(new ResourceDatabasePopulator(new ClassPathResource(script),
+					new ClassPathResource(script.replace("schema-", "messages-"))), this.database);
 		}
 
 		@Test

@@ -35,6 +35,7 @@ class JdbcProcessStoreTests extends JdbcStoreContract {
 		database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
 			.generateUniqueName(true)
 			.addScript("io/processhub/store/jdbc/schema-h2.sql")
+			.addScript("io/processhub/store/jdbc/messages-h2.sql")
 			.build();
 	}
 

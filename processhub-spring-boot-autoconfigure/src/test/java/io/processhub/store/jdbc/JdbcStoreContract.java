@@ -26,7 +26,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
-import io.processhub.contract.ProcessStoreContract;
+import io.processhub.contract.MessageStoreContract;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * What {@link JdbcProcessStore} must do on every database.
  */
-abstract class JdbcStoreContract extends ProcessStoreContract {
+abstract class JdbcStoreContract extends MessageStoreContract {
 
 	static final String HUB = "shop";
 
@@ -51,7 +51,7 @@ abstract class JdbcStoreContract extends ProcessStoreContract {
 
 	@Override
 	protected ProcessStore store() {
-		return new JdbcProcessStore(database(), "PROCESSHUB_", Clock.systemUTC());
+		return new JdbcProcessStore(database(), database(), "PROCESSHUB_", Clock.systemUTC(), null);
 	}
 
 	@Test
@@ -63,6 +63,7 @@ abstract class JdbcStoreContract extends ProcessStoreContract {
 			TakeRequest request = new TakeRequest("alice", 7, 1, 10, "東京-1", new byte[0], TakeCause.STARTED);
 			assertThat(store.take(HUB, List.of(request))).singleElement().matches((taken) -> taken.state() != null);
 			assertThat(store.processes(HUB, 7, 7)).extracting(StoredProcess::node).containsExactly("東京-1");
+			assertThat(store.messages().recipients(HUB, "", 1).items()).isEmpty();
 		});
 		assertThatExceptionOfType(DataAccessException.class).as("there is one")
 			.isThrownBy(() -> jdbc.execute("CREATE INDEX ph_PROCESS_WAKE ON shop.ph_PROCESS (HUB_ID)"));

@@ -1,0 +1,187 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.MessageSerializationException;
+import io.processhub.ProcessUnavailableException;
+import io.processhub.SendOptions;
+import io.processhub.engine.events.Observer;
+import io.processhub.engine.lifecycle.SpecReader;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.routing.CallContext;
+import io.processhub.engine.routing.CallFuture;
+import io.processhub.logging.ErrorText;
+import io.processhub.observation.HubActivity;
+import io.processhub.observation.HubObservation;
+import io.processhub.propagation.Propagation;
+import io.processhub.store.MessageTransaction;
+import io.processhub.store.NewMessage;
+import io.processhub.supervisor.CallingProcesses;
+import io.processhub.supervisor.DurableDelivery.Content;
+import io.processhub.supervisor.StoredSender;
+import io.processhub.supervisor.handler.MessageNames;
+import io.processhub.supervisor.handler.MethodInvocation;
+
+/**
+ * Sends durable messages: in the transaction of their sender, with its state, or in a
+ * commit of their own.
+ *
+ * @since 0.1.0
+ */
+public final class DurableSender {
+
+	private static final int MAX_NAME_LENGTH = 255;
+
+	private final CallContext calls;
+
+	private final MessageTable table;
+
+	private final MessageWriter writer;
+
+	private final MessageNotices notices;
+
+	private final SpecReader specs;
+
+	private final Observer observer;
+
+	private final Propagation propagation;
+
+	public DurableSender(CallContext calls, MessageTable table, MessageWriter writer, MessageNotices notices,
+			SpecReader specs, Observer observer, Propagation propagation) {
+		this.calls = calls;
+		this.table = table;
+		this.writer = writer;
+		this.notices = notices;
+		this.specs = specs;
+		this.observer = observer;
+		this.propagation = propagation;
+	}
+
+	public CompletableFuture<Void> send(String id, Object message, SendOptions options) {
+		return store(id, null, message, options);
+	}
+
+	/**
+	 * Send the invocation of a method.
+	 * @param id the process id
+	 * @param type the interface
+	 * @param invocation the invocation
+	 * @param options the options
+	 * @return as much of the commit as the calling thread can wait for
+	 */
+	public CompletableFuture<Void> send(String id, Class<?> type, MethodInvocation invocation, SendOptions options) {
+		Commit commit = store(id, type, invocation, options);
+		return commit.waitsForCaller.getAsBoolean() ? CompletableFuture.completedFuture(null) : commit;
+	}
+
+	private Commit store(String id, @Nullable Class<?> through, Object message, SendOptions options) {
+		this.specs.checkId(id);
+		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);
+		try {
+			Commit commit = store(write(id, through,
+					new Content(message, this.propagation.captureTexts(), sending.trace()), options));
+			sending.end(null);
+			return commit;
+		}
+		catch (RuntimeException ex) {
+			sending.end(ex);
+			throw ex;
+		}
+	}
+
+	private NewMessage write(String id, @Nullable Class<?> through, Content content, SendOptions options) {
+		String name = MessageNames.of(content.message());
+		Instant now = this.table.now();
+		try {
+			return new NewMessage(id, options.key(), name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)),
+					this.table.form().write(content, through), now, options.dueAt(now));
+		}
+		catch (RuntimeException ex) {
+			throw new MessageSerializationException(this.calls.hubId(), id,
+					"The durable message %s to process '%s' of hub '%s' cannot be stored as JSON: %s".formatted(name,
+							id, this.calls.hubId(), ErrorText.message(ex)),
+					ex);
+		}
+	}
+
+	private Commit store(NewMessage message) {
+		CallingProcesses callers = this.calls.supervisor().callers();
+		StoredSender process = callers.storedSender();
+		MessageTransaction transaction = (process == null || process.ownsTransactions()) ? this.table.transaction()
+				: null;
+		if (transaction != null) {
+			if (process != null) {
+				process.join(transaction);
+			}
+			Thread thread = Thread.currentThread();
+			return follow(message, transaction.add(this.calls.hubId(), message),
+					"was not sent: its transaction was rolled back", () -> Thread.currentThread() == thread);
+		}
+		if (process != null) {
+			return follow(message, process.include(message),
+					"is only sent if the last state of its sender was saved, which has ended before it knew",
+					() -> callers.isAt(process.id()));
+		}
+		return follow(message, this.writer.add(message),
+				"was not sent: the process store has refused it or does not answer, as the log says", () -> false);
+	}
+
+	/**
+	 * Follow a commit.
+	 * @param committed fails if it is not known whether there was one
+	 * @param otherwise what to say if there was none
+	 */
+	private Commit follow(NewMessage message, CompletionStage<Boolean> committed, String otherwise,
+			BooleanSupplier waitsForCaller) {
+		Commit commit = new Commit(this.calls, waitsForCaller);
+		commit.follow(committed.<Void>handle((done, failure) -> {
+			if (failure != null || !done) {
+				throw new ProcessUnavailableException(this.calls.hubId(), message.processId(),
+						"The durable message %s to process '%s' of hub '%s' %s".formatted(message.name(),
+								message.processId(), this.calls.hubId(),
+								(failure != null)
+										? "may or may not have been stored. Only one with a key is safe to send again"
+										: otherwise),
+						(failure != null) ? FailureCode.unwrap(failure) : null);
+			}
+			if (message.dueAt() == null) {
+				this.notices.give(message.processId());
+			}
+			return null;
+		}));
+		return commit;
+	}
+
+	/**
+	 * Completes when a message is committed. Whoever would wait for ever is told so.
+	 */
+	private static final class Commit extends CallFuture<Void> {
+
+		private final BooleanSupplier waitsForCaller;
+
+		Commit(CallContext calls, BooleanSupplier waitsForCaller) {
+			super(calls);
+			this.waitsForCaller = waitsForCaller;
+		}
+
+		@Override
+		public void awaited() {
+			if (!isAnswered() && this.waitsForCaller.getAsBoolean()) {
+				end(new IllegalStateException("A durable message is committed when the transaction or the handler that "
+						+ "sends it has ended, so that cannot wait for it: ignore the result of 'send' there"));
+			}
+		}
+
+	}
+
+}

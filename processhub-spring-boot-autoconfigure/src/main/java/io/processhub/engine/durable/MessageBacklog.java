@@ -1,0 +1,116 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+
+import org.springframework.util.Assert;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.StoredPage;
+import io.processhub.store.MessageStore;
+
+/**
+ * Lists, repeats and drops the durable messages that have not been handled.
+ *
+ * @since 0.1.0
+ */
+public final class MessageBacklog {
+
+	/**
+	 * Whether a message is stuck is in no column, so rows are read in parts and filtered
+	 * here.
+	 */
+	private static final int MAX_PARTS = 50;
+
+	private final MessageTable table;
+
+	private final MessageNotices notices;
+
+	public MessageBacklog(MessageTable table, MessageNotices notices) {
+		this.table = table;
+		this.notices = notices;
+	}
+
+	public CompletionStage<StoredPage<MessageInfo>> list(MessageQuery query) {
+		Position from = Position.of(query);
+		return this.table.askForCaller((store, hub) -> list(store, hub, query, from));
+	}
+
+	private StoredPage<MessageInfo> list(MessageStore store, String hub, MessageQuery query, Position from) {
+		MessageStatus stored = (query.status() == MessageStatus.STUCK) ? MessageStatus.WAITING : query.status();
+		int limit = query.limit() + 1;
+		List<MessageInfo> found = new ArrayList<>();
+		Position at = from;
+		for (int part = 0; part < MAX_PARTS; part++) {
+			List<MessageInfo> rows = new ArrayList<>(store.listOf(hub, stored, at.processId(), at.id(), limit));
+			if (rows.size() < limit && query.processId() == null) {
+				rows.addAll(store.listAfter(hub, stored, at.processId(), limit));
+			}
+			for (MessageInfo row : rows) {
+				boolean wanted = status(row) == query.status();
+				if (wanted && found.size() == query.limit()) {
+					return new StoredPage<>(found, at.toString());
+				}
+				if (wanted) {
+					found.add(new MessageInfo(row.id(), row.processId(), row.name(), row.key(), query.status(),
+							row.sentAt(), row.dueAt(), row.attempts(), row.error()));
+				}
+				// Nor are the other messages of its process wanted
+				at = new Position(row.processId(), wanted ? row.id() : Long.MAX_VALUE);
+			}
+			if (rows.size() < limit) {
+				return new StoredPage<>(found, null);
+			}
+		}
+		return new StoredPage<>(found, at.toString());
+	}
+
+	private MessageStatus status(MessageInfo row) {
+		return (row.status() == MessageStatus.WAITING && this.notices.isStuck(row.processId())) ? MessageStatus.STUCK
+				: row.status();
+	}
+
+	public CompletionStage<Boolean> repeat(long id) {
+		return this.table.askForCaller((store, hub) -> store.repeat(hub, id)).thenApply((process) -> {
+			process.ifPresent(this.notices::give);
+			return process.isPresent();
+		});
+	}
+
+	public CompletionStage<Boolean> drop(long id) {
+		return this.table.askForCaller((store, hub) -> store.drop(hub, id));
+	}
+
+	/**
+	 * The message after which a list goes on.
+	 */
+	private record Position(String processId, long id) {
+
+		static Position of(MessageQuery query) {
+			String cursor = query.cursor();
+			if (cursor == null) {
+				return new Position(Objects.requireNonNullElse(query.processId(), ""), 0);
+			}
+			String[] parts = cursor.split(":", 2);
+			Assert.isTrue(parts.length == 2 && parts[0].matches("\\d+"),
+					"'cursor' must be the 'next' of a page of messages");
+			return new Position(Objects.requireNonNullElse(query.processId(), parts[1]), Long.parseLong(parts[0]));
+		}
+
+		@Override
+		public String toString() {
+			return this.id + ":" + this.processId;
+		}
+
+	}
+
+}

@@ -1,0 +1,157 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+import io.processhub.store.StoreCodec;
+import io.processhub.supervisor.DurableDelivery.Content;
+import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.supervisor.handler.MethodInvocation;
+import io.processhub.supervisor.state.ReminderMessage;
+import io.processhub.supervisor.state.StateForm;
+
+/**
+ * Turns durable messages into JSON for the store, and back. Only classes that the process
+ * handles are read.
+ */
+final class MessageForm {
+
+	private static final int MAX_SIZE = 1 << 20;
+
+	private final StateForm checked;
+
+	private final StoreCodec codec;
+
+	MessageForm(StoreCodec codec) {
+		this.codec = codec;
+		this.checked = new StateForm(codec, Object.class, Object.class);
+	}
+
+	/**
+	 * Write a message, and make sure that it can be read.
+	 * @param through the interface, if the message is the invocation of one of its
+	 * methods
+	 */
+	byte[] write(Content content, @Nullable Class<?> through) {
+		Json json;
+		if (through != null && content.message() instanceof MethodInvocation call) {
+			List<Type> types = parameterTypes(call, through);
+			List<String> values = IntStream.range(0, types.size())
+				.mapToObj((i) -> writeArgument(call.arguments()[i], types.get(i)))
+				.toList();
+			json = new Json(call.interfaceName(), call.method(), List.of(call.parameterTypes()), values,
+					content.context(), content.trace());
+		}
+		else {
+			Class<?> type = classOf(content.message());
+			Assert.isTrue(type.getTypeParameters().length == 0 && !(content.message() instanceof Collection<?>),
+					"its class is generic, so what it contains would lose its type. Put it into a record");
+			json = new Json(type.getName(), null, List.of(), List.of(text(this.checked.write(content.message(), type))),
+					content.context(), content.trace());
+		}
+		byte[] bytes = this.codec.write(json, Json.class);
+		Assert.isTrue(bytes.length <= MAX_SIZE,
+				() -> "it has %,d bytes, and the limit is %,d".formatted(bytes.length, MAX_SIZE));
+		return bytes;
+	}
+
+	private String writeArgument(@Nullable Object value, Type type) {
+		if (value == null) {
+			return "null";
+		}
+		byte[] json = this.checked.write(value, type);
+		Object read = this.codec.read(json, type);
+		Assert.isTrue(value instanceof Iterable<?> || value instanceof Map<?, ?> || classOf(value).isInstance(read),
+				() -> "its %s would not be read as one from a parameter of the type %s"
+					.formatted(value.getClass().getName(), type.getTypeName()));
+		return text(json);
+	}
+
+	Content read(byte[] body, MessageHandlers handlers) {
+		Json json = (Json) Objects.requireNonNull(this.codec.read(body, Json.class));
+		return new Content(message(json, handlers), json.context(), json.trace());
+	}
+
+	private Object message(Json json, MessageHandlers handlers) {
+		String method = json.method();
+		if (method == null) {
+			return single(json, json.type(), handlers);
+		}
+		Class<?> through = handlers.implemented(json.type());
+		if (through == null) {
+			Assert.isTrue(json.parameters().size() == 1, () -> "The process does not implement " + json.type());
+			return single(json, json.parameters().get(0), handlers);
+		}
+		@Nullable Object[] arguments = new Object[json.values().size()];
+		MethodInvocation call = new MethodInvocation(json.type(), method, json.parameters().toArray(String[]::new),
+				arguments);
+		List<Type> types = parameterTypes(call, through);
+		for (int i = 0; i < arguments.length; i++) {
+			arguments[i] = value(json, i, types.get(i));
+		}
+		return call;
+	}
+
+	private Object single(Json json, String className, MessageHandlers handlers) {
+		Class<?> primitive = ClassUtils.resolvePrimitiveClassName(className);
+		return Objects
+			.requireNonNull(
+					value(json, 0,
+							(primitive != null) ? primitive
+									: ReminderMessage.classOf(className, handlers::messageClass)),
+					"The message is null");
+	}
+
+	private @Nullable Object value(Json json, int index, Type type) {
+		return this.codec.read(json.values().get(index).getBytes(StandardCharsets.UTF_8), type);
+	}
+
+	private static List<Type> parameterTypes(MethodInvocation call, Class<?> through) {
+		Method method = call.methodOf(through);
+		Assert.isTrue(method != null, () -> "There is no method " + call);
+		return Stream.of(method.getGenericParameterTypes())
+			.map((type) -> GenericTypeResolver.resolveType(type, through))
+			.toList();
+	}
+
+	private static Class<?> classOf(Object value) {
+		return (value instanceof Enum<?> constant) ? constant.getDeclaringClass() : value.getClass();
+	}
+
+	private static String text(byte[] json) {
+		return new String(json, StandardCharsets.UTF_8);
+	}
+
+	/**
+	 * A message as it is stored.
+	 *
+	 * @param type its class, or the interface
+	 * @param method the method of the interface, or {@code null} for a class
+	 * @param parameters the classes of the parameters of the method
+	 * @param values the message or the arguments, each as JSON
+	 * @param context the named values of the sender's thread
+	 * @param trace what lets the trace go on
+	 */
+	record Json(String type, @Nullable String method, List<String> parameters, List<String> values,
+			Map<String, String> context, Map<String, String> trace) {
+	}
+
+}

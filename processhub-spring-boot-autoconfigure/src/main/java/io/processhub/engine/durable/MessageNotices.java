@@ -1,0 +1,176 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.ProcessSpec;
+import io.processhub.ProcessState;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Protocol;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.routing.ProcessCreator;
+import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.registry.Registry;
+import io.processhub.wire.WireWriter;
+
+/**
+ * Tells the nodes of processes that durable messages wait, and starts processes on demand
+ * for them. A notice that is lost costs time: the {@link MessagePoller} gives it again.
+ *
+ * @since 0.1.0
+ */
+public final class MessageNotices {
+
+	private static final Log logger = LogFactory.getLog(MessageNotices.class);
+
+	private static final int MAX_STARTING = 2000;
+
+	/**
+	 * When a process that did not come up is started again.
+	 */
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+	private final Set<String> gathered = new LinkedHashSet<>();
+
+	private final Set<String> starting = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> unstartable = ConcurrentHashMap.newKeySet();
+
+	private final RateLimitedLog warnings;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final Requests requests;
+
+	private final Clearance clearance;
+
+	private final ProcessCreator creator;
+
+	private final MessageReader reader;
+
+	public MessageNotices(HubContext context, Registry registry, Nodes nodes, Requests requests, Clearance clearance,
+			ProcessCreator creator, MessageReader reader) {
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.requests = requests;
+		this.clearance = clearance;
+		this.creator = creator;
+		this.reader = reader;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	/**
+	 * Give notice of a message in the background, together with the others of its commit.
+	 */
+	void give(String processId) {
+		boolean first;
+		synchronized (this.gathered) {
+			first = this.gathered.isEmpty();
+			this.gathered.add(processId);
+		}
+		if (first) {
+			this.context.background().execute(() -> give(takeGathered()));
+		}
+	}
+
+	private List<String> takeGathered() {
+		synchronized (this.gathered) {
+			List<String> ids = List.copyOf(this.gathered);
+			this.gathered.clear();
+			return ids;
+		}
+	}
+
+	/**
+	 * Give notice of messages.
+	 * @return completes when the processes that had to start have done so
+	 */
+	CompletionStage<Void> give(List<String> processIds) {
+		Map<String, List<String>> byNode = new LinkedHashMap<>();
+		List<CompletableFuture<?>> starts = new ArrayList<>();
+		for (String id : processIds) {
+			ProcessRecord record = this.registry.get(id);
+			if (record != null && record.state() != ProcessState.FAILED) {
+				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(id);
+			}
+			else {
+				starts.add(start(id).toCompletableFuture());
+			}
+		}
+		byNode.forEach(this::tell);
+		return CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new));
+	}
+
+	private void tell(String node, List<String> ids) {
+		Cluster cluster = this.nodes.cluster();
+		String member = cluster.member(node);
+		if (node.equals(this.context.node().id())) {
+			this.reader.read(ids);
+		}
+		else if (member != null && cluster.protocol() >= Protocol.DURABLE_MESSAGES) {
+			this.requests.tell(member, MessageKind.NOTICE, 32 * ids.size(),
+					(writer) -> writer.writeAll(ids, WireWriter::writeString));
+		}
+	}
+
+	private CompletionStage<?> start(String id) {
+		ProcessSpec spec = this.context.onDemand(id);
+		if (spec == null || !this.clearance.mayAct() || this.unstartable.contains(id)
+				|| this.starting.size() >= MAX_STARTING || !this.starting.add(id)) {
+			return CompletableFuture.completedStage(null);
+		}
+		return this.creator.create(spec).handle((started, failure) -> {
+			ProcessRecord record = this.registry.get(id);
+			if (failure != null) {
+				this.unstartable.add(id);
+				this.context.later(RETRY_DELAY, () -> this.unstartable.remove(id));
+				this.warnings.warn(() -> "Durable messages wait for process '%s' of hub '%s', which does not start: %s"
+					.formatted(id, this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
+			}
+			this.starting.remove(id);
+			if (record != null) {
+				tell(record.node(), List.of(id));
+			}
+			return null;
+		});
+	}
+
+	/**
+	 * Return whether a process neither runs nor starts for its messages, as far as this
+	 * node knows.
+	 */
+	boolean isStuck(String id) {
+		ProcessRecord record = this.registry.get(id);
+		return (record == null || record.state() == ProcessState.FAILED)
+				&& (this.context.onDemand(id) == null || this.unstartable.contains(id));
+	}
+
+}

@@ -1,0 +1,119 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.HubNode;
+import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.Repeater;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Nodes;
+import io.processhub.store.MessageStore.Slice;
+
+/**
+ * Finds the durable messages that no commit has given notice of: delayed ones whose time
+ * has come, and those whose notice was lost or whose process was away. The nodes take
+ * turns, a second each, so the store is asked as often in a cluster of any size. It does
+ * no harm if two look at once.
+ *
+ * @since 0.1.0
+ */
+public final class MessagePoller {
+
+	private static final long TURN_MILLIS = 1000;
+
+	private static final int PAGE = 500;
+
+	/**
+	 * Limits the cost of messages that wait for long.
+	 */
+	private static final int MAX_SWEPT_PAGES = 20;
+
+	private final Repeater releasing;
+
+	private final Repeater sweeping;
+
+	/**
+	 * The process after which the sweep goes on.
+	 */
+	private volatile String swept = "";
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final Clearance clearance;
+
+	private final MessageTable table;
+
+	private final MessageNotices notices;
+
+	public MessagePoller(HubContext context, Nodes nodes, Clearance clearance, MessageTable table,
+			MessageNotices notices) {
+		this.context = context;
+		this.nodes = nodes;
+		this.clearance = clearance;
+		this.table = table;
+		this.notices = notices;
+		this.releasing = new Repeater(context.background(), "Releasing messages", this::release);
+		this.sweeping = new Repeater(context.background(), "Looking for messages", () -> sweep(MAX_SWEPT_PAGES));
+	}
+
+	/**
+	 * Look for messages until the hub stops.
+	 */
+	void start() {
+		long untilNextTurn = TURN_MILLIS - Math.floorMod(this.context.scheduler().currentTimeMillis(), TURN_MILLIS);
+		this.context.later(Duration.ofMillis(untilNextTurn), () -> {
+			if (this.clearance.isRunning()) {
+				start();
+				if (hasTurn()) {
+					this.releasing.wake();
+					this.sweeping.wake();
+				}
+			}
+		});
+	}
+
+	private boolean hasTurn() {
+		List<HubNode> all = this.nodes.cluster().view().nodes();
+		long turn = this.context.scheduler().currentTimeMillis() / TURN_MILLIS;
+		return this.clearance.mayAct() && !all.isEmpty()
+				&& all.get(Math.floorMod(turn, all.size())).equals(this.context.node());
+	}
+
+	private CompletionStage<?> release() {
+		return this.table.ask((store, hub) -> store.release(hub, this.table.now(), PAGE))
+			.thenCompose((due) -> give(due).thenRun(() -> {
+				if (due.more() && hasTurn()) {
+					this.releasing.wake();
+				}
+			}));
+	}
+
+	private CompletionStage<Void> sweep(int pages) {
+		return this.table.ask((store, hub) -> store.recipients(hub, this.swept, PAGE)).thenCompose((waiting) -> {
+			this.swept = waiting.more() ? waiting.items().get(waiting.items().size() - 1) : "";
+			return give(waiting).thenCompose((given) -> (waiting.more() && pages > 1) ? sweep(pages - 1)
+					: CompletableFuture.completedStage(null));
+		});
+	}
+
+	/**
+	 * Go no faster than processes wake, but do not wait for one that hangs.
+	 */
+	private CompletionStage<Void> give(Slice<String> processes) {
+		CompletionStage<Void> started = this.notices.give(processes.items());
+		return processes.more() ? TimeLimit.bound(this.context, started, Duration.ofMillis(TURN_MILLIS), () -> null)
+				: CompletableFuture.completedStage(null);
+	}
+
+}

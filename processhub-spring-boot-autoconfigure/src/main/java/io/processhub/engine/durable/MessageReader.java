@@ -1,0 +1,227 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.Repeater;
+import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.StoredMessage;
+import io.processhub.supervisor.DurableDelivery;
+import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.Recipient;
+
+/**
+ * Reads durable messages for the processes of this node. A process has one batch at a
+ * time, and the next is read when the store knows what has become of each message in it.
+ * So a read needs no position, and skips no message whose commit was late.
+ *
+ * @since 0.1.0
+ */
+public final class MessageReader {
+
+	private static final int PROCESSES_PER_READ = 16;
+
+	private static final int BATCH = 64;
+
+	private static final int MAX_BYTES = 32 << 20;
+
+	/**
+	 * When to look again at a process that starts, restarts or has a full mailbox.
+	 */
+	private static final Duration PAUSE = Duration.ofMillis(25);
+
+	/**
+	 * The processes to read for, in turn.
+	 */
+	private final Set<String> wanted = new LinkedHashSet<>();
+
+	private final Set<String> paused = new LinkedHashSet<>();
+
+	private final Map<String, Batch> batches = new HashMap<>();
+
+	private final Repeater reading;
+
+	private long bytes;
+
+	private final HubContext context;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Clearance clearance;
+
+	private final MessageTable table;
+
+	private final MessageResults results;
+
+	public MessageReader(HubContext context, ProcessSupervisor supervisor, Clearance clearance, MessageTable table,
+			MessageResults results) {
+		this.context = context;
+		this.supervisor = supervisor;
+		this.clearance = clearance;
+		this.table = table;
+		this.results = results;
+		this.reading = new Repeater(context.background(), "Reading messages", this::readNext);
+	}
+
+	/**
+	 * Read the messages of those processes that are here.
+	 * @param processIds the processes that messages wait for
+	 */
+	public void read(Collection<String> processIds) {
+		List<Batch> busy = new ArrayList<>();
+		synchronized (this) {
+			for (String id : processIds) {
+				Batch batch = this.batches.get(id);
+				if (batch != null) {
+					batch.more = true;
+					busy.add(batch);
+				}
+				else if (this.supervisor.contains(id)) {
+					this.wanted.add(id);
+				}
+			}
+		}
+		// A handler that was given up may never return
+		busy.stream()
+			.filter((batch) -> batch.recipient.isGone())
+			.forEach((batch) -> batch.deliveries.forEach(DurableDelivery::giveBack));
+		this.reading.wake();
+	}
+
+	private CompletionStage<?> readNext() {
+		List<Batch> next = begin();
+		if (next.isEmpty()) {
+			return CompletableFuture.completedStage(null);
+		}
+		return this.table.ask((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), BATCH))
+			.whenComplete((queues, failure) -> {
+				// After a failure, the poller gives notice again
+				next.forEach((batch) -> deliver(batch, (failure == null) ? queues.get(batch.id) : null));
+				this.reading.wake();
+			});
+	}
+
+	private synchronized List<Batch> begin() {
+		List<Batch> next = new ArrayList<>();
+		Iterator<String> ids = this.wanted.iterator();
+		while (ids.hasNext() && next.size() < PROCESSES_PER_READ && this.bytes < MAX_BYTES
+				&& this.clearance.isRunning()) {
+			String id = ids.next();
+			ids.remove();
+			Recipient recipient = this.supervisor.recipient(id);
+			if (recipient != null) {
+				Batch batch = new Batch(id, recipient);
+				this.batches.put(id, batch);
+				next.add(batch);
+			}
+			else if (this.paused.add(id) && this.paused.size() == 1) {
+				this.context.later(PAUSE, () -> read(takePaused()));
+			}
+		}
+		return next;
+	}
+
+	private synchronized List<String> takePaused() {
+		List<String> ids = List.copyOf(this.paused);
+		this.paused.clear();
+		return ids;
+	}
+
+	private void deliver(Batch batch, @Nullable Slice<StoredMessage> queue) {
+		List<StoredMessage> read = (queue != null) ? queue.items() : List.of();
+		List<StoredMessage> messages = together(read);
+		long size = messages.stream().mapToLong((message) -> message.body().length + MessageWriter.OVERHEAD).sum();
+		synchronized (this) {
+			this.bytes += size;
+			batch.more |= queue != null && (queue.more() || messages.size() < read.size());
+		}
+		List<CompletableFuture<Boolean>> settled = new ArrayList<>();
+		boolean accepted = true;
+		for (StoredMessage message : messages) {
+			DurableDelivery delivery = new DurableDelivery(batch.recipient,
+					Objects.requireNonNullElse(message.key(), "#" + message.id()),
+					() -> this.table.form().read(message.body(), batch.recipient.type().handlers()),
+					this.results.removal(message));
+			batch.deliveries.add(delivery);
+			settled.add(this.results.record(batch.id, message, delivery.result()).toCompletableFuture());
+			// None overtakes one that was refused
+			accepted = accepted && batch.recipient.offer(delivery);
+			if (!accepted) {
+				delivery.giveBack();
+			}
+		}
+		CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new))
+			.whenCompleteAsync(
+					(all, failure) -> end(batch, size,
+							failure == null && !settled.stream().allMatch(CompletableFuture::join)),
+					this.context.background());
+	}
+
+	/**
+	 * Return the first messages that may be handled together. One that has failed before
+	 * is alone, so that it takes no others with it again.
+	 */
+	private static List<StoredMessage> together(List<StoredMessage> messages) {
+		List<StoredMessage> fresh = messages.stream().takeWhile((message) -> message.attempts() == 0).toList();
+		return (fresh.isEmpty() && !messages.isEmpty()) ? List.of(messages.get(0)) : fresh;
+	}
+
+	private void end(Batch batch, long size, boolean someLeft) {
+		synchronized (this) {
+			this.bytes -= size;
+			this.batches.remove(batch.id);
+			if (batch.more || someLeft) {
+				this.wanted.add(batch.id);
+			}
+			if (this.wanted.isEmpty()) {
+				return;
+			}
+		}
+		this.reading.wake();
+	}
+
+	/**
+	 * The messages of a process that are being read or handled.
+	 */
+	private static final class Batch {
+
+		private final Queue<DurableDelivery> deliveries = new ConcurrentLinkedQueue<>();
+
+		/**
+		 * Whether others may wait. Guarded by the reader.
+		 */
+		private boolean more;
+
+		private final String id;
+
+		private final Recipient recipient;
+
+		Batch(String id, Recipient recipient) {
+			this.id = id;
+			this.recipient = recipient;
+		}
+
+	}
+
+}

@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.Repeater;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.observation.HubMonitor;
+import io.processhub.store.EntryRefusedException;
+import io.processhub.store.HandledMessage;
+import io.processhub.store.StoredMessage;
+import io.processhub.supervisor.DurableDelivery.Result;
+
+/**
+ * Tells the store what has become of durable messages, where the commit of a state has
+ * not.
+ *
+ * @since 0.1.0
+ */
+public final class MessageResults {
+
+	private static final Log logger = LogFactory.getLog(MessageResults.class);
+
+	private static final int MAX_ERROR_LENGTH = 4000;
+
+	private final Queue<Removal> handled = new ConcurrentLinkedQueue<>();
+
+	private final Repeater removing;
+
+	private final RateLimitedLog warnings;
+
+	private final HubContext context;
+
+	private final MessageTable table;
+
+	private final MessageWriter writer;
+
+	private final HubMonitor monitor;
+
+	public MessageResults(HubContext context, MessageTable table, MessageWriter writer, HubMonitor monitor) {
+		this.context = context;
+		this.table = table;
+		this.writer = writer;
+		this.monitor = monitor;
+		this.removing = new Repeater(context.background(), "Removing messages", this::removeHandled);
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	HandledMessage removal(StoredMessage message) {
+		return new HandledMessage(message.id(),
+				(message.key() != null) ? this.table.now().plus(this.table.policy().keepKeys()) : null);
+	}
+
+	/**
+	 * Record the result of an attempt.
+	 * @return completes when the store knows it, with whether the message waits no more
+	 */
+	CompletionStage<Boolean> record(String processId, StoredMessage message, CompletionStage<Result> result) {
+		return result
+			.handle((done, failure) -> (failure != null) ? fail(processId, message, FailureCode.unwrap(failure))
+					: finish(message, done))
+			.thenCompose((recorded) -> recorded);
+	}
+
+	private CompletionStage<Boolean> finish(StoredMessage message, Result result) {
+		if (result == Result.UNHANDLED) {
+			return CompletableFuture.completedStage(false);
+		}
+		this.monitor.durableMessageHandled();
+		if (result == Result.COMMITTED) {
+			return CompletableFuture.completedStage(true);
+		}
+		Removal removal = new Removal(removal(message), new CompletableFuture<>());
+		this.handled.add(removal);
+		this.removing.wake();
+		return removal.done();
+	}
+
+	private CompletionStage<?> removeHandled() {
+		List<Removal> batch = Stream.generate(this.handled::poll).takeWhile(Objects::nonNull).toList();
+		if (batch.isEmpty()) {
+			return CompletableFuture.completedStage(null);
+		}
+		// What their handlers have sent is stored first, or they are handled again
+		return this.writer.flush()
+			.thenCompose((stored) -> stored
+					? this.table
+						.changeSurely((store, hub) -> store.remove(hub, batch.stream().map(Removal::message).toList()))
+					: CompletableFuture.completedStage(false))
+			.whenComplete((removed, failure) -> batch
+				.forEach((removal) -> removal.done().complete(failure == null && removed)));
+	}
+
+	/**
+	 * Wait until the messages that were handled until now are removed.
+	 */
+	CompletionStage<Void> flush() {
+		return this.removing.isRunning() ? this.removing.wake() : CompletableFuture.completedStage(null);
+	}
+
+	private CompletionStage<Boolean> fail(String processId, StoredMessage message, Throwable error) {
+		int attempts = message.attempts() + 1;
+		Duration delay = this.table.policy().delayAfter(attempts);
+		Instant retryAt = (delay != null) ? this.table.now().plus(delay) : null;
+		this.monitor.durableMessageFailed(delay == null);
+		this.warnings.warn(
+				() -> "Process '%s' of hub '%s' could not handle the durable message %d at attempt %d; %s: %s"
+					.formatted(processId, this.context.hubId(), message.id(), attempts,
+							(delay != null) ? "the next follows in " + delay.toMillis() + " ms"
+									: "it is kept as failed",
+							ErrorText.withRoot(error)),
+				(attempts == 1 || delay == null) ? error : null);
+		String text = ErrorText.withRoot(error).replace('\0', ' ');
+		return this.table.changeSurely((store, hub) -> {
+			try {
+				store.fail(hub, message.id(), attempts, text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH)),
+						retryAt);
+			}
+			catch (EntryRefusedException ex) {
+				// The text has characters that the database lacks
+				store.fail(hub, message.id(), attempts, error.getClass().getName(), retryAt);
+			}
+		});
+	}
+
+	private record Removal(HandledMessage message, CompletableFuture<Boolean> done) {
+	}
+
+}

@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.engine.saving.StoreRequests;
+import io.processhub.engine.support.HubContext;
+import io.processhub.store.MessagePolicy;
+import io.processhub.store.MessageStore;
+import io.processhub.store.MessageTransaction;
+
+/**
+ * The durable messages of one hub in the store, for threads that must not wait for it.
+ *
+ * @since 0.1.0
+ */
+public final class MessageTable {
+
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+	private final MessageForm form;
+
+	private volatile boolean closed;
+
+	private final HubContext context;
+
+	private final StoreRequests requests;
+
+	private final MessageStore store;
+
+	private final MessagePolicy policy;
+
+	public MessageTable(HubContext context, StoreRequests requests, MessageStore store, MessagePolicy policy) {
+		this.context = context;
+		this.requests = requests;
+		this.store = store;
+		this.policy = policy;
+		this.form = new MessageForm(policy.codec());
+	}
+
+	MessagePolicy policy() {
+		return this.policy;
+	}
+
+	MessageForm form() {
+		return this.form;
+	}
+
+	Instant now() {
+		return Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+	}
+
+	@Nullable MessageTransaction transaction() {
+		return this.store.transaction();
+	}
+
+	/**
+	 * Ask once.
+	 * @param request gets the store and the hub id
+	 */
+	<T> CompletionStage<T> ask(BiFunction<MessageStore, String, T> request) {
+		return this.requests.attempt((processes) -> request.apply(this.store, this.context.hubId()));
+	}
+
+	<T> CompletionStage<T> askForCaller(BiFunction<MessageStore, String, T> request) {
+		return this.requests.forCaller((processes) -> request.apply(this.store, this.context.hubId()));
+	}
+
+	CompletionStage<Boolean> change(BiConsumer<MessageStore, String> change) {
+		return ask((store, hub) -> {
+			change.accept(store, hub);
+			return true;
+		});
+	}
+
+	/**
+	 * Repeat a change until it is done, or the hub has stopped.
+	 */
+	CompletionStage<Boolean> changeSurely(BiConsumer<MessageStore, String> change) {
+		return change(change).exceptionallyCompose((failure) -> this.closed ? CompletableFuture.failedStage(failure)
+				: this.context.after(RETRY_DELAY, () -> changeSurely(change)));
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	void close() {
+		this.closed = true;
+	}
+
+}

@@ -1,0 +1,235 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.MailboxFullException;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.Repeater;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.store.EntryRefusedException;
+import io.processhub.store.NewMessage;
+import io.processhub.store.StoreRefusedException;
+import io.processhub.store.UncertainCommitException;
+
+/**
+ * Commits the durable messages that are part of neither a transaction nor a state. One
+ * commit is under way at a time, which keeps them in order, and has what has gathered
+ * meanwhile.
+ *
+ * @since 0.1.0
+ */
+public final class MessageWriter {
+
+	private static final Log logger = LogFactory.getLog(MessageWriter.class);
+
+	private static final int MAX_BATCH = 512;
+
+	private static final int MAX_BATCH_BYTES = 1 << 20;
+
+	private static final int MAX_WAITING_BYTES = 64 << 20;
+
+	/**
+	 * About what a message takes on the heap besides its body.
+	 */
+	static final int OVERHEAD = 512;
+
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+	/**
+	 * With those that are being written.
+	 */
+	private final Deque<Pending> waiting = new ArrayDeque<>();
+
+	private final Repeater writing;
+
+	private final RateLimitedLog warnings;
+
+	private long waitingBytes;
+
+	private int batchSize = MAX_BATCH;
+
+	private final HubContext context;
+
+	private final MessageTable table;
+
+	public MessageWriter(HubContext context, MessageTable table) {
+		this.context = context;
+		this.table = table;
+		this.writing = new Repeater(context.background(), "Storing messages", this::write);
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	/**
+	 * Store a message.
+	 * @return completes with whether it was committed; fails if that is not known
+	 */
+	CompletionStage<Boolean> add(NewMessage message) {
+		Pending pending = new Pending(message, this.context.now());
+		synchronized (this) {
+			if (this.waitingBytes >= MAX_WAITING_BYTES) {
+				throw new MailboxFullException(this.context.hubId(), message.processId(),
+						"%,d durable messages of hub '%s' wait for the process store on this node: wait for them before you send more"
+							.formatted(this.waiting.size(), this.context.hubId()));
+			}
+			this.waiting.add(pending);
+			this.waitingBytes += pending.size();
+		}
+		this.writing.wake();
+		return pending.committed;
+	}
+
+	/**
+	 * Wait for the messages that were sent until now.
+	 * @return completes with whether all of them were committed
+	 */
+	CompletionStage<Boolean> flush() {
+		List<CompletableFuture<Boolean>> open;
+		synchronized (this) {
+			open = this.waiting.stream().map((pending) -> pending.committed).toList();
+		}
+		return CompletableFuture.allOf(open.toArray(CompletableFuture[]::new))
+			.handle((all, failure) -> failure == null && open.stream().allMatch(CompletableFuture::join));
+	}
+
+	private CompletionStage<?> write() {
+		List<Pending> batch = nextBatch();
+		if (batch.isEmpty()) {
+			return CompletableFuture.completedStage(null);
+		}
+		return this.table
+			.change((store, hub) -> store.add(hub, batch.stream().map((pending) -> pending.message).toList()))
+			.handle((done, failure) -> {
+				if (failure == null) {
+					resize(2 * this.batchSize);
+					take(batch).forEach((pending) -> pending.committed.complete(true));
+				}
+				this.writing.wake();
+				return failure != null && failed(batch, FailureCode.unwrap(failure));
+			})
+			.thenCompose(
+					(pause) -> pause ? this.context.after(RETRY_DELAY, () -> CompletableFuture.completedStage(null))
+							: CompletableFuture.completedStage(null));
+	}
+
+	private synchronized List<Pending> nextBatch() {
+		List<Pending> batch = new ArrayList<>();
+		long bytes = 0;
+		for (Iterator<Pending> all = this.waiting.iterator(); all.hasNext() && batch.size() < this.batchSize
+				&& bytes < MAX_BATCH_BYTES;) {
+			Pending next = all.next();
+			batch.add(next);
+			bytes += next.size();
+		}
+		return batch;
+	}
+
+	private synchronized void resize(int size) {
+		this.batchSize = Math.min(size, MAX_BATCH);
+	}
+
+	/**
+	 * Give up the messages that are not to be written again.
+	 * @return whether to pause before the next commit
+	 */
+	private boolean failed(List<Pending> batch, Throwable failure) {
+		if (failure instanceof EntryRefusedException && batch.size() > 1) {
+			resize(batch.size() / 2);
+			return false;
+		}
+		if (failure instanceof StoreRefusedException) {
+			giveUp(batch, failure);
+			return false;
+		}
+		if (failure instanceof UncertainCommitException) {
+			batch.forEach((pending) -> pending.uncertain = true);
+		}
+		long now = this.context.now();
+		giveUp(all().stream()
+			.filter((pending) -> this.table.isClosed() || now - pending.since > PATIENCE.toNanos()
+					|| (pending.uncertain && pending.message.key() == null))
+			.toList(), failure);
+		return true;
+	}
+
+	/**
+	 * Tell those who still wait that the hub has stopped.
+	 */
+	void close() {
+		List<Pending> left = all();
+		left.forEach((pending) -> pending.uncertain = true);
+		giveUp(left, new IllegalStateException("The hub has stopped on this node"));
+	}
+
+	private void giveUp(List<Pending> messages, Throwable failure) {
+		for (Pending pending : take(messages)) {
+			// Its sender may not look at the result
+			this.warnings
+				.warn(() -> "Hub '%s' %s the durable message %s to process '%s': %s".formatted(this.context.hubId(),
+						pending.uncertain ? "may not have stored" : "could not store", pending.message.name(),
+						pending.message.processId(), ErrorText.withRoot(failure)));
+			if (pending.uncertain) {
+				pending.committed.completeExceptionally(failure);
+			}
+			else {
+				pending.committed.complete(false);
+			}
+		}
+	}
+
+	private synchronized List<Pending> all() {
+		return List.copyOf(this.waiting);
+	}
+
+	/**
+	 * Remove messages, which are among the first.
+	 */
+	private synchronized List<Pending> take(List<Pending> messages) {
+		List<Pending> taken = messages.stream().filter(this.waiting::remove).toList();
+		taken.forEach((pending) -> this.waitingBytes -= pending.size());
+		return taken;
+	}
+
+	private static final class Pending {
+
+		private final CompletableFuture<Boolean> committed = new CompletableFuture<>();
+
+		/**
+		 * Whether it was in a commit that may have succeeded.
+		 */
+		private volatile boolean uncertain;
+
+		private final NewMessage message;
+
+		private final long since;
+
+		Pending(NewMessage message, long since) {
+			this.message = message;
+			this.since = since;
+		}
+
+		int size() {
+			return this.message.body().length + OVERHEAD;
+		}
+
+	}
+
+}

@@ -1,0 +1,184 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.store.HandledMessage;
+import io.processhub.store.MessageStore;
+import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.MessageTransaction;
+import io.processhub.store.NewMessage;
+import io.processhub.store.StateCommit;
+import io.processhub.store.StoredMessage;
+import io.processhub.store.UncertainCommitException;
+
+/**
+ * Keeps durable messages in a table, one row each.
+ */
+final class JdbcMessageStore implements MessageStore {
+
+	/**
+	 * The phase in a statement about one row. The sum keeps a database with stale
+	 * statistics from reading the index of the queues instead of the primary key.
+	 */
+	private static final String AND_PHASE = " AND PHASE + 0 ";
+
+	private final MessageQueues queues;
+
+	private final JdbcTemplate jdbc;
+
+	private final CommittedReads transaction;
+
+	private final DataSource ofTransactions;
+
+	private final String table;
+
+	private final MessageRows rows;
+
+	JdbcMessageStore(JdbcTemplate jdbc, CommittedReads transaction, DataSource ofTransactions, String table,
+			MessageRows rows) {
+		this.jdbc = jdbc;
+		this.transaction = transaction;
+		this.ofTransactions = ofTransactions;
+		this.table = table;
+		this.rows = rows;
+		this.queues = new MessageQueues(jdbc, table);
+	}
+
+	@Override
+	public void add(String hub, List<NewMessage> messages) {
+		AtomicBoolean committing = new AtomicBoolean();
+		try {
+			this.transaction.executeWithoutResult((status) -> {
+				this.rows.add(this.jdbc, hub, messages);
+				committing.set(true);
+			});
+		}
+		catch (RuntimeException ex) {
+			throw committing.get() ? new UncertainCommitException(ex) : ex;
+		}
+	}
+
+	@Override
+	public @Nullable MessageTransaction transaction() {
+		return TransactionEnd.isOpen() ? SendingTransaction.on(this.ofTransactions, this.rows) : null;
+	}
+
+	@Override
+	public List<Boolean> save(String hub, List<StateCommit> commits) {
+		return change(() -> this.rows.save(this.jdbc, hub, commits));
+	}
+
+	@Override
+	public Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
+		return this.transaction.read(() -> this.queues.read(hub, processIds, limit));
+	}
+
+	@Override
+	public void remove(String hub, List<HandledMessage> messages) {
+		this.transaction.executeWithoutResult((status) -> this.rows.remove(this.jdbc, messages));
+	}
+
+	@Override
+	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
+		change(() -> this.jdbc.update(
+				"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
+						+ "WHERE ID = ? AND ATTEMPTS < ?" + AND_PHASE + "= " + MessageRows.WAITING,
+				(retryAt != null) ? MessageRows.DELAYED : MessageRows.FAILED, MessageRows.time(retryAt), attempts,
+				error, id, attempts));
+	}
+
+	@Override
+	public Slice<String> release(String hub, Instant now, int limit) {
+		// H2 would begin with the rows that have no time
+		List<Due> due = this.transaction.read(() -> this.jdbc.query(
+				"SELECT ID, PHASE, DUE_AT, PROCESS_ID FROM " + this.table
+						+ " WHERE DUE_AT BETWEEN 0 AND ? AND HUB_ID = ? ORDER BY DUE_AT, ID LIMIT " + limit,
+				(row, number) -> new Due(row.getLong(1), row.getInt(2), row.getLong(3), row.getString(4)),
+				now.toEpochMilli(), hub));
+		change("UPDATE " + this.table + " SET PHASE = " + MessageRows.WAITING + ", DUE_AT = NULL", MessageRows.DELAYED,
+				due);
+		change("DELETE FROM " + this.table, MessageRows.HANDLED, due);
+		return new Slice<>(due.stream()
+			.filter((row) -> row.phase() == MessageRows.DELAYED)
+			.map(Due::processId)
+			.distinct()
+			.toList(), due.size() == limit);
+	}
+
+	/**
+	 * Change rows unless another node has, which may have read the same.
+	 */
+	private void change(String statement, int phase, List<Due> due) {
+		List<Object[]> arguments = due.stream()
+			.filter((row) -> row.phase() == phase)
+			.sorted(Comparator.comparingLong(Due::id))
+			.map((row) -> new Object[] { row.id(), row.at() })
+			.toList();
+		if (!arguments.isEmpty()) {
+			change(() -> this.jdbc.batchUpdate(statement + " WHERE ID = ? AND DUE_AT = ?" + AND_PHASE + "= " + phase,
+					arguments));
+		}
+	}
+
+	@Override
+	public Slice<String> recipients(String hub, String after, int limit) {
+		return this.transaction.read(() -> this.queues.recipients(hub, after, limit));
+	}
+
+	@Override
+	public List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after, int limit) {
+		return this.transaction.read(() -> this.queues.listOf(hub, status, processId, after, limit));
+	}
+
+	@Override
+	public List<MessageInfo> listAfter(String hub, MessageStatus status, String processId, int limit) {
+		return this.transaction.read(() -> this.queues.listAfter(hub, status, processId, limit));
+	}
+
+	@Override
+	public Optional<String> repeat(String hub, long id) {
+		return change(() -> {
+			int changed = this.jdbc.update(
+					"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = NULL, ATTEMPTS = 0 WHERE ID = ? AND HUB_ID = ?"
+							+ AND_PHASE + "IN (?, ?)",
+					MessageRows.WAITING, id, hub, MessageRows.DELAYED, MessageRows.FAILED);
+			return Optional.ofNullable((changed > 0) ? this.jdbc
+				.queryForObject("SELECT PROCESS_ID FROM " + this.table + " WHERE ID = ?", String.class, id) : null);
+		});
+	}
+
+	@Override
+	public boolean drop(String hub, long id) {
+		return change(() -> this.jdbc.update(
+				"DELETE FROM " + this.table + " WHERE ID = ? AND HUB_ID = ?" + AND_PHASE + "<> ?", id, hub,
+				MessageRows.HANDLED)) > 0;
+	}
+
+	private <T> T change(Supplier<T> change) {
+		return Objects.requireNonNull(this.transaction.execute((status) -> change.get()));
+	}
+
+	private record Due(long id, int phase, long at, String processId) {
+	}
+
+}

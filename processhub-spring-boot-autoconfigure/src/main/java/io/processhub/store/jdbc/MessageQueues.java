@@ -1,0 +1,122 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.StoredMessage;
+
+/**
+ * Reads messages by process. Each statement reads one short range of one index, in its
+ * order, however large the table is.
+ */
+final class MessageQueues {
+
+	/**
+	 * Larger messages are read one at a time.
+	 */
+	private static final int SMALL = 16 * 1024;
+
+	/**
+	 * H2 takes the order from an index only if all its columns are named.
+	 */
+	private static final String IN_ORDER = " ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT ";
+
+	private final JdbcTemplate jdbc;
+
+	private final String table;
+
+	MessageQueues(JdbcTemplate jdbc, String table) {
+		this.jdbc = jdbc;
+		this.table = table;
+	}
+
+	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
+		String part = "(SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= " + SMALL
+				+ " THEN BODY END AS SMALL_BODY" + from(MessageRows.WAITING) + "PROCESS_ID = ?" + IN_ORDER + limit
+				+ ")";
+		Map<String, List<Row>> rows = new HashMap<>();
+		this.jdbc.query(String.join(" UNION ALL ", Collections.nCopies(processIds.size(), part)), (row) -> {
+			rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
+				.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
+		}, processIds.stream().flatMap((id) -> Stream.of(hub, id)).toArray());
+		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
+		rows.forEach((id, found) -> queues.put(id, untilLarge(found, limit)));
+		return queues;
+	}
+
+	private Slice<StoredMessage> untilLarge(List<Row> rows, int limit) {
+		rows.sort(Comparator.comparingLong(Row::id));
+		List<StoredMessage> messages = new ArrayList<>();
+		for (Row row : rows) {
+			byte[] body = row.body();
+			if (body == null) {
+				messages.addAll(this.jdbc.query("SELECT BODY FROM " + this.table + " WHERE ID = ? AND BODY IS NOT NULL",
+						(large, number) -> row.with(large.getBytes(1)), row.id()));
+				return new Slice<>(messages, true);
+			}
+			messages.add(row.with(body));
+		}
+		return new Slice<>(messages, rows.size() == limit);
+	}
+
+	Slice<String> recipients(String hub, String after, int limit) {
+		List<String> ids = this.jdbc.query(
+				"SELECT PROCESS_ID" + from(MessageRows.WAITING) + "PROCESS_ID > ?" + IN_ORDER + limit,
+				(row, number) -> row.getString(1), hub, after);
+		return new Slice<>(ids.stream().distinct().toList(), ids.size() == limit);
+	}
+
+	List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after, int limit) {
+		return list(status, "PROCESS_ID = ? AND ID > ?", limit, hub, processId, after);
+	}
+
+	List<MessageInfo> listAfter(String hub, MessageStatus status, String processId, int limit) {
+		return list(status, "PROCESS_ID > ?", limit, hub, processId);
+	}
+
+	private List<MessageInfo> list(MessageStatus status, String condition, int limit, Object... arguments) {
+		int phase = switch (status) {
+			case WAITING, STUCK -> MessageRows.WAITING;
+			case DELAYED -> MessageRows.DELAYED;
+			case FAILED -> MessageRows.FAILED;
+		};
+		return this.jdbc.query(
+				"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR" + from(phase)
+						+ condition + IN_ORDER + limit,
+				(row, number) -> new MessageInfo(row.getLong(1), row.getString(2), row.getString(3), row.getString(4),
+						status, Instant.ofEpochMilli(row.getLong(5)), MessageRows.time(row, 6), row.getInt(7),
+						row.getString(8)),
+				arguments);
+	}
+
+	private String from(int phase) {
+		return " FROM " + this.table + " WHERE PHASE = " + phase + " AND HUB_ID = ? AND ";
+	}
+
+	private record Row(long id, @Nullable String key, int attempts, byte @Nullable [] body) {
+
+		StoredMessage with(byte[] body) {
+			return new StoredMessage(this.id, this.key, this.attempts, body);
+		}
+
+	}
+
+}

@@ -1,0 +1,158 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.SqlParameterValue;
+
+import io.processhub.store.HandledMessage;
+import io.processhub.store.MessageChange;
+import io.processhub.store.NewMessage;
+import io.processhub.store.StateCommit;
+import io.processhub.store.StateSave;
+
+/**
+ * Adds and removes the rows of messages, within the transaction that is open.
+ */
+final class MessageRows {
+
+	static final int WAITING = 0;
+
+	static final int DELAYED = 1;
+
+	static final int FAILED = 2;
+
+	/**
+	 * Only its key is left, until {@code DUE_AT}.
+	 */
+	static final int HANDLED = 3;
+
+	/**
+	 * The format of {@code BODY}.
+	 */
+	private static final int FORMAT = 1;
+
+	private final String table;
+
+	private final StateRows states;
+
+	MessageRows(String table, StateRows states) {
+		this.table = table;
+		this.states = states;
+	}
+
+	/**
+	 * Save states, and change the messages of those that their rows accept.
+	 */
+	List<Boolean> save(JdbcTemplate jdbc, String hub, List<StateCommit> commits) {
+		Map<String, StateRows.Row> rows = this.states.lock(jdbc, hub,
+				commits.stream().map((commit) -> commit.save().id()).toList());
+		List<Boolean> accepted = new ArrayList<>();
+		Map<String, StateSave> newest = new TreeMap<>();
+		List<MessageChange> changes = new ArrayList<>();
+		for (StateCommit commit : commits) {
+			StateSave save = commit.save();
+			StateRows.Row row = rows.get(save.id());
+			boolean fits = row != null && row.accepts(save);
+			accepted.add(fits);
+			if (row != null && fits) {
+				StateSave before = newest.get(save.id());
+				long revision = (before != null) ? before.revision() : row.revision();
+				if (save.revision() > revision) {
+					changes.addAll(commit.missingFrom(revision));
+					newest.put(save.id(), save);
+				}
+			}
+		}
+		if (!newest.isEmpty()) {
+			this.states.replace(jdbc, hub, List.copyOf(newest.values()));
+		}
+		remove(jdbc, only(HandledMessage.class, changes));
+		add(jdbc, hub, only(NewMessage.class, changes));
+		return accepted;
+	}
+
+	private static <T> List<T> only(Class<T> type, List<MessageChange> changes) {
+		return changes.stream().filter(type::isInstance).map(type::cast).toList();
+	}
+
+	void add(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
+		String insert = "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, "
+				+ "SENT_AT, FORMAT, ATTEMPTS) VALUES (?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
+		List<Object[]> rows = messages.stream()
+			.map((message) -> new Object[] { hub, message.processId(), (message.dueAt() != null) ? DELAYED : WAITING,
+					time(message.dueAt()), new SqlParameterValue(Types.VARCHAR, message.key()), message.name(),
+					message.body(), message.sentAt().toEpochMilli() })
+			.toList();
+		String unlessThere = messages.stream().anyMatch((message) -> message.key() != null) ? unlessThere(jdbc) : "";
+		if (unlessThere != null) {
+			JdbcProcessStore.update(jdbc, insert + unlessThere, rows);
+			return;
+		}
+		for (Object[] row : rows) {
+			try {
+				jdbc.update(insert, row);
+			}
+			catch (DuplicateKeyException ex) {
+				// It is the same message
+			}
+		}
+	}
+
+	/**
+	 * Return what lets an insert pass over a key that is there. With PostgreSQL, the
+	 * error would end the transaction.
+	 */
+	private static @Nullable String unlessThere(JdbcTemplate jdbc) {
+		return switch (StoreTemplate.product(jdbc)) {
+			case "PostgreSQL" -> " ON CONFLICT (MESSAGE_KEY, HUB_ID) DO NOTHING";
+			case "MySQL", "MariaDB" -> " ON DUPLICATE KEY UPDATE FORMAT = FORMAT";
+			default -> null;
+		};
+	}
+
+	void remove(JdbcTemplate jdbc, List<HandledMessage> messages) {
+		List<Long> deleted = new ArrayList<>();
+		List<Object[]> kept = new ArrayList<>();
+		for (HandledMessage message : messages) {
+			if (message.keepKeyUntil() != null) {
+				kept.add(new Object[] { time(message.keepKeyUntil()), message.id() });
+			}
+			else {
+				deleted.add(message.id());
+			}
+		}
+		JdbcProcessStore.update(jdbc, "DELETE FROM " + this.table + " WHERE ID = ?",
+				deleted.stream().sorted().map((id) -> new Object[] { id }).toList());
+		JdbcProcessStore.update(jdbc, "UPDATE " + this.table + " SET PHASE = " + HANDLED
+				+ ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?", kept);
+	}
+
+	/**
+	 * With its type, or Spring asks the database for that of each {@code null}.
+	 */
+	static SqlParameterValue time(@Nullable Instant time) {
+		return new SqlParameterValue(Types.BIGINT, (time != null) ? time.toEpochMilli() : null);
+	}
+
+	static @Nullable Instant time(ResultSet row, int column) throws SQLException {
+		long millis = row.getLong(column);
+		return row.wasNull() ? null : Instant.ofEpochMilli(millis);
+	}
+
+}

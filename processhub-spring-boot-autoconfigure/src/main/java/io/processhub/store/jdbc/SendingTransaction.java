@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import javax.sql.DataSource;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
+
+import io.processhub.store.MessageTransaction;
+import io.processhub.store.NewMessage;
+
+/**
+ * The transaction of the application that a durable message is sent in.
+ */
+final class SendingTransaction implements MessageTransaction {
+
+	private final JdbcTemplate jdbc;
+
+	private final MessageRows rows;
+
+	private SendingTransaction(JdbcTemplate jdbc, MessageRows rows) {
+		this.jdbc = jdbc;
+		this.rows = rows;
+	}
+
+	/**
+	 * Join the transaction that is open. To send the message beside it would break the
+	 * promise that a rollback takes it back.
+	 */
+	static SendingTransaction on(DataSource database, MessageRows rows) {
+		DataSource bound = OpenTransaction.bound(database);
+		Assert.state(bound != null && new Inspector(bound).hasTransaction(),
+				() -> ("A durable message cannot be part of the transaction '%s', which is not on the DataSource of the "
+						+ "process store. That is the primary DataSource bean, %s. Send the message in a JDBC or JPA "
+						+ "transaction on that one, or outside of any")
+					.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), database));
+		Assert.state(!TransactionSynchronizationManager.isCurrentTransactionReadOnly(),
+				"A durable message cannot be part of a read-only transaction");
+		return new SendingTransaction(new JdbcTemplate(bound), rows);
+	}
+
+	@Override
+	public CompletionStage<Boolean> add(String hub, NewMessage message) {
+		this.rows.add(this.jdbc, hub, List.of(message));
+		LateCommit late = new LateCommit();
+		TransactionSynchronizationManager.registerSynchronization(late);
+		return TransactionEnd.next().thenApply((committed) -> committed && late.ensure());
+	}
+
+	@Override
+	public void enlist(Participant participant) {
+		TransactionEnd.enlist(participant);
+	}
+
+	/**
+	 * Commits a message that was sent in an {@code afterCommit} callback, where a
+	 * transaction still looks open.
+	 */
+	private final class LateCommit implements TransactionSynchronization {
+
+		private boolean inTime;
+
+		@Override
+		public void beforeCompletion() {
+			this.inTime = true;
+		}
+
+		boolean ensure() {
+			if (!this.inTime) {
+				SendingTransaction.this.jdbc.execute((Connection connection) -> {
+					if (!connection.getAutoCommit()) {
+						connection.commit();
+					}
+					return true;
+				});
+			}
+			return true;
+		}
+
+	}
+
+	/**
+	 * Tells a connection with a transaction from one that Spring only keeps until the
+	 * transaction on another database has ended. Only a transaction manager can ask that.
+	 */
+	private static final class Inspector extends DataSourceTransactionManager {
+
+		Inspector(DataSource dataSource) {
+			super(dataSource);
+		}
+
+		boolean hasTransaction() {
+			// That of a JPA transaction is neither marked as active nor synchronized
+			return isExistingTransaction(doGetTransaction()) || (TransactionSynchronizationManager
+				.getResource(obtainDataSource()) instanceof ConnectionHolder holder
+					&& !holder.isSynchronizedWithTransaction());
+		}
+
+	}
+
+}

@@ -1,0 +1,67 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instance that durable messages are read for. No other gets them: its state may
+ * count some of them already, or lack earlier ones.
+ *
+ * @since 0.1.0
+ */
+public final class Recipient {
+
+	private final Cell cell;
+
+	private final Instance instance;
+
+	private final long epoch;
+
+	private Recipient(Cell cell, Instance instance, long epoch) {
+		this.cell = cell;
+		this.instance = instance;
+		this.epoch = epoch;
+	}
+
+	static @Nullable Recipient of(Cell cell) {
+		synchronized (cell) {
+			Instance instance = cell.instance();
+			boolean ready = cell.phase() == CellPhase.Phase.UP && !cell.isEnding() && cell.suspending() == null
+					&& cell.replica().number() == 0 && !cell.isFull();
+			return (ready && instance != null && instance.crash() == null) ? new Recipient(cell, instance, cell.epoch())
+					: null;
+		}
+	}
+
+	public ProcessType type() {
+		return this.cell.type();
+	}
+
+	/**
+	 * Put a message into the mailbox.
+	 * @param delivery the message
+	 * @return whether it was accepted
+	 */
+	public boolean offer(DurableDelivery delivery) {
+		return this.cell.offer(0, delivery, false) == DeliveryResult.ACCEPTED;
+	}
+
+	/**
+	 * Return whether the process has ended here.
+	 * @return whether it has
+	 */
+	public boolean isGone() {
+		synchronized (this.cell) {
+			return this.cell.phase() == CellPhase.Phase.GONE;
+		}
+	}
+
+	boolean is(Instance other) {
+		return other == this.instance && this.cell.epoch() == this.epoch;
+	}
+
+}

@@ -1,0 +1,246 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.test;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.store.HandledMessage;
+import io.processhub.store.MessageChange;
+import io.processhub.store.MessageStore;
+import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.MessageTransaction;
+import io.processhub.store.NewMessage;
+import io.processhub.store.StateCommit;
+import io.processhub.store.StoredMessage;
+
+/**
+ * The durable messages of an {@link InMemoryProcessStore}. Whoever needs both locks takes
+ * that of the processes first.
+ */
+final class InMemoryMessageStore implements MessageStore {
+
+	private final Map<String, NavigableMap<Long, Entry>> hubs = new HashMap<>();
+
+	private long lastId;
+
+	private final InMemoryProcessStore processes;
+
+	InMemoryMessageStore(InMemoryProcessStore processes) {
+		this.processes = processes;
+	}
+
+	synchronized void clear(String hub) {
+		this.hubs.remove(hub);
+	}
+
+	@Override
+	public synchronized void add(String hub, List<NewMessage> messages) {
+		for (NewMessage message : messages) {
+			String key = message.key();
+			if (key == null || entries(hub).values().stream().noneMatch((entry) -> key.equals(entry.message.key()))) {
+				Entry entry = new Entry(++this.lastId, message);
+				entries(hub).put(entry.id, entry);
+			}
+		}
+	}
+
+	@Override
+	public @Nullable MessageTransaction transaction() {
+		return InMemoryTransaction.open(this.processes);
+	}
+
+	@Override
+	public List<Boolean> save(String hub, List<StateCommit> commits) {
+		synchronized (this.processes) {
+			return commits.stream().map((commit) -> save(hub, commit)).toList();
+		}
+	}
+
+	private boolean save(String hub, StateCommit commit) {
+		List<MessageChange> missing = commit.missingFrom(this.processes.revision(hub, commit.save().id()));
+		if (!this.processes.write(hub, commit.save())) {
+			return false;
+		}
+		for (MessageChange change : missing) {
+			if (change instanceof NewMessage sent) {
+				add(hub, List.of(sent));
+			}
+			else {
+				remove(hub, List.of((HandledMessage) change));
+			}
+		}
+		return true;
+	}
+
+	@Override
+	public synchronized Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
+		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
+		for (String id : processIds) {
+			List<StoredMessage> first = find(hub, MessageStatus.WAITING, id::equals).limit(limit)
+				.map((entry) -> new StoredMessage(entry.id, entry.message.key(), entry.attempts, entry.message.body()))
+				.toList();
+			if (!first.isEmpty()) {
+				queues.put(id, new Slice<>(first, first.size() == limit));
+			}
+		}
+		return queues;
+	}
+
+	@Override
+	public synchronized void remove(String hub, List<HandledMessage> messages) {
+		for (HandledMessage message : messages) {
+			Entry entry = entries(hub).get(message.id());
+			if (entry != null && message.keepKeyUntil() != null) {
+				entry.become(null, message.keepKeyUntil());
+			}
+			else {
+				entries(hub).remove(message.id());
+			}
+		}
+	}
+
+	@Override
+	public synchronized void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
+		Entry entry = entries(hub).get(id);
+		if (entry != null && entry.status == MessageStatus.WAITING && entry.attempts < attempts) {
+			entry.become((retryAt != null) ? MessageStatus.DELAYED : MessageStatus.FAILED, retryAt);
+			entry.attempts = attempts;
+			entry.error = error;
+		}
+	}
+
+	synchronized boolean hasDue(String hub, Instant now) {
+		return due(hub, now).findAny().isPresent();
+	}
+
+	@Override
+	public synchronized Slice<String> release(String hub, Instant now, int limit) {
+		List<Entry> due = due(hub, now).sorted(Comparator.comparing((entry) -> Objects.requireNonNull(entry.dueAt)))
+			.limit(limit)
+			.toList();
+		Set<String> ids = new LinkedHashSet<>();
+		for (Entry entry : due) {
+			if (entry.status != null) {
+				entry.become(MessageStatus.WAITING, null);
+				ids.add(entry.processId());
+			}
+			else {
+				entries(hub).remove(entry.id);
+			}
+		}
+		return new Slice<>(List.copyOf(ids), due.size() == limit);
+	}
+
+	@Override
+	public Slice<String> recipients(String hub, String after, int limit) {
+		List<MessageInfo> waiting = listAfter(hub, MessageStatus.WAITING, after, limit);
+		return new Slice<>(waiting.stream().map(MessageInfo::processId).distinct().toList(), waiting.size() == limit);
+	}
+
+	@Override
+	public synchronized List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after,
+			int limit) {
+		return find(hub, status, processId::equals).filter((entry) -> entry.id > after)
+			.limit(limit)
+			.map((entry) -> entry.info(status))
+			.toList();
+	}
+
+	@Override
+	public synchronized List<MessageInfo> listAfter(String hub, MessageStatus status, String processId, int limit) {
+		return find(hub, status, (id) -> id.compareTo(processId) > 0).sorted(Comparator.comparing(Entry::processId))
+			.limit(limit)
+			.map((entry) -> entry.info(status))
+			.toList();
+	}
+
+	@Override
+	public synchronized Optional<String> repeat(String hub, long id) {
+		Entry entry = entries(hub).get(id);
+		if (entry == null || entry.status == null || entry.status == MessageStatus.WAITING) {
+			return Optional.empty();
+		}
+		entry.become(MessageStatus.WAITING, null);
+		entry.attempts = 0;
+		return Optional.of(entry.processId());
+	}
+
+	@Override
+	public synchronized boolean drop(String hub, long id) {
+		Entry entry = entries(hub).get(id);
+		return entry != null && entry.status != null && entries(hub).remove(id, entry);
+	}
+
+	private Stream<Entry> due(String hub, Instant now) {
+		return entries(hub).values().stream().filter((entry) -> entry.dueAt != null && !entry.dueAt.isAfter(now));
+	}
+
+	private Stream<Entry> find(String hub, MessageStatus status, Predicate<String> process) {
+		return entries(hub).values()
+			.stream()
+			.filter((entry) -> entry.status == status && process.test(entry.processId()));
+	}
+
+	private NavigableMap<Long, Entry> entries(String hub) {
+		return this.hubs.computeIfAbsent(hub, (key) -> new TreeMap<>());
+	}
+
+	private static final class Entry {
+
+		private final long id;
+
+		private final NewMessage message;
+
+		/**
+		 * {@code null} if only the key is left.
+		 */
+		private @Nullable MessageStatus status;
+
+		private @Nullable Instant dueAt;
+
+		private int attempts;
+
+		private @Nullable String error;
+
+		Entry(long id, NewMessage message) {
+			this.id = id;
+			this.message = message;
+			become((message.dueAt() != null) ? MessageStatus.DELAYED : MessageStatus.WAITING, message.dueAt());
+		}
+
+		void become(@Nullable MessageStatus status, @Nullable Instant dueAt) {
+			this.status = status;
+			this.dueAt = dueAt;
+		}
+
+		String processId() {
+			return this.message.processId();
+		}
+
+		MessageInfo info(MessageStatus status) {
+			return new MessageInfo(this.id, processId(), this.message.name(), this.message.key(), status,
+					this.message.sentAt(), this.dueAt, this.attempts, this.error);
+		}
+
+	}
+
+}

@@ -1,0 +1,208 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.contract;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.store.HandledMessage;
+import io.processhub.store.ListedProcess;
+import io.processhub.store.MessageStore;
+import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.NewMessage;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.RemoveRequest;
+import io.processhub.store.SleepRequest;
+import io.processhub.store.StateCommit;
+import io.processhub.store.StateCommit.Change;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoredMessage;
+import io.processhub.store.StoredState;
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * What a {@link ProcessStore} must do that also has durable messages and lists its
+ * processes. Extend this class to test your own.
+ */
+public abstract class MessageStoreContract extends ProcessStoreContract {
+
+	private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+
+	private String hub = "";
+
+	@BeforeEach
+	void useAnotherHub() {
+		this.hub = "hub-" + UUID.randomUUID();
+	}
+
+	@Test
+	void messagesAreReadInOrderForEachProcess() {
+		add(message("b", "1"), message("a", "2"), message("b", "3"), message("B", "4"), message("b", "5"));
+		messages().add("other-" + this.hub, List.of(message("a", "foreign")));
+		Map<String, Slice<StoredMessage>> queues = messages().read(this.hub, List.of("a", "b", "c"), 2);
+		assertThat(queues).containsOnlyKeys("a", "b");
+		assertThat(texts(queues.get("b").items())).containsExactly("1", "3");
+		assertThat(texts(queues.get("a").items())).containsExactly("2");
+		assertThat(List.of(queues.get("a").more(), queues.get("b").more())).containsExactly(false, true);
+		assertThat(messages().recipients(this.hub, "", 10).items()).containsExactlyInAnyOrder("B", "a", "b");
+		assertThat(messages().recipients(this.hub, "a", 2)).isEqualTo(new Slice<>(List.of("b"), true));
+	}
+
+	@Test
+	void largeMessagesComeWholeAndInTheirPlace() {
+		List<String> sent = List.of("first", "\"".repeat(1 << 20), "x".repeat(20_000), "last");
+		sent.forEach((text) -> add(message("a", text)));
+		List<StoredMessage> read = new ArrayList<>();
+		for (boolean more = true; more;) {
+			Slice<StoredMessage> next = messages().read(this.hub, List.of("a"), 10).get("a");
+			read.addAll(next.items());
+			messages().remove(this.hub,
+					next.items().stream().map((each) -> new HandledMessage(each.id(), null)).toList());
+			more = next.more();
+		}
+		assertThat(texts(read).equals(sent)).isTrue();
+	}
+
+	@Test
+	void keyCountsUntilItsTimeIsOver() {
+		add(keyed("鍵 k", "1"), keyed("鍵 k", "2"), keyed("鍵 K", "3"), keyed("鍵 k ", "4"), message("a", "5"));
+		assertThat(texts(waiting("a"))).containsExactly("1", "3", "4", "5");
+		messages().remove(this.hub, waiting("a").stream().map((each) -> new HandledMessage(each.id(), NOW)).toList());
+		messages().release(this.hub, NOW.minusMillis(1), 10);
+		add(keyed("鍵 k", "6"));
+		assertThat(waiting("a")).isEmpty();
+		assertThat(messages().release(this.hub, NOW, 10).items()).isEmpty();
+		add(keyed("鍵 k", "7"));
+		assertThat(texts(waiting("a"))).containsExactly("7");
+	}
+
+	@Test
+	void delayedMessagesWaitFromTheirTimeOn() {
+		add(new NewMessage("a", null, "Text", bytes("1"), NOW, NOW.plusSeconds(2)),
+				new NewMessage("b", null, "Text", bytes("2"), NOW, NOW.plusSeconds(1)));
+		assertThat(messages().release(this.hub, NOW, 10).items()).isEmpty();
+		assertThat(messages().release(this.hub, NOW.plusSeconds(2), 1)).isEqualTo(new Slice<>(List.of("b"), true));
+		assertThat(messages().read(this.hub, List.of("a", "b"), 10)).containsOnlyKeys("b");
+		assertThat(messages().listAfter(this.hub, MessageStatus.DELAYED, "", 10)).extracting(MessageInfo::dueAt)
+			.containsExactly(NOW.plusSeconds(2));
+	}
+
+	@Test
+	void failedMessageIsKeptUntilItIsRepeatedOrDropped() {
+		add(keyed("k", "1"));
+		long id = waiting("a").get(0).id();
+		messages().fail(this.hub, id, 1, "first", NOW);
+		messages().release(this.hub, NOW, 10);
+		messages().fail(this.hub, id, 1, "first, once more", NOW);
+		assertThat(waiting("a")).extracting(StoredMessage::attempts).containsExactly(1);
+		messages().fail(this.hub, id, 2, "誤".repeat(4000), null);
+		messages().release(this.hub, NOW.plusSeconds(1_000_000), 10);
+		assertThat(messages().listOf(this.hub, MessageStatus.FAILED, "a", 0, 10)).containsExactly(
+				new MessageInfo(id, "a", "Text", "k", MessageStatus.FAILED, NOW, null, 2, "誤".repeat(4000)));
+		assertThat(messages().listOf(this.hub, MessageStatus.FAILED, "a", id, 10)).isEmpty();
+		assertThat(messages().repeat("other", id)).isEmpty();
+		assertThat(messages().repeat(this.hub, id)).contains("a");
+		assertThat(waiting("a")).extracting(StoredMessage::attempts).containsExactly(0);
+		assertThat(List.of(messages().drop("other", id), messages().drop(this.hub, id), messages().drop(this.hub, id)))
+			.containsExactly(false, true, false);
+	}
+
+	@Test
+	void onlyTheInstanceThatHasTheProcessChangesMessages() {
+		takeUnder(20, "a");
+		add(message("a", "in"));
+		Change[] changes = { new Change(1, new HandledMessage(waiting("a").get(0).id(), null)),
+				new Change(1, message("b", "out")) };
+		assertThat(messages().save(this.hub, List.of(commit(10, 1, changes)))).containsExactly(false);
+		assertThat(messages().recipients(this.hub, "", 10).items()).containsExactly("a");
+		assertThat(messages().save(this.hub, List.of(commit(20, 1, changes)))).containsExactly(true);
+		assertThat(messages().recipients(this.hub, "", 10).items()).containsExactly("b");
+		assertThat(store().state(this.hub, "a").state()).isEqualTo(bytes("1"));
+	}
+
+	@Test
+	void savesThatAreRepeatedOrOvertakenSendOnce() {
+		takeUnder(10, "a");
+		Change[] all = IntStream.rangeClosed(1, 4)
+			.mapToObj((i) -> new Change(i, message("b", "" + i)))
+			.toArray(Change[]::new);
+		for (List<Integer> revisions : List.of(List.of(2), List.of(2), List.of(1), List.of(3, 4, 3))) {
+			assertThat(messages().save(this.hub,
+					revisions.stream().map((revision) -> commit(10, revision, Arrays.copyOf(all, revision))).toList()))
+				.containsOnly(true);
+		}
+		assertThat(texts(waiting("b"))).containsExactly("1", "2", "3", "4");
+		assertThat(store().state(this.hub, "a").state()).isEqualTo(bytes("4"));
+	}
+
+	@Test
+	void processesAreListedByPrefixInPages() {
+		Stream.of("a_1", "a_2", "a_3", "a_4", "ab1", "b").forEach((id) -> takeUnder(10, id));
+		store().sleep(this.hub, List.of(new SleepRequest("a_2", 10, NOW)));
+		store().remove(this.hub, List.of(new RemoveRequest("a_3", 1, 0, 0)));
+		assertThat(store().list(this.hub, "a_", "", 2))
+			.extracting((each) -> each.process().id(), ListedProcess::asleep, ListedProcess::wakeAt)
+			.containsExactly(tuple("a_1", false, null), tuple("a_2", true, NOW));
+		assertThat(store().list(this.hub, "a_", "a_2", 10)).extracting((each) -> each.process().id())
+			.containsExactly("a_4");
+		assertThat(store().list(this.hub, "", "", 10)).hasSize(5);
+		assertThat(store().state(this.hub, "nobody").state()).isNull();
+	}
+
+	private MessageStore messages() {
+		return store().messages();
+	}
+
+	private void add(NewMessage... messages) {
+		messages().add(this.hub, List.of(messages));
+	}
+
+	private void takeUnder(long epoch, String id) {
+		store().take(this.hub, List.of(new TakeRequest(id, 1, 1, epoch, "node", bytes("{}"), TakeCause.STARTED)));
+	}
+
+	private List<StoredMessage> waiting(String id) {
+		return messages().read(this.hub, List.of(id), 100).getOrDefault(id, new Slice<>(List.of(), false)).items();
+	}
+
+	private static StateCommit commit(long epoch, long revision, Change... changes) {
+		return new StateCommit(new StateSave("a", epoch, revision, new StoredState(1, bytes("" + revision), null)),
+				List.of(changes));
+	}
+
+	private static NewMessage message(String id, String text) {
+		return new NewMessage(id, null, "Text", bytes(text), NOW, null);
+	}
+
+	private static NewMessage keyed(String key, String text) {
+		return new NewMessage("a", key, "Text", bytes(text), NOW, null);
+	}
+
+	private static List<String> texts(List<StoredMessage> messages) {
+		return messages.stream().map((each) -> new String(each.body(), StandardCharsets.UTF_8)).toList();
+	}
+
+	private static byte[] bytes(String text) {
+		return text.getBytes(StandardCharsets.UTF_8);
+	}
+
+}

@@ -1,0 +1,259 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.durable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
+
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.ProcessHubOperations;
+import io.processhub.SendOptions;
+import io.processhub.autoconfigure.LoopbackCluster;
+import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.durable.Journal.Script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Durable messages in the transactions of an application with two nodes and a database.
+ */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MessageTransactionTests {
+
+	private static final SendOptions DURABLE = SendOptions.durable();
+
+	private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
+
+	private ProcessHubOperations hub;
+
+	private TransactionTemplate transaction;
+
+	private JdbcTemplate jdbc;
+
+	private String target;
+
+	String url() {
+		return "jdbc:h2:mem:" + UUID.randomUUID();
+	}
+
+	@BeforeAll
+	void start() {
+		LoopbackCluster cluster = new LoopbackCluster();
+		List<String> properties = List.of("spring.datasource.url=" + url(),
+				"spring.datasource.hikari.auto-commit=false", "processhub.store.type=jdbc",
+				"processhub.store.jdbc.initialize-schema=always", "processhub.messages.retry.initial-delay=10ms",
+				"processhub.hubs.default.call-timeout=30s");
+		for (int i = 0; i < 2; i++) {
+			AnnotationConfigApplicationContext node = new AnnotationConfigApplicationContext();
+			TestPropertyValues.of(properties).and(cluster.properties(i)).applyTo(node);
+			node.register(Application.class);
+			node.refresh();
+			this.nodes.add(node);
+		}
+		this.hub = this.nodes.get(0).getBean(ProcessHubOperations.class);
+		this.transaction = this.nodes.get(0).getBean(TransactionTemplate.class);
+		this.jdbc = this.nodes.get(0).getBean(JdbcTemplate.class);
+		this.transaction.executeWithoutResult((status) -> this.jdbc.execute("CREATE TABLE BOOKING (ATTEMPT INTEGER)"));
+	}
+
+	@AfterAll
+	void stop() {
+		this.nodes.forEach(ConfigurableApplicationContext::close);
+	}
+
+	@BeforeEach
+	void useAnotherProcess() {
+		this.target = "stored-" + UUID.randomUUID();
+	}
+
+	@Test
+	void rollbackTakesTheMessageBack() {
+		CompletableFuture<Void> undone = this.transaction.execute((status) -> {
+			status.setRollbackOnly();
+			return send("undone");
+		});
+		CompletableFuture<Void> done = this.transaction.execute((status) -> {
+			Object savepoint = status.createSavepoint();
+			send("nested");
+			status.rollbackToSavepoint(savepoint);
+			CompletableFuture<Void> sent = send("done");
+			assertThat(sent).isNotDone();
+			return sent;
+		});
+		assertThatException().isThrownBy(undone::join).withMessageContaining("rolled back");
+		done.join();
+		assertHandled("done");
+	}
+
+	@Test
+	void keyThatIsThereLeavesTheTransactionIntact() {
+		this.hub.send(this.target, "first", DURABLE.key(this.target)).join();
+		this.transaction.executeWithoutResult((status) -> {
+			this.hub.sender(Journal.class, this.target, DURABLE.key(this.target)).note("same");
+			send("second");
+		});
+		assertHandled("first", "second");
+	}
+
+	@Test
+	void lateCommitIsNotSkipped() {
+		this.transaction.executeWithoutResult((status) -> {
+			send("slow");
+			CompletableFuture.supplyAsync(() -> send("quick").join()).join();
+			assertHandled("quick");
+		});
+		assertHandled("quick", "slow");
+	}
+
+	@Test
+	void messageFromAnAfterCommitCallbackIsCommitted() {
+		this.transaction.executeWithoutResult(
+				(status) -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCommit() {
+						send("late");
+					}
+
+				}));
+		assertHandled("late");
+	}
+
+	@Test
+	void whatCannotWorkIsRefused() {
+		assertThatException().isThrownBy(() -> this.transaction.execute((status) -> send("waits").join()))
+			.withMessageContaining("cannot wait for it");
+		TransactionTemplate reading = new TransactionTemplate(this.transaction.getTransactionManager());
+		reading.setReadOnly(true);
+		assertThatIllegalStateException().isThrownBy(() -> reading.execute((status) -> send("reads")))
+			.withMessageContaining("read-only");
+		new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+			.executeWithoutResult((status) -> {
+				assertThatIllegalStateException().isThrownBy(() -> send("other"))
+					.withMessageContaining("primary DataSource");
+				// This binds a connection of the first, without a transaction
+				this.jdbc.queryForList("SELECT * FROM BOOKING");
+				assertThatIllegalStateException().isThrownBy(() -> send("other"))
+					.withMessageContaining("primary DataSource");
+			});
+		assertHandled();
+	}
+
+	@Test
+	void stateTablesAndMessagesOfAHandlerAreOneCommit() {
+		AtomicInteger attempts = new AtomicInteger();
+		List<String> statesAtCommit = new CopyOnWriteArrayList<>();
+		this.nodes.forEach((node) -> node.getBean(Script.class).on("book", (context) -> {
+			ProcessHubOperations own = node.getBean(ProcessHubOperations.class);
+			int attempt = attempts.incrementAndGet();
+			if (attempt != 2) {
+				own.send(this.target, "before " + attempt, DURABLE);
+			}
+			node.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				node.getBean(JdbcTemplate.class).update("INSERT INTO BOOKING VALUES (?)", attempt);
+				own.send(this.target, "within " + attempt, DURABLE);
+				Assert.state(attempt != 1, "With an exception");
+				if (attempt == 2) {
+					status.setRollbackOnly();
+				}
+			});
+			statesAtCommit.add(own.storedState(context.id()).join().orElse("none"));
+		}));
+		this.hub.send("stored-booking", "book", DURABLE);
+		await().atMost(Duration.ofSeconds(60)).until(() -> statesAtCommit.size() == 2);
+		assertHandled("before 3", "within 3");
+		assertThat(statesAtCommit.get(0)).doesNotContain("book");
+		assertThat(statesAtCommit.get(1)).isEqualTo("{\"entries\":[\"book\"]}");
+		assertThat(this.jdbc.queryForList("SELECT ATTEMPT FROM BOOKING", Integer.class)).containsExactly(3);
+		assertThat(this.hub.client(Journal.class, "stored-booking").entries()).containsExactly("book");
+	}
+
+	@Test
+	void failingMessagesCostNoCall() {
+		this.nodes.forEach((node) -> node.getBean(Script.class).failOn("flaky", 30));
+		List<CompletableFuture<?>> calls = new ArrayList<>();
+		for (int i = 0; i < 30; i++) {
+			send("flaky").join();
+			IntStream.range(0, 20).forEach((call) -> calls.add(this.hub.call(this.target, "call")));
+		}
+		calls.forEach(CompletableFuture::join);
+		await().atMost(Duration.ofSeconds(60))
+			.untilAsserted(
+					() -> assertThat(this.hub.client(Journal.class, this.target).entries().size()).isEqualTo(630));
+	}
+
+	@Test
+	void movesNeitherLoseNorRepeatNorReorder() {
+		List<String> sent = IntStream.range(0, 1000).mapToObj(String::valueOf).toList();
+		this.hub.client(Journal.class, this.target).entries();
+		for (int round = 0; round < 5; round++) {
+			sent.subList(200 * round, 200 * round + 200)
+				.stream()
+				.map(this::send)
+				.toList()
+				.forEach(CompletableFuture::join);
+			this.hub.move(this.target, this.hub.nodes().get(round % 2)).join();
+		}
+		assertHandled(sent.toArray(String[]::new));
+	}
+
+	private CompletableFuture<Void> send(String entry) {
+		return this.hub.send(this.target, entry, DURABLE);
+	}
+
+	private void assertHandled(String... entries) {
+		MessageQuery waiting = MessageQuery.of(MessageStatus.WAITING).withProcessId(this.target);
+		await().atMost(Duration.ofSeconds(60)).until(() -> this.hub.messages(waiting).join().items().isEmpty());
+		assertThat(this.hub.client(Journal.class, this.target).entries()).containsExactly(entries);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
+			JdbcTemplateAutoConfiguration.class, TransactionAutoConfiguration.class,
+			ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class })
+	@Import({ Script.class, Journal.Stored.class })
+	static class Application {
+
+	}
+
+}
