@@ -9,12 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-import org.springframework.boot.actuate.endpoint.Operation;
-
 import io.processhub.benchmark.cluster.ClusterSetup;
 import io.processhub.benchmark.cluster.NodeCluster;
 import io.processhub.benchmark.node.BenchmarkNode;
 import io.processhub.benchmark.node.Latencies;
+import io.processhub.benchmark.node.Operation;
 import io.processhub.testing.TestCa;
 
 /**
