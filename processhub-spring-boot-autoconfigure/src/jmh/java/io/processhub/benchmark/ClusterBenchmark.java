@@ -42,6 +42,8 @@ public final class ClusterBenchmark {
 		measurements.put("kill", new KillMeasurement(false));
 		measurements.put("kill-oldest", new KillMeasurement(true));
 		measurements.put("store", new StoreMeasurement());
+		measurements.put("messages", new MessageMeasurement(false));
+		measurements.put("messages-h2", new MessageMeasurement(true));
 		measurements.put("wake", new WakeMeasurement());
 		measurements.put("remind", new RemindMeasurement());
 		measurements.put("move", new MoveMeasurement());

@@ -28,7 +28,11 @@ final class Database implements AutoCloseable {
 	 * @param directory where the file of H2 goes
 	 */
 	Database(Path directory) {
-		this.server = postgresql();
+		this(directory, false);
+	}
+
+	Database(Path directory, boolean h2) {
+		this.server = h2 ? null : postgresql();
 		this.url = (this.server != null) ? this.server.url() : "jdbc:h2:file:"
 				+ directory.toAbsolutePath().resolve("h2-" + System.nanoTime()) + ";AUTO_SERVER=TRUE";
 	}

@@ -97,6 +97,21 @@ class BenchmarkAgent extends ExportedAgent implements BenchmarkNode {
 	}
 
 	@Override
+	public double sendDurably(int processes, int senders, Duration duration) {
+		return new DurableSends(this.hub, processes).perSecond(senders, duration);
+	}
+
+	@Override
+	public long[] timeDurably(int processes, int count) {
+		return new DurableSends(this.hub, processes).untilHandled(count);
+	}
+
+	@Override
+	public void delayDurably() {
+		new DurableSends(this.hub, 1).delay();
+	}
+
+	@Override
 	public long addToAll(String type, int count, long amount) {
 		Add message = new Add(amount);
 		long sum = 0;

@@ -140,4 +140,19 @@ public interface BenchmarkNode extends NodeAgent {
 	 */
 	Traffic traffic() throws RemoteException;
 
+	/**
+	 * Send durable messages, and return how many were handled per second.
+	 */
+	double sendDurably(int processes, int senders, Duration duration) throws RemoteException;
+
+	/**
+	 * Return the nanoseconds from the commits of single messages to their handlers, sorted.
+	 */
+	long[] timeDurably(int processes, int count) throws RemoteException;
+
+	/**
+	 * Send a durable message that is due tomorrow.
+	 */
+	void delayDurably() throws RemoteException;
+
 }
