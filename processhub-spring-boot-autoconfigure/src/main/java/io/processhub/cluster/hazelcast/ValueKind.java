@@ -56,7 +56,12 @@ enum ValueKind {
 	/**
 	 * A key and its value.
 	 */
-	ENTRY;
+	ENTRY,
+
+	/**
+	 * One of the {@link TextValues}.
+	 */
+	TEXT;
 
 	private static final ValueKind[] KINDS = values();
 

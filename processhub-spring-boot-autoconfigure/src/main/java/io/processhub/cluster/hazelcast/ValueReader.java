@@ -59,6 +59,7 @@ final class ValueReader {
 			case SET -> readInto(new LinkedHashSet<>(), reader, depth);
 			case MAP -> readInto(new LinkedHashMap<>(), reader, depth);
 			case OPTIONAL -> Optional.ofNullable(read(reader, depth + 1));
+			case TEXT -> TextValues.read(this.classes.named(reader.readString()), reader.readString());
 			case RECORD -> parts(reader, depth);
 			case ARRAY -> array(reader, depth);
 			case JDK_COLLECTION, JDK_MAP -> container(reader, depth);
@@ -121,7 +122,7 @@ final class ValueReader {
 			case NULL -> {
 			}
 			case OBJECT -> reader.readBytes();
-			case ENUM -> skipStrings(reader, 2);
+			case ENUM, TEXT -> skipStrings(reader, 2);
 			case LIST, SET -> skipAll(reader, depth, 1);
 			case MAP -> skipAll(reader, depth, 2);
 			case OPTIONAL -> skip(reader, depth + 1);

@@ -129,6 +129,12 @@ final class ValueWriter {
 		if ((value instanceof Object[] && !(value instanceof String[])) || JdkContainers.isOne(value)) {
 			return to.brief ? List.of(this::byHazelcast, this::container) : List.of(this::container);
 		}
+		if (TextValues.isOne(value)) {
+			return List.of(this::byHazelcast, ValueWriter::text);
+		}
+		if (hasOnlyOwnFields(value.getClass())) {
+			return List.of(this::byHazelcast, this::components);
+		}
 		return isCollectionOfLibrary(value) ? List.of(this::byHazelcast, this::plain) : List.of(this::byHazelcast);
 	}
 
@@ -139,6 +145,23 @@ final class ValueWriter {
 	private boolean isCollectionOfLibrary(Object value) {
 		return (value instanceof List || value instanceof Set || value instanceof Map) && !(value instanceof SortedSet)
 				&& !(value instanceof SortedMap) && !this.serialization.isAllowed(value.getClass().getName());
+	}
+
+	/**
+	 * Return whether a class is a serializable one of the application that could go by
+	 * its fields, too, as it must if one of them is not serializable.
+	 */
+	private boolean hasOnlyOwnFields(Class<?> type) {
+		Class<?> base = type;
+		while (ClassParts.isOfApplication(base)) {
+			base = base.getSuperclass();
+		}
+		return base == Object.class && Serializable.class.isAssignableFrom(type) && !type.isArray() && !type.isHidden()
+				&& this.serialization.isAllowed(type.getName()) && !this.serialization.isConfigured(type);
+	}
+
+	private static void text(Object value, Target to) {
+		to.begin(ValueKind.TEXT).writeString(value.getClass().getName()).writeString(TextValues.write(value));
 	}
 
 	private void plain(Object value, Target to) {
