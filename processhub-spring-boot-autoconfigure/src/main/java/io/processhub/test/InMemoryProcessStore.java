@@ -84,7 +84,7 @@ public class InMemoryProcessStore implements ProcessStore {
 			StateSave copy = request.copy();
 			boolean late = copy != null && (missing || !copy.isIn(entry.epoch, entry.revision));
 			if (taken) {
-				boolean anew = entry.asleep || entry.epoch < request.epoch();
+				boolean anew = entry.epoch < request.epoch();
 				entry.revision = anew ? -Math.abs(entry.revision) : entry.revision;
 				entry.asleep = false;
 				entry.wakeAt = null;

@@ -155,6 +155,19 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	}
 
 	@Test
+	void lateSaveChangesNothingAfterASleepThatWasTakenBack() {
+		takeUnder(10, "a");
+		StateCommit late = commit(10, 1, new Change(1, message("b", "once")));
+		messages().save(this.hub, List.of(late, commit(10, 2)));
+		store().sleep(this.hub, List.of(new SleepRequest("a", 10, null)));
+		takeUnder(10, "a");
+		messages().save(this.hub, List.of(late));
+		store().save(this.hub, List.of(late.save()));
+		assertThat(texts(waiting("b"))).containsExactly("once");
+		assertThat(store().state(this.hub, "a").state()).isEqualTo(bytes("2"));
+	}
+
+	@Test
 	void processesAreListedByPrefixInPages() {
 		Stream.of("a_1", "a_2", "a_3", "a_4", "ab1", "b").forEach((id) -> takeUnder(10, id));
 		store().sleep(this.hub, List.of(new SleepRequest("a_2", 10, NOW)));

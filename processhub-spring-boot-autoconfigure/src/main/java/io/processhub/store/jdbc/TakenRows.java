@@ -60,15 +60,18 @@ final class TakenRows {
 	Map<String, TakeResult> take(String hub, List<TakeRequest> requests) {
 		long now = this.clock.millis();
 		Map<String, StateSave> copies = missing(hub, requests);
+		// Under the same epoch, only the revision keeps out a save that arrives late. It
+		// is set first, as MySQL would see the new epoch
 		this.jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNS
-						+ ", EPOCH = ?, REVISION = -ABS(REVISION), INCARNATION = ?, NODE_NAME = ?, SPEC = ?, "
+						+ ", REVISION = CASE WHEN EPOCH = ? THEN REVISION ELSE -ABS(REVISION) END, "
+						+ "EPOCH = ?, INCARNATION = ?, NODE_NAME = ?, SPEC = ?, "
 						+ "WAKE_AT = NULL, CHANGED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> "
 						+ JdbcProcessStore.REMOVED + " AND (EPOCH < ? OR (EPOCH = ? AND PHASE = "
 						+ JdbcProcessStore.SLEEPS + ")) AND (INCARNATION = ? OR 1 = ?)",
 				requests.stream()
-					.map((request) -> new Object[] { request.epoch(), request.incarnation(), request.node(),
-							request.spec(), now, request.id(), hub, request.epoch(), request.epoch(),
+					.map((request) -> new Object[] { request.epoch(), request.epoch(), request.incarnation(),
+							request.node(), request.spec(), now, request.id(), hub, request.epoch(), request.epoch(),
 							request.incarnation(), (request.cause() == TakeCause.STARTED) ? 1 : 0 })
 					.toList());
 		Map<String, Row> rows = this.states.read(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList(), true);
