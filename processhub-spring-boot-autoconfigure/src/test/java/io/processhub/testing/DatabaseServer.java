@@ -86,9 +86,12 @@ public final class DatabaseServer implements AutoCloseable {
 		Path directory = directoryOf("mysql");
 		int port = FreePorts.next();
 		String data = "--datadir=" + directory.resolve("data");
-		finish(as("mysql", "mariadb-install-db", "--no-defaults", data, "--auth-root-authentication-method=normal",
-				"--skip-test-db"));
-		List<String> command = as("mysql", String.valueOf(installed("mariadbd")), "--no-defaults", data,
+		// A server that starts deletes the temporary tables of others in the same
+		// directory
+		String temporary = "--tmpdir=" + directory;
+		finish(as("mysql", "mariadb-install-db", "--no-defaults", data, temporary,
+				"--auth-root-authentication-method=normal", "--skip-test-db"));
+		List<String> command = as("mysql", String.valueOf(installed("mariadbd")), "--no-defaults", data, temporary,
 				"--port=" + port, "--bind-address=127.0.0.1", "--socket=" + directory.resolve("socket"),
 				"--pid-file=" + directory.resolve("pid"), "--max-allowed-packet=64M");
 		command.addAll(List.of(settings));

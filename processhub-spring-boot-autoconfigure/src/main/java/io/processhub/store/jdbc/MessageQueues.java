@@ -12,11 +12,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -34,29 +37,26 @@ final class MessageQueues {
 	 */
 	private static final int SMALL = 16 * 1024;
 
-	/**
-	 * H2 takes the order from an index only if all its columns are named.
-	 */
-	private static final String IN_ORDER = " ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT ";
-
 	private final JdbcTemplate jdbc;
 
 	private final String table;
 
+	private final Supplier<Boolean> mysql;
+
 	MessageQueues(JdbcTemplate jdbc, String table) {
+		this.mysql = SingletonSupplier.of(() -> Set.of("MySQL", "MariaDB").contains(StoreTemplate.product(jdbc)));
 		this.jdbc = jdbc;
 		this.table = table;
 	}
 
 	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
 		String part = "(SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= " + SMALL
-				+ " THEN BODY END AS SMALL_BODY" + from(MessageRows.WAITING) + "PROCESS_ID = ?" + IN_ORDER + limit
-				+ ")";
+				+ " THEN BODY END AS SMALL_BODY" + ofProcess(MessageRows.WAITING, limit) + ")";
 		Map<String, List<Row>> rows = new HashMap<>();
 		this.jdbc.query(String.join(" UNION ALL ", Collections.nCopies(processIds.size(), part)), (row) -> {
 			rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
 				.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
-		}, processIds.stream().flatMap((id) -> Stream.of(hub, id)).toArray());
+		}, processIds.stream().flatMap((id) -> Stream.of(hub, id, id, 0L)).toArray());
 		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
 		rows.forEach((id, found) -> queues.put(id, untilLarge(found, limit)));
 		return queues;
@@ -78,37 +78,57 @@ final class MessageQueues {
 	}
 
 	Slice<String> recipients(String hub, String after, int limit) {
-		List<String> ids = this.jdbc.query(
-				"SELECT PROCESS_ID" + from(MessageRows.WAITING) + "PROCESS_ID > ?" + IN_ORDER + limit,
+		List<String> ids = this.jdbc.query("SELECT PROCESS_ID" + afterProcess(MessageRows.WAITING, limit),
 				(row, number) -> row.getString(1), hub, after);
 		return new Slice<>(ids.stream().distinct().toList(), ids.size() == limit);
 	}
 
 	List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after, int limit) {
-		return list(status, "PROCESS_ID = ? AND ID > ?", limit, hub, processId, after);
+		return list(status, ofProcess(phase(status), limit), hub, processId, processId, after);
 	}
 
 	List<MessageInfo> listAfter(String hub, MessageStatus status, String processId, int limit) {
-		return list(status, "PROCESS_ID > ?", limit, hub, processId);
+		return list(status, afterProcess(phase(status), limit), hub, processId);
 	}
 
-	private List<MessageInfo> list(MessageStatus status, String condition, int limit, Object... arguments) {
-		int phase = switch (status) {
+	private static int phase(MessageStatus status) {
+		return switch (status) {
 			case WAITING, STUCK -> MessageRows.WAITING;
 			case DELAYED -> MessageRows.DELAYED;
 			case FAILED -> MessageRows.FAILED;
 		};
-		return this.jdbc.query(
-				"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR" + from(phase)
-						+ condition + IN_ORDER + limit,
+	}
+
+	private List<MessageInfo> list(MessageStatus status, String rest, Object... arguments) {
+		return this.jdbc.query("SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR" + rest,
 				(row, number) -> new MessageInfo(row.getLong(1), row.getString(2), row.getString(3), row.getString(4),
 						status, Instant.ofEpochMilli(row.getLong(5)), MessageRows.time(row, 6), row.getInt(7),
 						row.getString(8)),
 				arguments);
 	}
 
-	private String from(int phase) {
-		return " FROM " + this.table + " WHERE PHASE = " + phase + " AND HUB_ID = ? AND ";
+	/**
+	 * Select a range of one id. With an equality, the order would be that of the primary
+	 * key, and PostgreSQL would read all of that if it expects many messages for the
+	 * process.
+	 */
+	private String ofProcess(int phase, int limit) {
+		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "ID", limit);
+	}
+
+	private String afterProcess(int phase, int limit) {
+		return range(phase, "PROCESS_ID > ?", "PROCESS_ID, ID", limit);
+	}
+
+	/**
+	 * H2 takes the order from an index only if all its columns are named, MariaDB only if
+	 * the constant ones are not.
+	 */
+	private String range(int phase, String condition, String varying, int limit) {
+		boolean mysql = this.mysql.get();
+		return " FROM " + this.table + (mysql ? " FORCE INDEX (BY_PROCESS)" : "") + " WHERE PHASE = " + phase
+				+ " AND HUB_ID = ? AND " + condition + " ORDER BY "
+				+ (mysql ? varying : "PHASE, HUB_ID, PROCESS_ID, ID") + " LIMIT " + limit;
 	}
 
 	private record Row(long id, @Nullable String key, int attempts, byte @Nullable [] body) {

@@ -8,8 +8,10 @@ package io.processhub.store.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
@@ -30,8 +32,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.store.EntryRefusedException;
+import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StateSave;
@@ -187,6 +192,37 @@ class DatabaseServerTests {
 			String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(this.server.url().split(":")[1]);
 			DatabasePopulatorUtils.execute(new ResourceDatabasePopulator(new ClassPathResource(script),
 					new ClassPathResource(script.replace("schema-", "messages-"))), this.database);
+		}
+
+		@Test
+		void backlogOfOneProcessIsNotScanned() {
+			JdbcTemplate jdbc = new JdbcTemplate(this.database);
+			boolean postgresql = this.server.url().contains(":postgresql:");
+			store().messages()
+				.add("backlog", List.of(new NewMessage("busy", null, "Text", new byte[100], Instant.EPOCH, null)));
+			String columns = "HUB_ID, PROCESS_ID, PHASE, NAME, FORMAT, BODY, ATTEMPTS, SENT_AT";
+			for (int i = 0; i < 13; i++) {
+				jdbc.update(
+						"INSERT INTO PROCESSHUB_MESSAGE (%1$s) SELECT %1$s FROM PROCESSHUB_MESSAGE WHERE HUB_ID = 'backlog'"
+							.formatted(columns));
+			}
+			jdbc.execute((postgresql ? "ANALYZE" : "ANALYZE TABLE") + " PROCESSHUB_MESSAGE");
+			LongSupplier rowsRead = () -> jdbc
+				.query(postgresql ? "SELECT RELNAME, SEQ_TUP_READ + IDX_TUP_FETCH FROM PG_STAT_XACT_USER_TABLES"
+						: "SHOW SESSION STATUS LIKE 'Handler_read%'", (row, number) -> row.getLong(2))
+				.stream()
+				.reduce(0L, Long::sum);
+			MessageQueues queues = new MessageQueues(jdbc, "PROCESSHUB_MESSAGE");
+			new TransactionTemplate(new JdbcTransactionManager(this.database)).executeWithoutResult((status) -> {
+				long before = rowsRead.getAsLong();
+				// Until the statement has a plan for any process
+				for (int i = 0; i < 15; i++) {
+					assertThat(queues.read("backlog", List.of((i < 14) ? "busy" : "idle"), 10))
+						.hasSize((i < 14) ? 1 : 0);
+				}
+				assertThat(queues.recipients("backlog", "", 10).items()).containsExactly("busy");
+				assertThat(rowsRead.getAsLong() - before).isBetween(140L, 4000L);
+			});
 		}
 
 		@Test
