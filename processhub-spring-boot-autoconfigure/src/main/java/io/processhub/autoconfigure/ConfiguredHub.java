@@ -116,6 +116,11 @@ final class ConfiguredHub implements ManagedHub {
 	}
 
 	@Override
+	public void beforeCommit() {
+		this.engine.beforeCommit();
+	}
+
+	@Override
 	public CompletionStage<Void> stop() {
 		return this.engine.stop(this.patience);
 	}

@@ -66,6 +66,13 @@ public interface ManagedHub {
 	}
 
 	/**
+	 * Let the process whose handler runs on the calling thread, if any, take part in the
+	 * commit that is about to follow.
+	 */
+	default void beforeCommit() {
+	}
+
+	/**
 	 * Stop the hub. Called only while it runs.
 	 * @return completes when nothing of the hub runs here any more
 	 */

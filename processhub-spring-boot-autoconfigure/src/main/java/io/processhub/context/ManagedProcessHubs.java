@@ -156,6 +156,14 @@ public final class ManagedProcessHubs implements ProcessHubs, SmartLifecycle, Di
 	}
 
 	/**
+	 * Let the process whose handler runs on the calling thread, if any, take part in the
+	 * commit that is about to follow.
+	 */
+	public void beforeCommit() {
+		this.hubs.values().forEach((hub) -> hub.hub().beforeCommit());
+	}
+
+	/**
 	 * Move processes to other nodes, because the application ends, and continue until the
 	 * bean is destroyed.
 	 */

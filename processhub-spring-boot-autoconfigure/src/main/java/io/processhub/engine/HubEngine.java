@@ -45,6 +45,7 @@ import io.processhub.StopResult;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.engine.durable.DurableMessages;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.engine.routing.Parcel;
 import io.processhub.hook.HookDispatcher;
@@ -516,6 +517,17 @@ public final class HubEngine {
 		NodeSession hub = this.running;
 		if (hub != null) {
 			hub.parts().supervisor.callers().beforeTransaction();
+		}
+	}
+
+	/**
+	 * Let the process whose handler runs on the calling thread, if any, take part in the
+	 * commit that is about to follow.
+	 */
+	public void beforeCommit() {
+		DurableMessages messages = read((hub) -> hub.durable);
+		if (messages != null) {
+			messages.sender().beforeCommit();
 		}
 	}
 

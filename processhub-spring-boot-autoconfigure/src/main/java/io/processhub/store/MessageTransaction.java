@@ -7,6 +7,8 @@ package io.processhub.store;
 
 import java.util.concurrent.CompletionStage;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A transaction that the application has open on the thread that asks, and that durable
  * messages can be part of.
@@ -24,26 +26,16 @@ public interface MessageTransaction {
 	CompletionStage<Boolean> add(String hub, NewMessage message);
 
 	/**
-	 * Let somebody take part in the end of the transaction, unless an equal one does.
-	 * @param participant is called on the thread of the transaction
+	 * Return the name of the transaction, which for a declared one is the class and the
+	 * method that it is around.
+	 * @return the name, or {@code null} if it has none
 	 */
-	void enlist(Participant participant);
+	@Nullable String name();
 
 	/**
-	 * Takes part in the end of a transaction.
+	 * Run an action if the whole transaction is rolled back, or its commit fails.
+	 * @param action runs on the thread of the transaction
 	 */
-	interface Participant {
-
-		/**
-		 * Write what is still to be part of it. An exception rolls it back.
-		 */
-		void beforeCommit();
-
-		/**
-		 * It was rolled back, or its commit has failed.
-		 */
-		void notCommitted();
-
-	}
+	void unlessCommitted(Runnable action);
 
 }

@@ -128,4 +128,14 @@ public final class CallingProcesses {
 		return current != null && current.cell().id.equals(id);
 	}
 
+	/**
+	 * Return whether the handler on the calling thread handles a durable message, or has
+	 * sent one in its transaction.
+	 * @return whether it does
+	 */
+	public boolean hasDurableMessages() {
+		Turn current = this.supervision.waits.present();
+		return current != null && current.hasDurableMessages();
+	}
+
 }

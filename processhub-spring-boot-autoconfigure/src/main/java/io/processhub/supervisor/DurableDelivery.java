@@ -107,14 +107,22 @@ public final class DurableDelivery implements Envelope {
 
 	void handled(@Nullable Throwable error) {
 		CompletionStage<Boolean> commit = this.committed;
-		if (error != null) {
-			this.result.completeExceptionally(error);
-		}
-		else if (commit != null) {
-			commit.thenAccept((done) -> this.result.complete(done ? Result.COMMITTED : Result.UNHANDLED));
+		if (commit != null) {
+			commit.thenAccept((done) -> end(done ? Result.COMMITTED : Result.UNHANDLED, error));
 		}
 		else {
-			this.result.complete(Result.HANDLED);
+			end(Result.HANDLED, error);
+		}
+	}
+
+	private void end(Result result, @Nullable Throwable error) {
+		if (error != null && result != Result.COMMITTED) {
+			this.result.completeExceptionally(error);
+		}
+		else if (this.result.complete(result) && error != null) {
+			this.recipient
+				.warn("the durable message '%s' counts as handled: the state was committed before the exception"
+					.formatted(this.key), error);
 		}
 	}
 

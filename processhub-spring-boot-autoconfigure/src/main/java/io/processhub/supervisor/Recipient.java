@@ -7,6 +7,8 @@ package io.processhub.supervisor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.logging.SafeLog;
+
 /**
  * The instance that durable messages are read for. No other gets them: its state may
  * count some of them already, or lack earlier ones.
@@ -62,6 +64,10 @@ public final class Recipient {
 
 	boolean is(Instance other) {
 		return other == this.instance && this.cell.epoch() == this.epoch;
+	}
+
+	void warn(String what, Throwable cause) {
+		SafeLog.warn(Supervision.logger, this.cell.supervision.text(this.cell.id, what), cause);
 	}
 
 }

@@ -280,11 +280,8 @@ final class Saving {
 		settle(unsavedMessages(), false);
 		// Unless another message is to blame, these may bring the next instance to the
 		// same end
-		Throwable blame = this.cell.requiredInstance().hasCrashedOverMessage() ? null : crash;
-		for (Outcome outcome : lost) {
-			if (blame != null && outcome.envelope() instanceof DurableDelivery delivery) {
-				delivery.handled(blame);
-			}
+		if (crash != null && !this.cell.requiredInstance().hasCrashedOverMessage()) {
+			blame(lost, crash);
 		}
 		fail(lost, "it crashed before its state was saved, and what the message has changed is lost: "
 				+ ErrorText.of((crash != null) ? crash : new IllegalStateException("unknown")), crash);
@@ -306,6 +303,12 @@ final class Saving {
 			left.forEach((outcome) -> outcome.answer(this.supervision, this.cell.id));
 			return;
 		}
+		if (regular) {
+			// Or one whose handler stops its process would start it again for ever
+			blame(left, unavailable(
+					"it was stopped before its state was saved; a handler ends its own process with ProcessContext.stop",
+					null));
+		}
 		// The next instance knows whether they count
 		List<Envelope> repeated = left.stream()
 			.filter((outcome) -> !outcome.isSent())
@@ -316,6 +319,17 @@ final class Saving {
 		CellEnd.turnAway(this.cell, repeated, false);
 		fail(left.stream().filter((outcome) -> outcome.envelope().callId() == 0).toList(),
 				"it has stopped here, and it is not known whether its last state was saved", null);
+	}
+
+	/**
+	 * Count an attempt for the durable messages among some.
+	 */
+	private static void blame(List<Outcome> outcomes, Throwable cause) {
+		for (Outcome outcome : outcomes) {
+			if (outcome.envelope() instanceof DurableDelivery delivery) {
+				delivery.handled(cause);
+			}
+		}
 	}
 
 	private void fail(List<Outcome> outcomes, String why, @Nullable Throwable cause) {

@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor;
 
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import io.processhub.supervisor.state.UnsavedMessage;
  *
  * @since 0.1.0
  */
-public final class StoredSender implements MessageTransaction.Participant {
+public final class StoredSender {
 
 	private final Instance instance;
 
@@ -62,41 +63,43 @@ public final class StoredSender implements MessageTransaction.Participant {
 	}
 
 	/**
-	 * Let the state be part of a transaction in which a message is about to be sent.
+	 * Note that a message is about to be sent in a transaction. If that is around the
+	 * handler, the state is part of it. One within the handler ends too early: the state
+	 * would count a message that is half handled.
 	 * @param transaction the transaction
 	 */
 	public void join(MessageTransaction transaction) {
-		transaction.enlist(this);
+		if (!isAroundHandler(transaction)) {
+			return;
+		}
+		Objects.requireNonNull(this.instance.cell().turn()).noteSentInTransaction();
+		transaction.unlessCommitted(() -> this.instance
+			.crash(new IllegalStateException("The transaction that it sent a durable message in did not commit")));
 		if (this.saving.unsavedMessages().stream().anyMatch(UnsavedMessage::isSent)) {
 			// What was sent before gets the lower numbers
-			beforeCommit();
+			saveIn(transaction);
 		}
 	}
 
-	@Override
-	public void beforeCommit() {
+	/**
+	 * Save the state in a transaction, if that is around the handler.
+	 * @param transaction the transaction
+	 */
+	public void saveIn(MessageTransaction transaction) {
+		if (!isAroundHandler(transaction)) {
+			return;
+		}
 		Throwable crash = this.instance.crash();
 		if (crash != null) {
 			throw new IllegalStateException(
-					"The process goes back to its last saved state, so it cannot send durable messages", crash);
+					"The process goes back to its last saved state, so its transaction cannot commit", crash);
 		}
 		RequestedSave.save(this.instance);
 	}
 
-	@Override
-	public void notCommitted() {
-		this.instance
-			.crash(new IllegalStateException("The transaction that it sent a durable message in did not commit"));
-	}
-
-	@Override
-	public boolean equals(@Nullable Object other) {
-		return other instanceof StoredSender that && this.instance == that.instance;
-	}
-
-	@Override
-	public int hashCode() {
-		return System.identityHashCode(this.instance);
+	private boolean isAroundHandler(MessageTransaction transaction) {
+		String name = transaction.name();
+		return name != null && ownsTransactions() && this.instance.cell().type().handlers().isOwnMethod(name);
 	}
 
 }

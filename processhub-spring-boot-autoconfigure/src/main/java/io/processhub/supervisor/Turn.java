@@ -66,6 +66,9 @@ final class Turn implements Runnable {
 	 */
 	private @Nullable List<Runnable> sent;
 
+	/// Whether the handler at work has sent a durable message in its transaction.
+	private boolean sentInTransaction;
+
 	Turn(Cell cell) {
 		this.cell = cell;
 	}
@@ -131,6 +134,15 @@ final class Turn implements Runnable {
 	 */
 	void collectSent(boolean waiting) {
 		this.sent = waiting ? new ArrayList<>(0) : null;
+		this.sentInTransaction = false;
+	}
+
+	void noteSentInTransaction() {
+		this.sentInTransaction = true;
+	}
+
+	boolean hasDurableMessages() {
+		return this.sentInTransaction || this.current instanceof DurableDelivery;
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.store.MessageTransaction;
@@ -65,8 +66,13 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 	}
 
 	@Override
-	public void enlist(Participant participant) {
-		TransactionEnd.enlist(participant);
+	public @Nullable String name() {
+		return TransactionSynchronizationManager.getCurrentTransactionName();
+	}
+
+	@Override
+	public void unlessCommitted(Runnable action) {
+		TransactionEnd.unlessCommitted(action);
 	}
 
 	@Override

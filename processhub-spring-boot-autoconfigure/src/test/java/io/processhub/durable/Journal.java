@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.Assert;
 
 import io.processhub.annotation.Durability;
@@ -35,6 +36,8 @@ interface Journal {
 	void noteAll(List<Entry> entries, int times, @Nullable Instant at);
 
 	void noteAny(Object anything);
+
+	void book(String entry);
 
 	List<String> entries();
 
@@ -98,6 +101,12 @@ interface Journal {
 		@Override
 		public void noteAny(Object anything) {
 			note(anything.toString());
+		}
+
+		@Override
+		@Transactional
+		public void book(String entry) {
+			note(entry);
 		}
 
 		@Override

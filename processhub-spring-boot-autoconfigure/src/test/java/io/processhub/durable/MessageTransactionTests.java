@@ -8,10 +8,12 @@ package io.processhub.durable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -34,6 +38,9 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -47,6 +54,7 @@ import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.durable.Journal.Script;
+import io.processhub.process.ProcessContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -147,15 +155,7 @@ class MessageTransactionTests {
 
 	@Test
 	void messageFromAnAfterCommitCallbackIsCommitted() {
-		this.transaction.executeWithoutResult(
-				(status) -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-
-					@Override
-					public void afterCommit() {
-						send("late");
-					}
-
-				}));
+		this.transaction.executeWithoutResult((status) -> afterCommit(() -> send("late")));
 		assertHandled("late");
 	}
 
@@ -167,45 +167,129 @@ class MessageTransactionTests {
 		reading.setReadOnly(true);
 		assertThatIllegalStateException().isThrownBy(() -> reading.execute((status) -> send("reads")))
 			.withMessageContaining("read-only");
-		new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
-			.executeWithoutResult((status) -> {
-				assertThatIllegalStateException().isThrownBy(() -> send("other"))
-					.withMessageContaining("primary DataSource");
-				// This binds a connection of the first, without a transaction
-				this.jdbc.queryForList("SELECT * FROM BOOKING");
-				assertThatIllegalStateException().isThrownBy(() -> send("other"))
-					.withMessageContaining("primary DataSource");
-			});
+		TransactionTemplate other = new TransactionTemplate(
+				new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+		assertThatIllegalStateException()
+			.isThrownBy(() -> this.transaction.execute((outer) -> other.execute((inner) -> send("both"))))
+			.withMessageContaining("primary DataSource");
+		other.executeWithoutResult((status) -> {
+			assertThatIllegalStateException().isThrownBy(() -> send("other"))
+				.withMessageContaining("primary DataSource");
+			// This binds a connection of the first, without a transaction
+			this.jdbc.queryForList("SELECT * FROM BOOKING");
+			assertThatIllegalStateException().isThrownBy(() -> send("other"))
+				.withMessageContaining("primary DataSource");
+		});
 		assertHandled();
 	}
 
 	@Test
 	void stateTablesAndMessagesOfAHandlerAreOneCommit() {
 		AtomicInteger attempts = new AtomicInteger();
-		List<String> statesAtCommit = new CopyOnWriteArrayList<>();
+		CompletableFuture<Optional<String>> stateAtCommit = new CompletableFuture<>();
 		this.nodes.forEach((node) -> node.getBean(Script.class).on("book", (context) -> {
 			ProcessHubOperations own = node.getBean(ProcessHubOperations.class);
 			int attempt = attempts.incrementAndGet();
-			if (attempt != 2) {
-				own.send(this.target, "before " + attempt, DURABLE);
+			node.getBean(JdbcTemplate.class).update("INSERT INTO BOOKING VALUES (?)", attempt);
+			own.send(this.target, "within " + attempt, DURABLE);
+			Assert.state(attempt != 1, "With an exception");
+			if (attempt == 2) {
+				TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
 			}
-			node.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
-				node.getBean(JdbcTemplate.class).update("INSERT INTO BOOKING VALUES (?)", attempt);
-				own.send(this.target, "within " + attempt, DURABLE);
-				Assert.state(attempt != 1, "With an exception");
-				if (attempt == 2) {
-					status.setRollbackOnly();
-				}
-			});
-			statesAtCommit.add(own.storedState(context.id()).join().orElse("none"));
+			afterCommit(() -> stateAtCommit.complete(own.storedState(context.id()).join()));
 		}));
-		this.hub.send("stored-booking", "book", DURABLE);
-		await().atMost(Duration.ofSeconds(60)).until(() -> statesAtCommit.size() == 2);
-		assertHandled("before 3", "within 3");
-		assertThat(statesAtCommit.get(0)).doesNotContain("book");
-		assertThat(statesAtCommit.get(1)).isEqualTo("{\"entries\":[\"book\"]}");
+		this.hub.sender(Journal.class, "stored-booking", DURABLE).book("book");
+		assertThat(stateAtCommit).succeedsWithin(Duration.ofSeconds(60))
+			.isEqualTo(Optional.of("{\"entries\":[\"book\"]}"));
+		assertHandled("within 3");
 		assertThat(this.jdbc.queryForList("SELECT ATTEMPT FROM BOOKING", Integer.class)).containsExactly(3);
 		assertThat(this.hub.client(Journal.class, "stored-booking").entries()).containsExactly("book");
+	}
+
+	@Test
+	void messageOfALateListenerIsCommittedWithTheState() {
+		CompletableFuture<Optional<String>> stateAtCommit = new CompletableFuture<>();
+		on("listen", (own, context) -> {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void beforeCommit(boolean readOnly) {
+					own.send(MessageTransactionTests.this.target, "heard", DURABLE);
+				}
+
+			});
+			afterCommit(() -> stateAtCommit.complete(own.storedState(context.id()).join()));
+		});
+		this.hub.client(Journal.class, "stored-listening").book("listen");
+		assertThat(stateAtCommit).isCompletedWithValue(Optional.of("{\"entries\":[\"listen\"]}"));
+		assertHandled("heard");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void transactionWithinAHandlerDoesNotCountItsMessage(boolean inAnother) {
+		AtomicInteger attempts = new AtomicInteger();
+		this.nodes.forEach((node) -> node.getBean(Script.class).on("audit", (context) -> {
+			if (inAnother) {
+				context.checkpoint();
+			}
+			TransactionTemplate inner = new TransactionTemplate(node.getBean(PlatformTransactionManager.class));
+			inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+			inner.executeWithoutResult((status) -> node.getBean(ProcessHubOperations.class)
+				.send(this.target, "audited", DURABLE.key(this.target)));
+			Assert.state(attempts.incrementAndGet() > 1, "After the inner commit");
+		}));
+		Journal sender = this.hub.sender(Journal.class, this.target + "-sender", DURABLE);
+		Consumer<String> method = inAnother ? sender::book : sender::note;
+		method.accept("audit");
+		await().atMost(Duration.ofSeconds(60)).until(() -> attempts.get() == 2);
+		assertThat(this.hub.client(Journal.class, this.target + "-sender").entries()).containsExactly("audit");
+		assertHandled("audited");
+	}
+
+	@Test
+	void handlersWithAndWithoutTransactionsSendInOrder() {
+		AtomicInteger count = new AtomicInteger();
+		on("next", (own, context) -> own.send(this.target, "" + count.getAndIncrement(), DURABLE));
+		Journal sender = this.hub.sender(Journal.class, "stored-mixed", DURABLE);
+		this.transaction.executeWithoutResult((status) -> IntStream.range(0, 10).forEach((i) -> {
+			sender.note("next");
+			sender.note("next");
+			sender.book("next");
+		}));
+		await().atMost(Duration.ofSeconds(60))
+			.until(() -> this.hub.client(Journal.class, "stored-mixed").entries().size() == 30);
+		assertHandled(IntStream.range(0, 30).mapToObj(String::valueOf).toArray(String[]::new));
+	}
+
+	@Test
+	void messageWhoseProcessIsStoppedBeforeItsCommitHasHadAnAttempt() {
+		on("stop", (own, context) -> {
+			own.stop(context.id());
+			await().until(() -> own.storedState(context.id()).join().isEmpty());
+		});
+		this.hub.client(Journal.class, this.target).note("first");
+		send("stop").join();
+		List<String> errors = await().atMost(Duration.ofSeconds(60))
+			.until(() -> this.jdbc.queryForList(
+					"SELECT LAST_ERROR FROM PROCESSHUB_MESSAGE WHERE ATTEMPTS > 0 AND PROCESS_ID = ?", String.class,
+					this.target), (found) -> !found.isEmpty());
+		this.nodes.forEach((node) -> node.getBean(Script.class).forget("stop"));
+		assertThat(errors.get(0)).contains("ProcessContext.stop");
+	}
+
+	@Test
+	void messageComesAgainIfWhatItsHandlerHasSentIsLost() {
+		this.transaction.executeWithoutResult(
+				(status) -> this.jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE ADD CHECK (PROCESS_ID <> 'refused')"));
+		AtomicInteger attempts = new AtomicInteger();
+		on("pass",
+				(own, context) -> own
+					.send((attempts.incrementAndGet() == 1) ? "refused" : this.target, "passed", DURABLE)
+					.exceptionally((ignored) -> null)
+					.join());
+		this.hub.send("copied-1", "pass", DURABLE);
+		await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertHandled("passed"));
 	}
 
 	@Test
@@ -237,6 +321,22 @@ class MessageTransactionTests {
 		assertHandled(sent.toArray(String[]::new));
 	}
 
+	private void on(String entry, BiConsumer<ProcessHubOperations, ProcessContext> action) {
+		this.nodes.forEach((node) -> node.getBean(Script.class)
+			.on(entry, (context) -> action.accept(node.getBean(ProcessHubOperations.class), context)));
+	}
+
+	private static void afterCommit(Runnable action) {
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+			@Override
+			public void afterCommit() {
+				action.run();
+			}
+
+		});
+	}
+
 	private CompletableFuture<Void> send(String entry) {
 		return this.hub.send(this.target, entry, DURABLE);
 	}
@@ -251,7 +351,7 @@ class MessageTransactionTests {
 	@ImportAutoConfiguration({ DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
 			JdbcTemplateAutoConfiguration.class, TransactionAutoConfiguration.class,
 			ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class })
-	@Import({ Script.class, Journal.Stored.class })
+	@Import({ Script.class, Journal.Stored.class, Journal.Copied.class })
 	static class Application {
 
 	}

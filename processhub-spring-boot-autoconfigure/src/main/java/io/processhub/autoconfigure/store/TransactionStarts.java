@@ -7,6 +7,7 @@ package io.processhub.autoconfigure.store;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,8 @@ import io.processhub.store.ProcessStore;
 
 /**
  * Tells the hubs when a handler is about to open a transaction, so that they save nothing
- * beside it. It hears of each transaction manager when that is made, which may be late.
+ * beside it, and to commit one. It hears of each transaction manager when that is made,
+ * which may be late.
  */
 final class TransactionStarts implements BeanPostProcessor, SmartInitializingSingleton, TransactionExecutionListener {
 
@@ -61,9 +63,22 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 
 	@Override
 	public void beforeBegin(TransactionExecution transaction) {
+		tell(transaction, ManagedProcessHubs::beforeTransaction);
+	}
+
+	/**
+	 * Unlike a synchronization, this comes after all listeners, which may still send
+	 * messages.
+	 */
+	@Override
+	public void beforeCommit(TransactionExecution transaction) {
+		tell(transaction, ManagedProcessHubs::beforeCommit);
+	}
+
+	private void tell(TransactionExecution transaction, Consumer<ManagedProcessHubs> event) {
 		ManagedProcessHubs current = this.told;
 		if (current != null && !transaction.isReadOnly() && !transaction.isNested()) {
-			current.beforeTransaction();
+			event.accept(current);
 		}
 	}
 

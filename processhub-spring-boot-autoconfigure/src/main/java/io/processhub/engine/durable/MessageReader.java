@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.support.Clearance;
@@ -39,6 +41,10 @@ import io.processhub.supervisor.Recipient;
  * @since 0.1.0
  */
 public final class MessageReader {
+
+	private static final Log logger = LogFactory.getLog(MessageReader.class);
+
+	private static final Duration STALL = Duration.ofSeconds(30);
 
 	private static final int PROCESSES_PER_READ = 16;
 
@@ -63,6 +69,11 @@ public final class MessageReader {
 	private final Repeater reading;
 
 	private long bytes;
+
+	/**
+	 * When the bytes have last changed, or the log has said that they do not.
+	 */
+	private long changedAt;
 
 	private final HubContext context;
 
@@ -123,6 +134,13 @@ public final class MessageReader {
 	}
 
 	private synchronized List<Batch> begin() {
+		if (this.bytes >= MAX_BYTES && this.context.now() - this.changedAt > STALL.toNanos()) {
+			this.changedAt = this.context.now();
+			logger.warn(
+					"Hub '%s' reads no durable messages until processes such as %s have handled the %d MB that they have"
+						.formatted(this.context.hubId(), this.batches.keySet().stream().limit(5).toList(),
+								this.bytes >> 20));
+		}
 		List<Batch> next = new ArrayList<>();
 		Iterator<String> ids = this.wanted.iterator();
 		while (ids.hasNext() && next.size() < PROCESSES_PER_READ && this.bytes < MAX_BYTES
@@ -154,6 +172,7 @@ public final class MessageReader {
 		long size = messages.stream().mapToLong((message) -> message.body().length + MessageWriter.OVERHEAD).sum();
 		synchronized (this) {
 			this.bytes += size;
+			this.changedAt = this.context.now();
 			batch.more |= queue != null && (queue.more() || messages.size() < read.size());
 		}
 		List<CompletableFuture<Boolean>> settled = new ArrayList<>();
@@ -190,6 +209,7 @@ public final class MessageReader {
 	private void end(Batch batch, long size, boolean someLeft) {
 		synchronized (this) {
 			this.bytes -= size;
+			this.changedAt = this.context.now();
 			this.batches.remove(batch.id);
 			if (batch.more || someLeft) {
 				this.wanted.add(batch.id);

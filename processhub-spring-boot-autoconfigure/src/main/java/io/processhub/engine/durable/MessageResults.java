@@ -74,13 +74,14 @@ public final class MessageResults {
 	 * @return completes when the store knows it, with whether the message waits no more
 	 */
 	CompletionStage<Boolean> record(String processId, StoredMessage message, CompletionStage<Result> result) {
+		long losses = this.writer.losses();
 		return result
 			.handle((done, failure) -> (failure != null) ? fail(processId, message, FailureCode.unwrap(failure))
-					: finish(message, done))
+					: finish(new Removal(processId, message, losses, new CompletableFuture<>()), done))
 			.thenCompose((recorded) -> recorded);
 	}
 
-	private CompletionStage<Boolean> finish(StoredMessage message, Result result) {
+	private CompletionStage<Boolean> finish(Removal removal, Result result) {
 		if (result == Result.UNHANDLED) {
 			return CompletableFuture.completedStage(false);
 		}
@@ -88,7 +89,7 @@ public final class MessageResults {
 		if (result == Result.COMMITTED) {
 			return CompletableFuture.completedStage(true);
 		}
-		Removal removal = new Removal(removal(message), new CompletableFuture<>());
+
 		this.handled.add(removal);
 		this.removing.wake();
 		return removal.done();
@@ -96,17 +97,28 @@ public final class MessageResults {
 
 	private CompletionStage<?> removeHandled() {
 		List<Removal> batch = Stream.generate(this.handled::poll).takeWhile(Objects::nonNull).toList();
-		if (batch.isEmpty()) {
-			return CompletableFuture.completedStage(null);
+		return this.writer.flush().thenCompose((flushed) -> remove(batch));
+	}
+
+	/**
+	 * Remove messages, unless what their handlers have sent may be lost: then they come
+	 * again.
+	 */
+	private CompletionStage<?> remove(List<Removal> batch) {
+		long losses = this.writer.losses();
+		List<HandledMessage> safe = batch.stream()
+			.filter((each) -> each.losses() == losses)
+			.map((each) -> removal(each.message()))
+			.toList();
+		CompletionStage<Boolean> removed = safe.isEmpty() ? CompletableFuture.completedStage(true)
+				: this.table.changeSurely((store, hub) -> store.remove(hub, safe));
+		for (Removal each : batch) {
+			CompletionStage<Boolean> recorded = (each.losses() == losses) ? removed : fail(each.processId(),
+					each.message(),
+					new IllegalStateException("A durable message that its handler may have sent was not stored"));
+			recorded.whenComplete((done, failure) -> each.done().complete(failure == null));
 		}
-		// What their handlers have sent is stored first, or they are handled again
-		return this.writer.flush()
-			.thenCompose((stored) -> stored
-					? this.table
-						.changeSurely((store, hub) -> store.remove(hub, batch.stream().map(Removal::message).toList()))
-					: CompletableFuture.completedStage(false))
-			.whenComplete((removed, failure) -> batch
-				.forEach((removal) -> removal.done().complete(failure == null && removed)));
+		return removed;
 	}
 
 	/**
@@ -141,7 +153,13 @@ public final class MessageResults {
 		});
 	}
 
-	private record Removal(HandledMessage message, CompletableFuture<Boolean> done) {
+	/**
+	 * A message that was handled.
+	 */
+	/**
+	 * @param losses those of the writer before that
+	 */
+	private record Removal(String processId, StoredMessage message, long losses, CompletableFuture<Boolean> done) {
 	}
 
 }

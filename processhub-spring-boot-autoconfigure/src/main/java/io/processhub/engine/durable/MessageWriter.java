@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -63,6 +64,8 @@ public final class MessageWriter {
 
 	private final RateLimitedLog warnings;
 
+	private final AtomicLong losses = new AtomicLong();
+
 	private long waitingBytes;
 
 	private int batchSize = MAX_BATCH;
@@ -98,16 +101,19 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Wait for the messages that were sent until now.
-	 * @return completes with whether all of them were committed
+	 * Wait until the messages that were sent until now are committed or given up.
 	 */
-	CompletionStage<Boolean> flush() {
-		List<CompletableFuture<Boolean>> open;
-		synchronized (this) {
-			open = this.waiting.stream().map((pending) -> pending.committed).toList();
-		}
-		return CompletableFuture.allOf(open.toArray(CompletableFuture[]::new))
-			.handle((all, failure) -> failure == null && open.stream().allMatch(CompletableFuture::join));
+	CompletionStage<?> flush() {
+		return CompletableFuture
+			.allOf(all().stream().map((pending) -> pending.committed).toArray(CompletableFuture[]::new))
+			.exceptionally((failure) -> null);
+	}
+
+	/**
+	 * Return a number that changes whenever messages are given up.
+	 */
+	long losses() {
+		return this.losses.get();
 	}
 
 	private CompletionStage<?> write() {
@@ -180,6 +186,7 @@ public final class MessageWriter {
 	}
 
 	private void giveUp(List<Pending> messages, Throwable failure) {
+		this.losses.addAndGet(messages.size());
 		for (Pending pending : take(messages)) {
 			// Its sender may not look at the result
 			this.warnings

@@ -11,6 +11,8 @@ import java.util.concurrent.CompletionStage;
 
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -41,9 +43,17 @@ final class SendingTransaction implements MessageTransaction {
 	 */
 	static SendingTransaction on(DataSource database, MessageRows rows) {
 		DataSource bound = OpenTransaction.bound(database);
-		Assert.state(bound != null && new Inspector(bound).hasTransaction(),
+		// With two, the callbacks would tell of the end of whichever is the inner one
+		List<DataSource> open = TransactionSynchronizationManager.getResourceMap()
+			.keySet()
+			.stream()
+			.filter(DataSource.class::isInstance)
+			.map(DataSource.class::cast)
+			.filter((each) -> new Inspector(each).hasTransaction())
+			.toList();
+		Assert.state(bound != null && open.equals(List.of(bound)),
 				() -> ("A durable message cannot be part of the transaction '%s', which is not on the DataSource of the "
-						+ "process store. That is the primary DataSource bean, %s. Send the message in a JDBC or JPA "
+						+ "process store alone. That is the primary DataSource bean, %s. Send the message in a JDBC or JPA "
 						+ "transaction on that one, or outside of any")
 					.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), database));
 		Assert.state(!TransactionSynchronizationManager.isCurrentTransactionReadOnly(),
@@ -60,8 +70,13 @@ final class SendingTransaction implements MessageTransaction {
 	}
 
 	@Override
-	public void enlist(Participant participant) {
-		TransactionEnd.enlist(participant);
+	public @Nullable String name() {
+		return TransactionSynchronizationManager.getCurrentTransactionName();
+	}
+
+	@Override
+	public void unlessCommitted(Runnable action) {
+		TransactionEnd.unlessCommitted(action);
 	}
 
 	/**

@@ -14,8 +14,6 @@ import java.util.concurrent.CompletionStage;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-import io.processhub.store.MessageTransaction;
-
 /**
  * Tells what becomes of what is written in a transaction of Spring's from now on.
  *
@@ -57,13 +55,20 @@ public final class TransactionEnd implements TransactionSynchronization {
 	}
 
 	/**
-	 * Let somebody take part in the end of the transaction of the calling thread, unless
-	 * an equal one does.
-	 * @param participant the participant
+	 * Run an action if the whole transaction of the calling thread does not commit.
+	 * @param action the action
 	 */
-	public static void enlist(MessageTransaction.Participant participant) {
-		// Spring keeps them in a set
-		TransactionSynchronizationManager.registerSynchronization(new Enlisted(participant));
+	public static void unlessCommitted(Runnable action) {
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+			@Override
+			public void afterCompletion(int status) {
+				if (status != STATUS_COMMITTED) {
+					action.run();
+				}
+			}
+
+		});
 	}
 
 	@Override
@@ -84,22 +89,6 @@ public final class TransactionEnd implements TransactionSynchronization {
 		else {
 			this.committed.complete(status == STATUS_COMMITTED && !this.undone);
 		}
-	}
-
-	private record Enlisted(MessageTransaction.Participant participant) implements TransactionSynchronization {
-
-		@Override
-		public void beforeCommit(boolean readOnly) {
-			this.participant.beforeCommit();
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			if (status != STATUS_COMMITTED) {
-				this.participant.notCommitted();
-			}
-		}
-
 	}
 
 }

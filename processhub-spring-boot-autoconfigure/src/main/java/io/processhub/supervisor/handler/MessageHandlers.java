@@ -43,6 +43,15 @@ public interface MessageHandlers {
 	}
 
 	/**
+	 * Return whether a method is one of the class of the process.
+	 * @param name the names of its class and of the method, with a dot between them
+	 * @return whether it is
+	 */
+	default boolean isOwnMethod(String name) {
+		return false;
+	}
+
+	/**
 	 * Return what is to be handled in place of a message.
 	 * @param message the message, or what it came in
 	 * @return the message itself
@@ -72,6 +81,11 @@ public interface MessageHandlers {
 			@Override
 			public @Nullable Class<?> implemented(String name) {
 				return handlers.implemented(name);
+			}
+
+			@Override
+			public boolean isOwnMethod(String name) {
+				return handlers.isOwnMethod(name);
 			}
 
 			@Override

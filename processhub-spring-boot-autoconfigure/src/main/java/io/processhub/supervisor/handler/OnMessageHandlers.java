@@ -181,6 +181,11 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	@Override
+	public boolean isOwnMethod(String name) {
+		return name.startsWith(this.userClass.getName() + ".");
+	}
+
+	@Override
 	public Object unwrap(Object message) {
 		if (message instanceof MethodInvocation invocation && invocation.arguments().length == 1
 				&& !this.interfaceMethods.contains(invocation.interfaceName())) {
