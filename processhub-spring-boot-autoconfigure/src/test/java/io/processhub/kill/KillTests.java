@@ -47,7 +47,7 @@ class KillTests {
 
 	@BeforeAll
 	static void shareClasses() throws IOException {
-		classes = new SharedClasses(Files.createDirectories(DIRECTORY));
+		classes = new SharedClasses(LedgerNode.class, Files.createDirectories(DIRECTORY));
 	}
 
 	@Test

@@ -5,20 +5,14 @@
 
 package io.processhub.kill;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.annotation.Import;
 import org.springframework.stereotype.Component;
@@ -34,9 +28,7 @@ import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.RedundancyStrategy;
 
 /**
- * A node with as little around it as possible, since it is started again and again. It
- * reads requests from its standard input, a line each, and writes the answers to its
- * standard output. What it has written is there even if it is killed at once.
+ * A node with as little around it as possible, since it is started again and again.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration({ ConfigurationPropertiesAutoConfiguration.class, DataSourceAutoConfiguration.class,
@@ -44,32 +36,12 @@ import io.processhub.strategy.RedundancyStrategy;
 @Import({ Ledgers.class, LedgerNode.OneWithRole.class })
 final class LedgerNode {
 
-	static final String READY = "ready";
-
-	static final String FAILED = "!";
-
 	private LedgerNode() {
 	}
 
 	public static void main(String[] args) throws IOException {
-		PrintStream answers = System.out;
-		// The log
-		System.setOut(System.err);
-		ProcessHubOperations hub = new SpringApplicationBuilder(LedgerNode.class).web(WebApplicationType.NONE)
-			.run(args)
-			.getBean(ProcessHubOperations.class);
-		answers.println(READY);
-		BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-		for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-			String[] request = line.split(" ");
-			try {
-				handle(hub, request).whenComplete((answer, failure) -> answer(answers, request[0], answer, failure));
-			}
-			catch (RuntimeException ex) {
-				answer(answers, request[0], "", ex);
-			}
-		}
-		System.exit(0);
+		NodeConsole.serve(LedgerNode.class, args,
+				(context, request) -> handle(context.getBean(ProcessHubOperations.class), request));
 	}
 
 	private static CompletionStage<?> handle(ProcessHubOperations hub, String[] request) {
@@ -93,11 +65,6 @@ final class LedgerNode {
 		}
 		hub.send(id, new Ledger.Fail(thrower));
 		return CompletableFuture.completedFuture(null);
-	}
-
-	private static void answer(PrintStream answers, String request, Object answer, Throwable failure) {
-		Throwable cause = (failure != null && failure.getCause() != null) ? failure.getCause() : failure;
-		answers.println(request + " " + ((cause != null) ? FAILED + cause.getClass().getSimpleName() : answer));
 	}
 
 	/**

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A {@link LedgerNode} in a JVM of its own. It ends with this one, because its standard
+ * A {@link NodeConsole} in a JVM of its own. It ends with this one, because its standard
  * input does.
  */
 final class NodeJvm {
@@ -47,7 +47,7 @@ final class NodeJvm {
 
 	private void read() {
 		this.process.inputReader().lines().forEach((line) -> {
-			if (line.equals(LedgerNode.READY)) {
+			if (line.equals(NodeConsole.READY)) {
 				this.ready.complete(this);
 				return;
 			}
@@ -56,7 +56,7 @@ final class NodeJvm {
 			if (asked == null) {
 				return;
 			}
-			if (answer[1].startsWith(LedgerNode.FAILED)) {
+			if (answer[1].startsWith(NodeConsole.FAILED)) {
 				asked.completeExceptionally(new RequestFailedException(answer[1].substring(1)));
 			}
 			else {

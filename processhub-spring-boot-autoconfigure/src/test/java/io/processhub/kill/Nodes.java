@@ -6,6 +6,7 @@
 package io.processhub.kill;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -34,18 +35,22 @@ final class Nodes implements AutoCloseable {
 
 	private final Consumer<NodeJvm> whenReady;
 
+	private final List<String> settings;
+
 	/**
 	 * Start the nodes.
 	 * @param classes their classes
 	 * @param database the address of their database
 	 * @param directory where logs go
 	 * @param whenReady told of each node that has started
+	 * @param settings further arguments for the application
 	 */
-	Nodes(SharedClasses classes, String database, Path directory, Consumer<NodeJvm> whenReady) {
+	Nodes(SharedClasses classes, String database, Path directory, Consumer<NodeJvm> whenReady, String... settings) {
 		this.classes = classes;
 		this.database = database;
 		this.directory = directory;
 		this.whenReady = whenReady;
+		this.settings = List.of(settings);
 		IntStream.range(0, COUNT).forEach(this::launch);
 	}
 
@@ -53,11 +58,12 @@ final class Nodes implements AutoCloseable {
 		String members = IntStream.range(this.port, this.port + COUNT)
 			.mapToObj((each) -> "127.0.0.1:" + each)
 			.collect(Collectors.joining(","));
-		this.nodes[number] = new NodeJvm(
-				this.classes.command(List.of("--processhub.node-name=" + name(number),
-						"--processhub.cluster.name=kill-" + this.port, "--processhub.cluster.members=" + members,
-						"--processhub.cluster.port=" + (this.port + number),
-						"--processhub.cluster.port-auto-increment=false", "--spring.datasource.url=" + this.database)),
+		List<String> arguments = new ArrayList<>(this.settings);
+		arguments
+			.addAll(List.of("--processhub.node-name=" + name(number), "--processhub.cluster.name=kill-" + this.port,
+					"--processhub.cluster.members=" + members, "--processhub.cluster.port=" + (this.port + number),
+					"--processhub.cluster.port-auto-increment=false", "--spring.datasource.url=" + this.database));
+		this.nodes[number] = new NodeJvm(this.classes.command(arguments),
 				this.directory.resolve(name(number) + ".log"));
 		this.nodes[number].ready().thenAccept(this.whenReady);
 	}

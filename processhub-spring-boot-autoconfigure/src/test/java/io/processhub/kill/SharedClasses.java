@@ -25,15 +25,19 @@ import io.processhub.testing.FreePorts;
  */
 final class SharedClasses {
 
+	private final Class<?> main;
+
 	private final Path directory;
 
 	private final String classPath;
 
 	/**
 	 * Write the classes down.
+	 * @param main the main class of the nodes
 	 * @param directory where they go
 	 */
-	SharedClasses(Path directory) {
+	SharedClasses(Class<?> main, Path directory) {
+		this.main = main;
 		this.directory = directory;
 		List<String> entries = new ArrayList<>();
 		for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
@@ -77,14 +81,14 @@ final class SharedClasses {
 	}
 
 	private List<String> command(String sharing, String... arguments) {
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-						sharing + this.directory.resolve("classes.jsa"), "-Xlog:cds=off", "-Xlog:cds+dynamic=off",
-						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp", this.classPath,
-						LedgerNode.class.getName(), "--processhub.cluster.failure-detection.preset=fast",
-						"--processhub.store.type=jdbc", "--processhub.store.jdbc.initialize-schema=always",
-						"--spring.datasource.hikari.maximum-pool-size=2", "--spring.main.banner-mode=off",
-						"--logging.level.com.hazelcast=error"));
+		List<String> command = new ArrayList<>(List.of(
+				Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				sharing + this.directory.resolve("classes.jsa"), "-Xlog:cds=off", "-Xlog:cds+dynamic=off",
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-XX:CompileThresholdScaling=4",
+				"-XX:MetaspaceSize=128m", "-cp", this.classPath, this.main.getName(),
+				"--processhub.cluster.failure-detection.preset=fast", "--processhub.store.type=jdbc",
+				"--processhub.store.jdbc.initialize-schema=always", "--spring.datasource.hikari.maximum-pool-size=2",
+				"--spring.main.banner-mode=off", "--logging.level.com.hazelcast=error"));
 		command.addAll(List.of(arguments));
 		return command;
 	}

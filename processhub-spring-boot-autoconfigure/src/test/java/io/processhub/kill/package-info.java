@@ -4,8 +4,8 @@
  */
 
 /**
- * Kills nodes and databases under calls, and finds out whether a change that was answered
- * is lost, or counts twice.
+ * Kills nodes and databases under load, and finds out whether a change that was answered
+ * or a durable message is lost, or counts twice.
  */
 @NullMarked
 package io.processhub.kill;
