@@ -142,6 +142,9 @@ public final class DatabaseServer implements AutoCloseable {
 	 * Kill the server with all processes that it has made.
 	 */
 	public void kill() {
+		// A process that it made meanwhile could keep its shared memory, and the next
+		// server from starting
+		finish(List.of("kill", "-STOP", String.valueOf(this.process.pid())));
 		List<ProcessHandle> all = Stream.concat(Stream.of(this.process.toHandle()), this.process.descendants())
 			.toList();
 		all.forEach(ProcessHandle::destroyForcibly);
