@@ -26,6 +26,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * once the application is ready. Until then it can start and call them on other nodes.
  * @param readinessFollowsQuorum Whether the readiness probe of the application fails
  * while a hub has no quorum.
+ * @param showStates Whether the actuator endpoint and the dashboard show the states of
+ * stored processes, with all user data in them, to everyone who can reach these.
  * @param cluster Membership of this node in the cluster.
  * @param executor Threads that run processes.
  * @param messages What goes with messages besides themselves.
@@ -38,7 +40,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties(prefix = ProcessHubProperties.PREFIX, ignoreUnknownFields = false)
 public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nullable String nodeName,
 		@DefaultValue("hub-started") AcceptProcesses acceptProcesses,
-		@DefaultValue("true") boolean readinessFollowsQuorum,
+		@DefaultValue("true") boolean readinessFollowsQuorum, @DefaultValue("false") boolean showStates,
 		@NestedConfigurationProperty @DefaultValue ClusterProperties cluster, @DefaultValue Executor executor,
 		@DefaultValue Messages messages, @DefaultValue Observations observations, @DefaultValue Dashboard dashboard,
 		@NestedConfigurationProperty @DefaultValue StoreProperties store,
@@ -106,7 +108,7 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	 * It has no login of its own.
 	 * @param path Path of the dashboard, relative to the context path.
 	 * @param readOnly Whether the dashboard only shows the hubs. If not, everyone who can
-	 * reach it can also move processes and drain nodes.
+	 * reach it can also move processes, drain nodes, and repeat or drop durable messages.
 	 */
 	public record Dashboard(@DefaultValue("false") boolean enabled, @DefaultValue("/processhub") String path,
 			@DefaultValue("true") boolean readOnly) {

@@ -43,7 +43,14 @@ final class HubCommands {
 
 	private static final String UNDRAIN = "undrain";
 
-	private static final Set<String> ACTIONS = Set.of(REBALANCE, RESET_QUORUM, MOVE, RESET, DRAIN, UNDRAIN);
+	private static final String REPEAT_MESSAGE = "repeat-message";
+
+	private static final String DROP_MESSAGE = "drop-message";
+
+	private static final Set<String> WITH_ID = Set.of(MOVE, RESET, REPEAT_MESSAGE, DROP_MESSAGE);
+
+	private static final Set<String> ACTIONS = Set.of(REBALANCE, RESET_QUORUM, MOVE, RESET, DRAIN, UNDRAIN,
+			REPEAT_MESSAGE, DROP_MESSAGE);
 
 	private static final int ACCEPTED = 202;
 
@@ -51,8 +58,11 @@ final class HubCommands {
 
 	private final HubCatalog catalog;
 
-	HubCommands(HubCatalog catalog) {
+	private final StoreAnswers store;
+
+	HubCommands(HubCatalog catalog, StoreAnswers store) {
 		this.catalog = catalog;
+		this.store = store;
 	}
 
 	/**
@@ -117,20 +127,20 @@ final class HubCommands {
 	 * Return whether an action can be told more than its name.
 	 */
 	static boolean takesBody(@Nullable Object action) {
-		return MOVE.equals(action) || RESET.equals(action) || DRAIN.equals(action) || UNDRAIN.equals(action);
+		return WITH_ID.contains(String.valueOf(action)) || DRAIN.equals(action) || UNDRAIN.equals(action);
 	}
 
 	/**
-	 * Do something to the whole hub, to one of its nodes, or to where a process runs.
+	 * Do something to the whole hub, to one of its nodes, a process or a durable message.
 	 * @param action what to do
-	 * @param id the process to move or reset
+	 * @param id the process to move or reset, or the message
 	 * @param node the name or the id of a node; the one that answers if there is none
 	 * @return says whether it is done or goes on
 	 */
 	WebEndpointResponse<Object> run(ProcessHubOperations hub, String action, @Nullable String id,
 			@Nullable String node) {
-		Assert.isTrue(!ACTIONS.contains(action) || id == null || action.equals(MOVE) || action.equals(RESET),
-				() -> "Only 'move' and 'reset' take an 'id'. Leave it out");
+		Assert.isTrue(!ACTIONS.contains(action) || id == null || WITH_ID.contains(action),
+				() -> "Only 'move', 'reset', 'repeat-message' and 'drop-message' take an 'id'. Leave it out");
 		return switch (action) {
 			case REBALANCE -> await(onWhole(hub.hubId(), node, hub::rebalance));
 			case RESET_QUORUM -> await(onWhole(hub.hubId(), node, hub::resetQuorum));
@@ -138,9 +148,11 @@ final class HubCommands {
 			case RESET -> await(reset(hub, id, node));
 			case DRAIN -> await((node != null) ? hub.drain(node) : hub.drain());
 			case UNDRAIN -> await((node != null) ? hub.undrain(node) : hub.undrain());
+			case REPEAT_MESSAGE -> this.store.repeat(hub, messageId(id, node));
+			case DROP_MESSAGE -> this.store.drop(hub, messageId(id, node));
 			default -> Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
-					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain' and 'reset-quorum'. To start a "
-							+ "process, send a POST to 'processes/<id>'");
+					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain', 'reset-quorum', "
+							+ "'repeat-message' and 'drop-message'. To start a process, send a POST to 'processes/<id>'");
 		};
 	}
 
@@ -162,6 +174,13 @@ final class HubCommands {
 			throw new IllegalArgumentException("Set the 'id' of the process, and nothing else");
 		}
 		return hub.reset(id);
+	}
+
+	private static long messageId(@Nullable String id, @Nullable String node) {
+		if (id == null || !id.matches("\\d{1,18}") || node != null) {
+			throw new IllegalArgumentException("Set the 'id' of the message, which is a number, and nothing else");
+		}
+		return Long.parseLong(id);
 	}
 
 	private static WebEndpointResponse<Object> await(CompletableFuture<Void> action) {

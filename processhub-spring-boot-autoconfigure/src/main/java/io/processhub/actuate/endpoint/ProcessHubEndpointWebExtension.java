@@ -26,9 +26,12 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.util.Assert;
 
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessState;
+import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
 
 /**
@@ -51,6 +54,8 @@ public class ProcessHubEndpointWebExtension {
 
 	private final HubCommands commands;
 
+	private final StoreAnswers store;
+
 	private final Sanitizer sanitizer;
 
 	/**
@@ -59,12 +64,14 @@ public class ProcessHubEndpointWebExtension {
 	 * @param hubs the hubs
 	 * @param catalog what the application says of them
 	 * @param sanitizer hides what is not to be seen of metadata
+	 * @param showStates whether the states of stored processes can be read
 	 */
 	public ProcessHubEndpointWebExtension(ProcessHubEndpoint delegate, ProcessHubs hubs, HubCatalog catalog,
-			Sanitizer sanitizer) {
+			Sanitizer sanitizer, boolean showStates) {
 		this.delegate = delegate;
 		this.hubs = hubs;
-		this.commands = new HubCommands(catalog);
+		this.store = new StoreAnswers(showStates, StoreAnswers.TIMEOUT);
+		this.commands = new HubCommands(catalog, this.store);
 		this.sanitizer = sanitizer;
 	}
 
@@ -74,15 +81,23 @@ public class ProcessHubEndpointWebExtension {
 		return (descriptor != null) ? new WebEndpointResponse<>(descriptor) : noSuchHub(hub);
 	}
 
+	// Operations cannot have fixed paths. RequestChecks knows what each part takes
 	@ReadOperation
 	public WebEndpointResponse<Object> part(@Selector String hub, @Selector String part, @Nullable String id,
 			@Nullable String prefix, @Nullable String tag, @Nullable String type, @Nullable String node,
-			@Nullable ProcessState state, @Nullable Integer page, @Nullable Integer size) {
+			@Nullable ProcessState state, @Nullable Integer page, @Nullable Integer size,
+			@Nullable MessageStatus status, @Nullable String process, @Nullable Boolean asleep,
+			@Nullable String cursor) {
 		return on(hub, (operations) -> switch (part) {
 			case "nodes" -> new WebEndpointResponse<>(new NodesDescriptor(NodeDescriptor.allOf(operations)));
 			case "processes" -> new WebEndpointResponse<>((id != null) ? process(operations, id)
 					: ProcessPage.of(operations, new ProcessFilter(prefix, tag, type, node, state),
-							(page != null) ? page : 0, (size != null) ? size : ProcessPage.DEFAULT_SIZE));
+							(page != null) ? page : 0, ProcessPage.sizeOf(size)));
+			case "messages" ->
+				this.store.messages(operations, new MessageQuery((status != null) ? status : MessageStatus.FAILED,
+						process, cursor, ProcessPage.sizeOf(size)));
+			case "stored" -> (id != null) ? this.store.state(operations, id) : this.store.processes(operations,
+					new StoredQuery(type, prefix, tag, asleep, cursor, ProcessPage.sizeOf(size)));
 			default -> noSuchPart(part);
 		});
 	}
@@ -90,6 +105,9 @@ public class ProcessHubEndpointWebExtension {
 	@ReadOperation
 	public WebEndpointResponse<Object> process(@Selector(match = Match.ALL_REMAINING) String[] path,
 			@Nullable String id) {
+		if (path.length > 1 && path[1].equals("stored")) {
+			return on(path[0], (hub) -> this.store.state(hub, processId(path, id)));
+		}
 		return onProcess(path, id, (hub, processId) -> new WebEndpointResponse<>(process(hub, processId)));
 	}
 
@@ -142,16 +160,20 @@ public class ProcessHubEndpointWebExtension {
 	 */
 	private WebEndpointResponse<Object> onProcess(String[] path, @Nullable String id, ProcessRequest request) {
 		String part = (path.length > 1) ? path[1] : "";
-		return on((path.length > 0) ? path[0] : "", (hub) -> {
-			if (!part.equals("processes")) {
-				return noSuchPart(part);
-			}
-			String inPath = Arrays.stream(path).skip(2).collect(Collectors.joining("/"));
-			Assert.isTrue(id == null || inPath.isEmpty() || id.equals(inPath),
-					() -> "The path names the process '%s', but 'id' is '%s'. Leave one of them out".formatted(inPath,
-							id));
-			return request.answer(hub, (id != null) ? id : inPath);
+		return on((path.length > 0) ? path[0] : "", (hub) -> switch (part) {
+			case "processes" -> request.answer(hub, processId(path, id));
+			case "messages", "stored" -> Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
+					"There is no such operation on '%s'. Use 'repeat-message', 'drop-message' or 'processes/<id>'"
+						.formatted(part));
+			default -> noSuchPart(part);
 		});
+	}
+
+	private static String processId(String[] path, @Nullable String id) {
+		String inPath = Arrays.stream(path).skip(2).collect(Collectors.joining("/"));
+		Assert.isTrue(id == null || inPath.isEmpty() || id.equals(inPath),
+				() -> "The path names the process '%s', but 'id' is '%s'. Leave one of them out".formatted(inPath, id));
+		return (id != null) ? id : inPath;
 	}
 
 	private WebEndpointResponse<Object> noSuchHub(String hub) {
@@ -161,7 +183,7 @@ public class ProcessHubEndpointWebExtension {
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
 		return Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
-				"A hub has 'nodes' and 'processes', but no '%s'".formatted(part));
+				"A hub has 'nodes', 'processes', 'stored' and 'messages', but no '%s'".formatted(part));
 	}
 
 	/**
@@ -198,7 +220,8 @@ public class ProcessHubEndpointWebExtension {
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), HubDescriptor.class,
-					NodesDescriptor.class, ProcessPage.class, ProcessDescriptor.class, Answers.Refusal.class);
+					NodesDescriptor.class, ProcessPage.class, ProcessDescriptor.class, Answers.Refusal.class,
+					StoreAnswers.MessagesDescriptor.class, StoreAnswers.StoredProcessesDescriptor.class);
 		}
 
 	}

@@ -41,9 +41,14 @@ public record ProcessPage(int total, int page, int size, List<Entry> processes) 
 	 */
 	public static final int MAX_SIZE = 1000;
 
+	static int sizeOf(@Nullable Integer requested) {
+		int size = (requested != null) ? requested : DEFAULT_SIZE;
+		Assert.isTrue(size > 0 && size <= MAX_SIZE, () -> "'size' must be from 1 to " + MAX_SIZE);
+		return size;
+	}
+
 	static ProcessPage of(ProcessHubOperations hub, ProcessFilter filter, int page, int size) {
 		Assert.isTrue(page >= 0, "'page' must not be negative");
-		Assert.isTrue(size > 0 && size <= MAX_SIZE, () -> "'size' must be from 1 to " + MAX_SIZE);
 		AtomicInteger total = new AtomicInteger();
 		// No more than the pages up to this one, for there may be many processes
 		TreeSet<String> lowest = new TreeSet<>();

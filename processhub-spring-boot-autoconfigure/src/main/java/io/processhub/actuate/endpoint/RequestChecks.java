@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -42,6 +43,13 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 
 	private static final EndpointId ENDPOINT = EndpointId.of("processhub");
 
+	private static final Set<String> OF_MESSAGES = Set.of("status", "process", "cursor", "size");
+
+	private static final Set<String> OF_STORED = Set.of("id", "prefix", "tag", "type", "asleep", "cursor", "size");
+
+	private static final Set<String> OF_PROCESSES = Set.of("id", "prefix", "tag", "type", "node", "state", "page",
+			"size");
+
 	@Override
 	public OperationInvoker apply(EndpointId endpoint, OperationType operationType, OperationParameters parameters,
 			OperationInvoker invoker) {
@@ -50,8 +58,27 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 		}
 		Map<String, OperationParameter> known = new TreeMap<>();
 		parameters.forEach((parameter) -> known.put(parameter.getName(), parameter));
-		return (context) -> context.canResolve(WebServerNamespace.class) ? invoke(context, known, invoker)
-				: invoker.invoke(context);
+		return (context) -> context.canResolve(WebServerNamespace.class)
+				? invoke(context, ofPart(context, known), invoker) : invoker.invoke(context);
+	}
+
+	/**
+	 * Return the parameters that apply: one operation reads all parts of a hub.
+	 */
+	private static Map<String, OperationParameter> ofPart(InvocationContext context,
+			Map<String, OperationParameter> all) {
+		if (!all.containsKey("part")) {
+			return all;
+		}
+		Set<String> names = switch (String.valueOf(context.getArguments().get("part"))) {
+			case "messages" -> OF_MESSAGES;
+			case "stored" -> OF_STORED;
+			default -> OF_PROCESSES;
+		};
+		Map<String, OperationParameter> known = new TreeMap<>(all);
+		known.values()
+			.removeIf((each) -> each.getAnnotation(Selector.class) == null && !names.contains(each.getName()));
+		return known;
 	}
 
 	private static @Nullable Object invoke(InvocationContext context, Map<String, OperationParameter> known,
@@ -112,6 +139,9 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			return "Use " + list(Arrays.stream(wrapper.getEnumConstants())
 				.map((constant) -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT))
 				.toList()).replaceFirst("(.*), ", "$1 or ");
+		}
+		if (wrapper == Boolean.class) {
+			return "Use 'true' or 'false'";
 		}
 		return Number.class.isAssignableFrom(wrapper) ? "Use a whole number" : "Use text";
 	}

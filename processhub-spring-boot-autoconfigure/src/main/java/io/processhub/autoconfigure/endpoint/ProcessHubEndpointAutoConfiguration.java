@@ -62,9 +62,10 @@ public final class ProcessHubEndpointAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 	ProcessHubEndpointWebExtension processHubEndpointWebExtension(ProcessHubEndpoint endpoint, ProcessHubs hubs,
-			HubCatalog catalog, ObjectProvider<SanitizingFunction> sanitizingFunctions) {
+			HubCatalog catalog, ObjectProvider<SanitizingFunction> sanitizingFunctions,
+			ProcessHubProperties properties) {
 		return new ProcessHubEndpointWebExtension(endpoint, hubs, catalog,
-				new Sanitizer(sanitizingFunctions.orderedStream().toList()));
+				new Sanitizer(sanitizingFunctions.orderedStream().toList()), properties.showStates());
 	}
 
 }

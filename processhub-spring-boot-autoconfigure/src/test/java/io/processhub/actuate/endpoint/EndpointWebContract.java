@@ -6,6 +6,7 @@
 package io.processhub.actuate.endpoint;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -35,25 +37,32 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.util.Assert;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 import io.processhub.test.AutoConfigureTestProcessHub;
+import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTester;
 import io.processhub.test.TestHubNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * What the endpoint and the probes answer, whatever web server there is.
  */
 @SpringBootTest(classes = EndpointWebContract.Application.class, webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "management.endpoints.web.exposure.include=*", "management.endpoint.health.show-details=always",
-				"processhub.node-name=node-1", "processhub.hubs.orders.primary=true",
+				"processhub.node-name=node-1", "processhub.show-states=true",
+				"processhub.messages.retry.max-attempts=1", "processhub.hubs.orders.primary=true",
 				"processhub.hubs.guarded.partition-tolerance.strategy=static-quorum",
 				"processhub.hubs.guarded.partition-tolerance.quorum-size=2",
 				"processhub.hubs.guarded.partition-tolerance.startup-confirm=true" })
@@ -90,7 +99,8 @@ abstract class EndpointWebContract {
 		second.kill();
 		String described = get("/processhub/orders", 200);
 		assertThat(JsonPath.<List<String>>read(described, "$.nodes[*].name")).containsExactly("node-1");
-		assertThat(JsonPath.<List<String>>read(described, "$.types")).containsExactly("counter", "plain", "text");
+		assertThat(JsonPath.<List<String>>read(described, "$.types")).containsExactly("counter", "plain", "text",
+				"wallet");
 		assertThat(JsonPath.<String>read(described, "$.strategies.distribution")).isEqualTo("consistent-hashing");
 		assertThat(JsonPath.<List<String>>read(described, "$.events[*].kind")).contains("NODE_LOST", "TAKEN_OVER",
 				"REBALANCED", "NODE_JOINED");
@@ -161,7 +171,7 @@ abstract class EndpointWebContract {
 			.isEqualTo("There is no hub 'none' in this application. Its hubs are [orders, guarded]");
 		assertThat(reason(get("/processhub/none/nodes", 404))).startsWith("There is no hub 'none'");
 		assertThat(reason(get("/processhub/orders/nothing", 404)))
-			.isEqualTo("A hub has 'nodes' and 'processes', but no 'nothing'");
+			.isEqualTo("A hub has 'nodes', 'processes', 'stored' and 'messages', but no 'nothing'");
 		assertThat(reason(get(PROCESSES + "/nobody", 404))).isEqualTo("There is no process 'nobody' in hub 'orders'");
 		assertThat(reason(exchange("DELETE", PROCESSES + "/nobody", null, 404))).contains("'nobody'");
 		assertThat(reason(exchange("POST", "/processhub/orders/nothing", null, 404))).contains("'rebalance'");
@@ -339,6 +349,73 @@ abstract class EndpointWebContract {
 	}
 
 	@Test
+	void failedMessageIsListedAndRepeated() {
+		this.hub.send("wallet-1", "-5", SendOptions.durable().key("rent")).join();
+		String failed = await().until(() -> get("/processhub/orders/messages", 200),
+				(page) -> page.contains("Overdrawn"));
+		Map<String, Object> message = JsonPath.read(failed, "$.messages[0]");
+		assertThat(message).containsOnlyKeys("id", "processId", "name", "key", "status", "sentAt", "attempts", "error");
+		this.hub.call("wallet-1", "7.000000000000000000010").join();
+		String body = "{\"id\": " + message.get("id") + "}";
+		post("/processhub/orders/repeat-message", body, 204);
+		await().untilAsserted(() -> assertThat(get("/processhub/orders/stored/wallet-1", 200))
+			.isEqualTo("{\"balance\":2.000000000000000000010}"));
+		assertThat(reason(post("/processhub/orders/repeat-message", body, 404))).contains("no failed or delayed");
+	}
+
+	@Test
+	void messagesArePagedAndDropped() {
+		List.of("a&b:c", "d").forEach((id) -> this.hub.send(id, "1", SendOptions.durable()).join());
+		String stuck = "/processhub/orders/messages?status=stuck";
+		String next = JsonPath.read(get(stuck + "&size=1", 200), "$.next");
+		String last = get(stuck + "&cursor=" + encode(next), 200);
+		assertThat(last).isEqualTo(get(stuck + "&process=d", 200)).doesNotContain("next");
+		String body = "{\"id\": " + JsonPath.read(last, "$.messages[0].id") + "}";
+		post("/processhub/orders/drop-message", body, 204);
+		post("/processhub/orders/drop-message", body, 404);
+		assertThat(JsonPath.<List<String>>read(get(stuck, 200), "$.messages[*].processId")).containsExactly("a&b:c");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "asleep=true, wallet-a/1", "asleep=false, wallet-b", "tag=gold, wallet-b", "prefix=wallet-b, wallet-b",
+			"type=wallet&size=1, wallet-a/1", "cursor=wallet-a/1, wallet-b" })
+	void storedProcessesAreReadWithoutWakingThem(String query, String id, @Autowired ManualTime time) {
+		this.hub.call("wallet-a/1", "1").join();
+		time.advance(Duration.ofMinutes(2));
+		post(PROCESSES + "/wallet-b", "{\"type\": \"wallet\", \"tag\": \"gold\"}", 201);
+		String stored = "/processhub/orders/stored";
+		assertThat(JsonPath.<List<String>>read(get(stored + "?" + query, 200), "$.processes[?(@.changedAt)].id"))
+			.containsExactly(id);
+		assertThat(List.of("/wallet-a/1", "?id=wallet-a/1", "/?id=wallet-a/1"))
+			.allSatisfy((rest) -> assertThat(get(stored + rest, 200)).isEqualTo("{\"balance\":1}"));
+		assertThat(this.hub.contains("wallet-a/1")).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "messages?status=lost, 400, stuck", "messages?cursor=x, 400, cursor", "messages?size=0, 400, size",
+			"messages?state=failed, 400, status", "stored?asleep=maybe, 400, true", "stored?page=1, 400, cursor",
+			"stored?size=1001, 400, size", "processes?status=failed, 400, state", "stored/nobody, 404, no state",
+			"messages/1, 404, repeat-message" })
+	void wrongRequestToTheStoreIsExplained(String request, int status, String hint) {
+		assertThat(reason(get("/processhub/orders/" + request, status))).contains(hint);
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "{}", "{\"id\": \"x\"}", "{\"id\": 99999999999999999999}", "{\"id\": 1, \"node\": \"n\"}" })
+	void messageIsNamedByItsNumber(String body) {
+		assertThat(reason(post("/processhub/orders/drop-message", body, 400))).contains("a number");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "messages", "stored", "stored/messages" })
+	void processMayBeNamedLikeAPartOfTheHub(String id) {
+		post(PROCESSES + "/" + id, "{\"type\": \"plain\"}", 201);
+		assertThat(JsonPath.<String>read(get(PROCESSES + "/" + id, 200), "$.id")).isEqualTo(id);
+		exchange("DELETE", PROCESSES + "/" + id, null, 204);
+	}
+
+	@Test
 	void infoNamesTheNodes() {
 		assertThat(JsonPath.<String>read(get("/info", 200), "$.processhub.hubs.orders.nodeName")).isEqualTo("node-1");
 	}
@@ -393,7 +470,7 @@ abstract class EndpointWebContract {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ Counter.class, Plain.class, Text.class, Guard.class })
+	@Import({ Counter.class, Plain.class, Text.class, Guard.class, Wallet.class })
 	static class Application {
 
 		@Bean
@@ -409,6 +486,20 @@ abstract class EndpointWebContract {
 		@OnMessage
 		Object settings(String question, ProcessContext context) {
 			return context.argument();
+		}
+
+	}
+
+	@HubProcess(value = "wallet", onDemand = "wallet-*", idle = "1m", durable = Durability.STORE)
+	static class Wallet {
+
+		@ProcessState
+		private BigDecimal balance = BigDecimal.ZERO;
+
+		@OnMessage
+		void add(String amount) {
+			this.balance = this.balance.add(new BigDecimal(amount));
+			Assert.state(this.balance.signum() >= 0, "Overdrawn");
 		}
 
 	}

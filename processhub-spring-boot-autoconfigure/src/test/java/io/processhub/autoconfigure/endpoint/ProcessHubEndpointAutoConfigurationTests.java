@@ -32,6 +32,7 @@ import io.processhub.actuate.endpoint.ProcessHubEndpointWebExtension;
 import io.processhub.core.ProcessHubs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -73,6 +74,16 @@ class ProcessHubEndpointAutoConfigurationTests {
 			.run((context) -> assertThat(webOperations(context)).extracting(Operation::getType)
 				.isNotEmpty()
 				.containsOnly(OperationType.READ));
+	}
+
+	@Test
+	void statesAreHiddenByDefault() {
+		this.runner.withPropertyValues(EXPOSED).run((context) -> {
+			given(context.getBean(ProcessHubs.class).ids()).willReturn(Set.of("orders"));
+			String[] path = { "orders", "stored", "a" };
+			assertThat(context.getBean(ProcessHubEndpointWebExtension.class).process(path, null).getStatus())
+				.isEqualTo(403);
+		});
 	}
 
 	@Test
