@@ -159,6 +159,16 @@ groups:
             Answers and starts of hub {{ $labels.hub }} wait for it until they time out. Nothing that was answered is
             lost. The log says what the database refuses.
 
+      - alert: ProcessHubMessagesFailed
+        expr: sum by (job, hub) (increase(processhub_durable_messages_total{outcome="failed"}[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: Durable messages have failed in hub {{ $labels.hub }}
+          description: >-
+            Their last attempt has failed. They are kept until somebody repeats or drops them, also after this alert has
+            ended. The actuator endpoint and the dashboard list them with their exceptions.
+
       - alert: ProcessHubHookErrors
         expr: sum by (job, hub, instance) (increase(processhub_hook_errors_total[10m])) > 0
         labels:

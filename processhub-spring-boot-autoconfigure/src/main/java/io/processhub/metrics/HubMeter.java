@@ -121,6 +121,14 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages whose handler threw an exception, or returned a future that failed", HubTag.TYPE),
 
 	/**
+	 * Attempts to handle durable messages.
+	 */
+	DURABLE_MESSAGES("processhub.durable.messages", Meter.Type.COUNTER, null,
+			"Attempts of processes on this node to handle durable messages. The outcome is `handled`, `retried` if "
+					+ "another attempt follows, or `failed` after the last one",
+			HubTag.OUTCOME),
+
+	/**
 	 * How long messages waited.
 	 */
 	MAILBOX_WAIT("processhub.mailbox.wait", Meter.Type.TIMER, null,

@@ -57,6 +57,12 @@ final class HubMeters implements HubMonitor {
 
 	private final Counter synchronization;
 
+	private final Counter handledMessages;
+
+	private final Counter retriedMessages;
+
+	private final Counter failedMessages;
+
 	HubMeters(MeterRegistry registry, String hub, Map<String, ProcessCounts> types, HubFigures figures) {
 		this.meters = new RegisteredMeters(registry, hub);
 		this.started = starts("started");
@@ -74,6 +80,9 @@ final class HubMeters implements HubMonitor {
 		this.fenced = this.meters.counter(HubMeter.FENCED);
 		this.rejections = this.meters.counter(HubMeter.MAILBOX_REJECTIONS);
 		this.synchronization = this.meters.counter(HubMeter.SYNCHRONIZATION);
+		this.handledMessages = this.meters.counter(HubMeter.DURABLE_MESSAGES, "handled");
+		this.retriedMessages = this.meters.counter(HubMeter.DURABLE_MESSAGES, "retried");
+		this.failedMessages = this.meters.counter(HubMeter.DURABLE_MESSAGES, "failed");
 		read(figures);
 		ProcessCensus census = new ProcessCensus(figures, registry.config().clock());
 		for (ProcessState state : ProcessState.values()) {
@@ -178,6 +187,16 @@ final class HubMeters implements HubMonitor {
 	@Override
 	public void mailboxFull() {
 		this.rejections.increment();
+	}
+
+	@Override
+	public void durableMessageHandled() {
+		this.handledMessages.increment();
+	}
+
+	@Override
+	public void durableMessageFailed(boolean last) {
+		(last ? this.failedMessages : this.retriedMessages).increment();
 	}
 
 	@Override

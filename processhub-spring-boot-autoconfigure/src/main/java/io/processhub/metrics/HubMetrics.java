@@ -124,6 +124,16 @@ public final class HubMetrics implements HubMonitorFactory {
 		}
 
 		@Override
+		public void durableMessageHandled() {
+			meters().durableMessageHandled();
+		}
+
+		@Override
+		public void durableMessageFailed(boolean last) {
+			meters().durableMessageFailed(last);
+		}
+
+		@Override
 		public void synchronizing(long bytes) {
 			meters().synchronizing(bytes);
 		}
