@@ -21,9 +21,25 @@ interface Room {
 	List<String> enter(String name);
 
 	/**
+	 * Send a guest on to another room, to enter it once a seat is free.
+	 * @param name the name of the guest
+	 * @param room the id of the other room
+	 * @return whether the guest was here
+	 */
+	boolean refer(String name, String room);
+
+	/**
 	 * Return who is there.
 	 */
 	List<String> guests();
+
+	/**
+	 * Durable message: a guest comes from another room.
+	 *
+	 * @param name the name of the guest
+	 */
+	record Arrive(String name) {
+	}
 
 	/**
 	 * Reminder: a guest has waited too long.

@@ -9,6 +9,7 @@ import java.util.List;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -35,6 +36,14 @@ class RoomController {
 	@PostMapping
 	List<String> enter(@PathVariable int number, @RequestParam String name) {
 		return this.hub.client(Room.class, "room-" + number).enter(name);
+	}
+
+	@PostMapping("/refer")
+	ResponseEntity<Void> refer(@PathVariable int number, @RequestParam String name, @RequestParam int to) {
+		boolean found = this.hub.clientIfPresent(Room.class, "room-" + number)
+			.map((room) -> room.refer(name, "room-" + to))
+			.orElse(false);
+		return ResponseEntity.status(found ? HttpStatus.ACCEPTED : HttpStatus.NOT_FOUND).build();
 	}
 
 	@GetMapping

@@ -10,6 +10,8 @@ import java.util.List;
 
 import org.springframework.context.annotation.Profile;
 
+import io.processhub.ProcessHubOperations;
+import io.processhub.SendOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
@@ -31,12 +33,15 @@ class RoomProcess implements Room {
 
 	private final ProcessContext context;
 
+	private final ProcessHubOperations hub;
+
 	@ProcessState
 	private final List<String> guests = new ArrayList<>();
 
-	RoomProcess(SampleProperties properties, ProcessContext context) {
+	RoomProcess(SampleProperties properties, ProcessContext context, ProcessHubOperations hub) {
 		this.properties = properties.room();
 		this.context = context;
+		this.hub = hub;
 	}
 
 	@Override
@@ -49,6 +54,22 @@ class RoomProcess implements Room {
 		}
 		this.context.remind(name, this.properties.patience(), new Leave(name));
 		return guests();
+	}
+
+	@Override
+	public boolean refer(String name, String room) {
+		if (!this.guests.remove(name)) {
+			return false;
+		}
+		this.context.cancelReminder(name);
+		// Committed with the state, so no crash loses the guest between the rooms
+		this.hub.send(room, new Arrive(name), SendOptions.durable());
+		return true;
+	}
+
+	@OnMessage
+	void arrive(Arrive guest) {
+		enter(guest.name());
 	}
 
 	@OnMessage
