@@ -110,6 +110,10 @@ final class Browser implements AutoCloseable {
 		this.driver.switchTo().alert().accept();
 	}
 
+	int count(String selector) {
+		return this.driver.findElements(By.cssSelector(selector)).size();
+	}
+
 	List<String> texts(String selector) {
 		return this.driver.findElements(By.cssSelector(selector)).stream().map(WebElement::getText).toList();
 	}

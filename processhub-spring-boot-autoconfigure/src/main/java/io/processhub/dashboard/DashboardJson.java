@@ -114,13 +114,15 @@ final class DashboardJson {
 	/**
 	 * Write which hubs there are.
 	 * @param open whether the page can do something to them
+	 * @param states whether it can show states
 	 * @return the JSON
 	 */
-	static String write(ProcessHubs hubs, boolean open) {
+	static String write(ProcessHubs hubs, boolean open, boolean states) {
 		return JsonWriter.<ProcessHubs>of((members) -> {
 			members.add("primary", hubs.primary().hubId());
 			members.add("hubs", ProcessHubs::ids);
 			members.add("open", open).when(Boolean::booleanValue);
+			members.add("states", states).when(Boolean::booleanValue);
 		}).writeToString(hubs);
 	}
 

@@ -30,8 +30,8 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.core.ProcessHubs;
 
 /**
- * Serves the dashboard page and its data, which is in local memory. Only reads, unless
- * the application allows more. Must be mapped to a path and everything below it.
+ * Serves the dashboard page and its data. Only reads, unless the application allows more.
+ * Must be mapped to a path and everything below it.
  *
  * @since 0.1.0
  */
@@ -49,21 +49,27 @@ public final class DashboardServlet extends HttpServlet {
 			"X-Content-Type-Options", "nosniff", "Referrer-Policy", "no-referrer", "X-Frame-Options", "DENY",
 			"Cross-Origin-Resource-Policy", "same-origin", "Cache-Control", "no-store");
 
+	private static final DashboardReply NOT_FOUND = DashboardReply.text(HttpServletResponse.SC_NOT_FOUND, "Not found.");
+
 	private static final Pattern FILE = Pattern.compile("/([a-z]+\\.(css|js|svg))");
 
 	private static final Map<String, String> TYPES = Map.of("css", "text/css", "js", "text/javascript", "svg",
 			"image/svg+xml");
 
 	/**
-	 * Everything that is below the page.
+	 * Everything that is below the page. A name here hides the hub of that name in an
+	 * Actuator endpoint with the same path.
 	 */
 	static final List<String> PARTS = List.of("actions.js", "cells.js", "columns.js", "dashboard.css", "dashboard.js",
-			"details.js", "elements.js", "icon.svg", "search.js", "words.js", "hubs", "events", "process", "search",
-			"places", "names", "move", "drain", "undrain");
+			"details.js", "elements.js", "icon.svg", "listing.js", "search.js", "store.js", "words.js", "hubs",
+			"events", "process", "search", "places", "names", "move", "drain", "undrain", "list-messages",
+			"list-stored", "stored-state", "repeat-message", "drop-message");
 
 	private final transient ProcessHubs hubs;
 
 	private final transient DashboardFeed feed;
+
+	private final transient DashboardStore store;
 
 	private final boolean readOnly;
 
@@ -73,14 +79,16 @@ public final class DashboardServlet extends HttpServlet {
 	 * Create a new {@code DashboardServlet}.
 	 * @param hubs the hubs of the application
 	 * @param feed tells the page what changes in them
-	 * @param readOnly whether the page can move no processes and drain no nodes
+	 * @param readOnly whether the page can change nothing
+	 * @param showStates whether it shows the states of stored processes
 	 * @param path the path of the page if the Actuator endpoint has the same, with
 	 * {@linkplain #mappings(String) mappings} that leave other paths below it to that;
 	 * otherwise empty
 	 */
-	public DashboardServlet(ProcessHubs hubs, DashboardFeed feed, boolean readOnly, String path) {
+	public DashboardServlet(ProcessHubs hubs, DashboardFeed feed, boolean readOnly, boolean showStates, String path) {
 		this.hubs = hubs;
 		this.feed = feed;
+		this.store = new DashboardStore(showStates, DashboardStore.TIMEOUT);
 		this.readOnly = readOnly;
 		this.path = path;
 	}
@@ -136,7 +144,7 @@ public final class DashboardServlet extends HttpServlet {
 		}
 		else if (path.equals("/hubs")) {
 			write(response, HttpServletResponse.SC_OK, "application/json",
-					DashboardJson.write(this.hubs, !this.readOnly));
+					DashboardJson.write(this.hubs, !this.readOnly, this.store.showsStates()));
 		}
 		else if (!this.hubs.ids().contains(parameter(request, "hub"))) {
 			writeNotFound(response);
@@ -162,16 +170,16 @@ public final class DashboardServlet extends HttpServlet {
 					"Only the dashboard itself can do this. Use the Actuator endpoint instead.");
 			return;
 		}
-		Optional<DashboardActions.Answer> answer = this.hubs.ids().contains(hub) ? DashboardActions
-			.run(this.hubs.get(hub), path(request), parameter(request, "id"), parameter(request, "node"))
-				: Optional.empty();
-		if (answer.isPresent()) {
-			write(response, answer.get().done() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_CONFLICT,
-					"text/plain", answer.get().text());
-		}
-		else {
+		if (!this.hubs.ids().contains(hub)) {
 			writeNotFound(response);
+			return;
 		}
+		String id = parameter(request, "id");
+		write(response, DashboardActions.run(this.hubs.get(hub), path(request), id, parameter(request, "node"))
+			.map((answer) -> DashboardReply
+				.text(answer.done() ? HttpServletResponse.SC_OK : HttpServletResponse.SC_CONFLICT, answer.text()))
+			.or(() -> this.store.change(this.hubs.get(hub), path(request), id))
+			.orElse(NOT_FOUND));
 	}
 
 	/**
@@ -209,12 +217,10 @@ public final class DashboardServlet extends HttpServlet {
 				.map((node) -> DashboardJson.writeNames(node, index(request)));
 			default -> Optional.empty();
 		};
-		if (json.isPresent()) {
-			write(response, HttpServletResponse.SC_OK, "application/json", json.get());
-		}
-		else {
-			writeNotFound(response);
-		}
+		write(response,
+				json.map(DashboardReply::json)
+					.or(() -> this.store.read(hub, path, (name) -> parameter(request, name)))
+					.orElse(NOT_FOUND));
 	}
 
 	private void stream(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -253,7 +259,11 @@ public final class DashboardServlet extends HttpServlet {
 	}
 
 	private static void writeNotFound(HttpServletResponse response) throws IOException {
-		write(response, HttpServletResponse.SC_NOT_FOUND, "text/plain", "Not found.");
+		write(response, NOT_FOUND);
+	}
+
+	private static void write(HttpServletResponse response, DashboardReply reply) throws IOException {
+		write(response, reply.status(), reply.type(), reply.body());
 	}
 
 	private static void write(HttpServletResponse response, int status, String type, String text) throws IOException {

@@ -52,7 +52,7 @@ class DashboardServletTests {
 	private final FakeHub hub = new FakeHub();
 
 	private final DashboardServlet servlet = new DashboardServlet(this.hub.hubs, new DashboardFeed(this.hub.hubs), true,
-			"");
+			false, "");
 
 	@ParameterizedTest
 	@CsvSource(nullValues = "none", value = { "none, hubs/", "/, ./" })
@@ -135,7 +135,8 @@ class DashboardServletTests {
 			request.addHeader("X-ProcessHub", "dashboard");
 		}
 		MockHttpServletResponse response = new MockHttpServletResponse();
-		new DashboardServlet(this.hub.hubs, new DashboardFeed(this.hub.hubs), false, "").service(request, response);
+		new DashboardServlet(this.hub.hubs, new DashboardFeed(this.hub.hubs), false, false, "").service(request,
+				response);
 		return response;
 	}
 

@@ -59,7 +59,7 @@ class DashboardStreamTests {
 		this.tomcat.setPort(0);
 		this.tomcat.getConnector().setProperty("address", "127.0.0.1");
 		Context context = this.tomcat.addContext("/app", null);
-		Tomcat.addServlet(context, "dashboard", new DashboardServlet(this.hub.hubs, this.feed, true, ""))
+		Tomcat.addServlet(context, "dashboard", new DashboardServlet(this.hub.hubs, this.feed, true, false, ""))
 			.setAsyncSupported(true);
 		context.addServletMapping("/processhub/*", "dashboard");
 		this.tomcat.start();

@@ -64,10 +64,12 @@ public final class ProcessHubDashboardAutoConfiguration {
 					"Use a path such as /processhub or /admin/hubs, without a slash at its end.");
 		}
 		boolean readOnly = properties.dashboard().readOnly();
+		boolean showStates = properties.showStates();
 		ServletRegistrationBean<DashboardServlet> servlet = isOfEndpoint(path, environment)
-				? new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, path),
+				? new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, path),
 						DashboardServlet.mappings(path))
-				: new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, ""), path + "/*");
+				: new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, ""),
+						path + "/*");
 		servlet.setName("processHubDashboard");
 		return servlet;
 	}

@@ -7,7 +7,7 @@ const answer = byId("answer");
 let shown = null;
 
 /** Asks the node to do something, and says what has come of it. */
-async function act(what, parameters) {
+export async function act(what, parameters) {
 	say("Working…");
 	try {
 		const response = await fetch(`${what}?${new URLSearchParams(parameters)}`, { method: "POST", headers: { "X-ProcessHub": "dashboard" } });

@@ -151,7 +151,7 @@ export class Columns {
 
 	layOut() {
 		const columns = [...this.#columns.values()];
-		if (columns.length === 0) {
+		if (columns.length === 0 || area.closest("[hidden]")) {
 			return;
 		}
 		const width = Math.min(...columns.map((column) => Math.floor(column.heading.getBoundingClientRect().width) - 1));

@@ -2,6 +2,7 @@ import { Columns } from "./columns.js";
 import { Details } from "./details.js";
 import { ask, byId, element } from "./elements.js";
 import { Search } from "./search.js";
+import { durableMessages, storedProcesses } from "./store.js";
 import { count, describe, processes, setClock, time } from "./words.js";
 
 const RETRY_MILLIS = 2000;
@@ -15,7 +16,10 @@ const details = new Details(remember, locate, () => columns.open ? columns.targe
 const open = (process) => details.open(choice.value, process);
 const columns = new Columns(() => choice.value, open);
 const search = new Search(() => choice.value, open, (found) => columns.mark(found));
+const tabs = document.querySelectorAll("nav button");
+const listings = new Map();
 
+let page = "cluster";
 let stream = null;
 let heardAt = 0;
 let nodes = 0;
@@ -111,9 +115,24 @@ async function locate(process) {
 	columns.pin(places ? Object.fromEntries(process.instances.map(({ nodeId }) => [nodeId, places[nodeId]])) : {});
 }
 
-/** Keeps hub and process in the address, so that it can be passed on. */
+function turnTo(name) {
+	page = listings.has(name) ? name : "cluster";
+	for (const tab of tabs) {
+		tab.setAttribute("aria-current", tab.value === page ? "page" : "false");
+		byId(tab.value).hidden = tab.value !== page;
+	}
+	// The lists are not live, and the search finds only what is awake
+	byId("finder").hidden = byId("connection").hidden = listings.has(page);
+	listings.get(page)?.open();
+	remember();
+}
+
+/** Keeps hub, page and process in the address, so that it can be passed on. */
 function remember() {
 	const parameters = new URLSearchParams({ hub: choice.value });
+	if (listings.has(page)) {
+		parameters.set("page", page);
+	}
 	if (details.process !== null) {
 		parameters.set("process", details.process);
 	}
@@ -135,9 +154,15 @@ async function begin() {
 		details.close();
 		columns.clear();
 		latest = null;
-		remember();
+		turnTo(page);
 		connect();
 	});
+	listings.set("stored", storedProcesses(() => choice.value, known.states));
+	listings.set("messages", durableMessages(() => choice.value, known.open));
+	tabs.forEach((tab) => tab.addEventListener("click", () => turnTo(tab.value)));
+	if (wanted.has("page")) {
+		turnTo(wanted.get("page"));
+	}
 	// Nothing is sent to a page that nobody sees
 	document.addEventListener("visibilitychange", () => {
 		if (document.hidden) {

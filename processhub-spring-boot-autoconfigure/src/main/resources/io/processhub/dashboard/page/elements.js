@@ -26,3 +26,15 @@ export async function ask(what, parameters) {
 		return null;
 	}
 }
+
+/** Asks the node for JSON, as text; throws an error that tells the user why there is none. */
+export async function read(what, parameters) {
+	const answer = await fetch(`${what}?${new URLSearchParams(parameters)}`).catch(() => {
+		throw new Error("This node does not answer.");
+	});
+	const type = answer.headers.get("Content-Type") ?? "";
+	if (answer.ok && type.startsWith("application/json")) {
+		return answer.text();
+	}
+	throw new Error(type.startsWith("text/plain") ? await answer.text() : `The application refused this (${answer.status}).`);
+}

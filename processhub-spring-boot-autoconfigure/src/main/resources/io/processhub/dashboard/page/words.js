@@ -13,7 +13,7 @@ export const age = (millis) => Date.now() + ahead - millis;
 
 export const count = (value) => number.format(value);
 
-export const time = (millis) => (age(millis) < 12 * 3_600_000 ? clock : calendar).format(millis);
+export const time = (millis) => (Math.abs(age(millis)) < 12 * 3_600_000 ? clock : calendar).format(millis);
 
 export function processes(value) {
 	return value === 1 ? "1 process" : `${count(value)} processes`;

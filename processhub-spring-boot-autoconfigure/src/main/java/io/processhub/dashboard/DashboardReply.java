@@ -1,0 +1,28 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.dashboard;
+
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The response to a request of the page.
+ *
+ * @param status the HTTP status
+ * @param type the media type
+ * @param body the content
+ */
+record DashboardReply(int status, String type, String body) {
+
+	static DashboardReply json(String json) {
+		return new DashboardReply(HttpServletResponse.SC_OK, "application/json", json);
+	}
+
+	static DashboardReply text(int status, @Nullable String text) {
+		return new DashboardReply(status, "text/plain", String.valueOf(text));
+	}
+
+}

@@ -1,0 +1,168 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.dashboard;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.json.JsonWriter;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.ProcessHubException;
+import io.processhub.ProcessHubOperations;
+import io.processhub.StoredPage;
+import io.processhub.StoredProcessInfo;
+import io.processhub.StoredQuery;
+
+/**
+ * Serves the pages that need the database: durable messages and stored processes.
+ */
+final class DashboardStore {
+
+	static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private static final int PAGE_SIZE = 50;
+
+	private static final JsonWriter<MessageInfo> MESSAGE = JsonWriter.of((members) -> {
+		// May be too long for a number of JavaScript
+		members.add("id", MessageInfo::id).as(String::valueOf);
+		members.add("process", MessageInfo::processId);
+		members.add("name", MessageInfo::name);
+		members.add("key", MessageInfo::key).whenNotNull();
+		members.add("status", MessageInfo::status).as(Enum::name);
+		members.add("sentAt", MessageInfo::sentAt).as(Instant::toEpochMilli);
+		members.add("dueAt", MessageInfo::dueAt).whenNotNull().as(Instant::toEpochMilli);
+		members.add("attempts", MessageInfo::attempts);
+		members.add("error", MessageInfo::error).whenNotNull();
+	});
+
+	private static final JsonWriter<StoredProcessInfo> PROCESS = JsonWriter.of((members) -> {
+		members.add("id", StoredProcessInfo::id);
+		members.add("type", StoredProcessInfo::type);
+		members.add("tag", StoredProcessInfo::tag).whenNotNull();
+		members.add("asleep", StoredProcessInfo::asleep);
+		members.add("nextReminder", StoredProcessInfo::nextReminder).whenNotNull().as(Instant::toEpochMilli);
+		members.add("changedAt", StoredProcessInfo::changedAt).as(Instant::toEpochMilli);
+	});
+
+	private final boolean showStates;
+
+	private final Duration timeout;
+
+	DashboardStore(boolean showStates, Duration timeout) {
+		this.showStates = showStates;
+		this.timeout = timeout;
+	}
+
+	boolean showsStates() {
+		return this.showStates;
+	}
+
+	/**
+	 * Answer a request that only reads.
+	 * @param parameters returns a parameter of the request, empty if it is missing
+	 * @return the reply, or nothing if the path is not about the store
+	 */
+	Optional<DashboardReply> read(ProcessHubOperations hub, String path, UnaryOperator<String> parameters) {
+		return switch (path) {
+			case "/list-messages" -> Optional.of(await(() -> messages(hub, parameters)));
+			case "/list-stored" -> Optional.of(await(() -> processes(hub, parameters)));
+			case "/stored-state" ->
+				Optional.of(this.showStates ? await(() -> state(hub, parameters.apply("id"))) : DashboardReply
+					.text(HttpServletResponse.SC_FORBIDDEN, "States are hidden: 'processhub.show-states' is off."));
+			default -> Optional.empty();
+		};
+	}
+
+	/**
+	 * Repeat or drop a message.
+	 * @return the reply, or nothing if the path is not about the store
+	 */
+	Optional<DashboardReply> change(ProcessHubOperations hub, String path, String id) {
+		return switch (path) {
+			case "/repeat-message" -> Optional.of(change(id, hub::repeatMessage, "The message is delivered again."));
+			case "/drop-message" -> Optional.of(change(id, hub::dropMessage, "The message was dropped."));
+			default -> Optional.empty();
+		};
+	}
+
+	private DashboardReply change(String id, LongFunction<CompletableFuture<Boolean>> change, String done) {
+		return await(() -> change.apply(Long.parseLong(id))
+			.thenApply((found) -> found ? DashboardReply.text(HttpServletResponse.SC_OK, done) : DashboardReply
+				.text(HttpServletResponse.SC_NOT_FOUND, "The message was delivered or dropped meanwhile.")));
+	}
+
+	private static CompletableFuture<DashboardReply> messages(ProcessHubOperations hub,
+			UnaryOperator<String> parameters) {
+		MessageQuery query = new MessageQuery(MessageStatus.valueOf(parameters.apply("status")),
+				optional(parameters, "process"), optional(parameters, "cursor"), PAGE_SIZE);
+		return hub.messages(query).thenApply((page) -> write(page, MESSAGE));
+	}
+
+	private static CompletableFuture<DashboardReply> processes(ProcessHubOperations hub,
+			UnaryOperator<String> parameters) {
+		String asleep = optional(parameters, "asleep");
+		StoredQuery query = new StoredQuery(optional(parameters, "type"), optional(parameters, "prefix"),
+				optional(parameters, "tag"), (asleep != null) ? Boolean.valueOf(asleep) : null,
+				optional(parameters, "cursor"), PAGE_SIZE);
+		return hub.stored(query).thenApply((page) -> write(page, PROCESS));
+	}
+
+	private static CompletableFuture<DashboardReply> state(ProcessHubOperations hub, String id) {
+		return hub.storedState(id)
+			.thenApply((state) -> state.map(DashboardReply::json)
+				.orElse(DashboardReply.text(HttpServletResponse.SC_NOT_FOUND, "It has no saved state.")));
+	}
+
+	private static @Nullable String optional(UnaryOperator<String> parameters, String name) {
+		String value = parameters.apply(name);
+		return value.isEmpty() ? null : value;
+	}
+
+	private static <T> DashboardReply write(StoredPage<T> page, JsonWriter<T> item) {
+		return DashboardReply.json(JsonWriter.<StoredPage<T>>of((members) -> {
+			members.add("items", page.items().stream().map(item::write).toList());
+			members.add("next", StoredPage::next).whenNotNull();
+		}).writeToString(page));
+	}
+
+	private DashboardReply await(Supplier<CompletableFuture<DashboardReply>> request) {
+		DashboardReply late = DashboardReply.text(HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+				"The database has not answered in time.");
+		try {
+			return request.get().completeOnTimeout(late, this.timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+		}
+		catch (IllegalArgumentException ex) {
+			return DashboardReply.text(HttpServletResponse.SC_BAD_REQUEST, ex.getMessage());
+		}
+		catch (IllegalStateException ex) {
+			// There is no store, or no table of messages
+			return DashboardReply.text(HttpServletResponse.SC_NOT_FOUND, ex.getMessage());
+		}
+		catch (ProcessHubException ex) {
+			return DashboardReply.text(HttpServletResponse.SC_SERVICE_UNAVAILABLE, ex.getMessage());
+		}
+		catch (CompletionException ex) {
+			if (ex.getCause() instanceof ProcessHubException failure) {
+				return DashboardReply.text(HttpServletResponse.SC_SERVICE_UNAVAILABLE, failure.getMessage());
+			}
+			throw ex;
+		}
+	}
+
+}

@@ -1,0 +1,75 @@
+// The pages of stored processes and durable messages
+
+import { act } from "./actions.js";
+import { byId, element, read } from "./elements.js";
+import { Listing } from "./listing.js";
+import { count, time } from "./words.js";
+
+const SHOWN_CHARACTERS = 200_000;
+
+const button = (text, label, onclick) => element("button", { type: "button", className: text.toLowerCase(), "aria-label": label, onclick }, text);
+
+export function storedProcesses(hub, showStates) {
+	return new Listing(byId("stored"), "list-stored", hub, {
+		"Process": ({ id }) => id,
+		"Type": ({ type }) => type,
+		"Tag": ({ tag }) => tag,
+		"Status": ({ asleep }) => asleep ? "asleep" : "awake",
+		"Next reminder": ({ nextReminder }) => moment(nextReminder),
+		"Last change": ({ changedAt }) => moment(changedAt),
+		"State": showStates && (({ id }, hub) => button("Show", `Show the state of ${id}`, () => showState(hub, id))),
+	});
+}
+
+export function durableMessages(hub, writable) {
+	const listing = new Listing(byId("messages"), "list-messages", hub, {
+		"Id": ({ id }) => id,
+		"Process": ({ process }) => process,
+		"Message": ({ name, key }) => [name, key ? element("p", { className: "quiet" }, `key ${key}`) : null],
+		"Sent": ({ sentAt }) => moment(sentAt),
+		"Due": ({ dueAt }) => moment(dueAt),
+		"Attempts": ({ attempts }) => count(attempts),
+		"Last error": ({ error }) => error && element("p", { className: "error" }, error),
+		"Actions": writable && ((message, hub) => actions(message, (what) => act(what, { hub, id: message.id }).then(() => listing.refresh()))),
+	});
+	return listing;
+}
+
+function actions({ id, name, process, status }, change) {
+	const repeat = () => (status === "FAILED" || confirm(`Deliver ${name} to ${process} now, before it is due?`)) && change("repeat-message");
+	const drop = () => confirm(`Delete ${name} for ${process}? This cannot be undone.`) && change("drop-message");
+	return [["FAILED", "DELAYED"].includes(status) ? button("Repeat", `Repeat message ${id}`, repeat) : null, button("Drop", `Drop message ${id}`, drop)];
+}
+
+function moment(millis) {
+	// Null also for what is too far away for a date
+	const exact = new Date(millis).toJSON();
+	return exact && element("time", { dateTime: exact, title: exact }, time(millis));
+}
+
+async function showState(hub, id) {
+	const dialog = byId("state");
+	const content = element("pre", { tabIndex: 0 }, "Loading…");
+	dialog.replaceChildren(element("button", { type: "button", className: "close", "aria-label": "Close", onclick: () => dialog.close() }, "✕"),
+			element("h2", { id: "state-title" }, `Last saved state of ${id}`), content);
+	dialog.showModal();
+	content.textContent = await read("stored-state", { hub, id }).then(indent, ({ message }) => message);
+}
+
+/** Lays JSON out without parsing it, which would round numbers and reorder keys. */
+function indent(json) {
+	if (json.length > SHOWN_CHARACTERS) {
+		return `The first ${count(SHOWN_CHARACTERS)} of ${count(json.length)} characters:\n\n${json.slice(0, SHOWN_CHARACTERS)}`;
+	}
+	let depth = 0;
+	const line = (step) => "\n".padEnd(1 + 2 * (depth += step));
+	return json.replace(/"(?:[^"\\]|\\.)*"|\{}|\[]|[{}[\],:]/g, (token) => {
+		switch (token) {
+			case "{": case "[": return token + line(1);
+			case "}": case "]": return line(-1) + token;
+			case ",": return token + line(0);
+			case ":": return ": ";
+			default: return token;
+		}
+	});
+}
