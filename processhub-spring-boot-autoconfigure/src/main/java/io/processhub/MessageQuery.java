@@ -23,6 +23,7 @@ public record MessageQuery(MessageStatus status, @Nullable String processId, @Nu
 
 	public MessageQuery {
 		Assert.notNull(status, "'status' must not be null");
+		StoredPage.checkIds(processId, cursor);
 		Assert.isTrue(limit >= 1 && limit <= StoredPage.MAX_SIZE,
 				"'limit' must be between 1 and " + StoredPage.MAX_SIZE);
 	}

@@ -9,6 +9,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
  * A page of what is in the store. It may be short, even empty, although more follows: no
  * request reads all of a large table.
@@ -28,6 +30,14 @@ public record StoredPage<T>(List<T> items, @Nullable String next) {
 
 	public StoredPage {
 		items = List.copyOf(items);
+	}
+
+	/**
+	 * Check what a query compares with process ids. PostgreSQL refuses this character, so
+	 * no id has it.
+	 */
+	static void checkIds(@Nullable String id, @Nullable String cursor) {
+		Assert.isTrue((id + cursor).indexOf(0) < 0, "A process id or a cursor must not contain U+0000");
 	}
 
 }

@@ -25,6 +25,7 @@ public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nul
 		@Nullable Boolean asleep, @Nullable String cursor, int limit) {
 
 	public StoredQuery {
+		StoredPage.checkIds(idPrefix, cursor);
 		Assert.isTrue(limit >= 1 && limit <= StoredPage.MAX_SIZE,
 				"'limit' must be between 1 and " + StoredPage.MAX_SIZE);
 	}

@@ -167,6 +167,13 @@ final class Gate {
 	}
 
 	/**
+	 * Note that there is something to save besides the state.
+	 */
+	void touch() {
+		this.changed = true;
+	}
+
+	/**
 	 * Save the state again, even if it has not changed.
 	 */
 	void saveAgain() {

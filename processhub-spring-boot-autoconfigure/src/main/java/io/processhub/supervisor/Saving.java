@@ -67,7 +67,7 @@ final class Saving {
 		synchronized (this.cell) {
 			UnsavedMessages unsaved = Objects.requireNonNullElseGet(this.messages, UnsavedMessages::new);
 			this.messages = unsaved;
-			this.gate.saveAgain();
+			this.gate.touch();
 			return unsaved.add(change);
 		}
 	}
@@ -194,8 +194,9 @@ final class Saving {
 		}
 		Checkpoint checkpoint = null;
 		synchronized (this.cell) {
-			if (this.gate.save(state, this.cell.reminders()) && isReady()) {
-				checkpoint = this.cell.checkpoint(state).with(unsavedMessages());
+			List<UnsavedMessage> unsaved = unsavedMessages();
+			if ((this.gate.save(state, this.cell.reminders()) || !unsaved.isEmpty()) && isReady()) {
+				checkpoint = this.cell.checkpoint(state).with(unsaved);
 			}
 		}
 		if (checkpoint == null) {

@@ -48,6 +48,7 @@ import io.processhub.test.ProcessHubTester;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
@@ -104,6 +105,14 @@ class DurableMessageTests {
 			.withMessageContaining("the limit is");
 		assertThatExceptionOfType(InvalidProcessException.class)
 			.isThrownBy(() -> this.hub.send("stored-\0", "a", DURABLE));
+	}
+
+	@Test
+	void queriesThatNoDatabaseCouldAnswerAreRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> StoredQuery.all().withIdPrefix("\0"));
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> this.hub.messages(MessageQuery.of(MessageStatus.FAILED).after("9".repeat(19) + ":a")))
+			.withMessageContaining("'cursor'");
 	}
 
 	@Test

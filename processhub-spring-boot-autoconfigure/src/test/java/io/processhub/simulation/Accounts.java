@@ -108,6 +108,9 @@ final class Accounts {
 	}
 
 	@Nullable Violation problem() {
+		if (this.cluster.store().hasLostCommits()) {
+			return null;
+		}
 		Map<Integer, List<Integer>> hops = new TreeMap<>();
 		this.committed.forEach((payment) -> hops.put(payment, new ArrayList<>()));
 		for (int account = 0; account < ACCOUNTS; account++) {

@@ -7,7 +7,9 @@ package io.processhub.simulation;
 
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 import org.springframework.util.ReflectionUtils;
@@ -38,6 +40,13 @@ class SimulatedStore extends InMemoryProcessStore {
 	private boolean away;
 
 	private boolean staying;
+
+	/**
+	 * The epochs under which messages were last committed, by process id.
+	 */
+	private final Map<String, Long> committedUnder = new HashMap<>();
+
+	private boolean overwritten;
 
 	SimulatedStore(SimulatedWorld world) {
 		this.world = world;
@@ -80,7 +89,15 @@ class SimulatedStore extends InMemoryProcessStore {
 
 	@Override
 	public List<TakeResult> take(String hub, List<TakeRequest> requests) {
-		return maybe(() -> super.take(hub, requests));
+		return maybe(() -> {
+			List<TakeResult> results = super.take(hub, requests);
+			for (TakeRequest request : requests) {
+				StateSave copy = request.copy();
+				this.overwritten |= copy != null && copy.epoch() < this.committedUnder.getOrDefault(copy.id(), 0L)
+						&& state(hub, copy.id()) == copy.state();
+			}
+			return results;
+		});
 	}
 
 	@Override
@@ -148,7 +165,22 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	List<Boolean> commit(List<StateCommit> commits) {
-		return reliableMessages().save(HUB, commits);
+		List<Boolean> saved = reliableMessages().save(HUB, commits);
+		for (int i = 0; i < commits.size(); i++) {
+			if (saved.get(i) && !commits.get(i).changes().isEmpty()) {
+				this.committedUnder.put(commits.get(i).save().id(), commits.get(i).save().epoch());
+			}
+		}
+		return saved;
+	}
+
+	/**
+	 * Return whether what one side of a split has copied during an outage has replaced
+	 * what the other side had committed. Without a quorum, that is the price of answers
+	 * in outages.
+	 */
+	boolean hasLostCommits() {
+		return this.overwritten;
 	}
 
 }

@@ -31,6 +31,8 @@ public final class MessageBacklog {
 	 */
 	private static final int MAX_PARTS = 50;
 
+	private static final long AFTER_ALL = 999_999_999_999_999_999L;
+
 	private final MessageTable table;
 
 	private final MessageNotices notices;
@@ -65,7 +67,7 @@ public final class MessageBacklog {
 							row.sentAt(), row.dueAt(), row.attempts(), row.error()));
 				}
 				// Nor are the other messages of its process wanted
-				at = new Position(row.processId(), wanted ? row.id() : Long.MAX_VALUE);
+				at = new Position(row.processId(), wanted ? row.id() : AFTER_ALL);
 			}
 			if (rows.size() < limit) {
 				return new StoredPage<>(found, null);
@@ -101,7 +103,7 @@ public final class MessageBacklog {
 				return new Position(Objects.requireNonNullElse(query.processId(), ""), 0);
 			}
 			String[] parts = cursor.split(":", 2);
-			Assert.isTrue(parts.length == 2 && parts[0].matches("\\d+"),
+			Assert.isTrue(parts.length == 2 && parts[0].matches("\\d{1,18}"),
 					"'cursor' must be the 'next' of a page of messages");
 			return new Position(Objects.requireNonNullElse(query.processId(), parts[1]), Long.parseLong(parts[0]));
 		}

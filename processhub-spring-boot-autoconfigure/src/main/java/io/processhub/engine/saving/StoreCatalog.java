@@ -91,7 +91,7 @@ public final class StoreCatalog {
 	}
 
 	public CompletionStage<Optional<String>> state(String id) {
-		return this.store.isUsed()
+		return (this.store.isUsed() && id.indexOf(0) < 0)
 				? this.store.forCaller((store) -> Optional.ofNullable(store.state(this.context.hubId(), id).state())
 					.map((json) -> new String(json, StandardCharsets.UTF_8).strip()))
 				: CompletableFuture.completedStage(Optional.empty());

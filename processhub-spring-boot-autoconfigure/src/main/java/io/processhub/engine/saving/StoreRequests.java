@@ -103,7 +103,9 @@ public final class StoreRequests {
 	 * @return fails with a {@link ProcessUnavailableException} if the store does
 	 */
 	public <T> CompletionStage<T> forCaller(StoreAccess.Request<T> request) {
-		return attempt(request).exceptionally(this::unavailable);
+		return CompletableFuture.supplyAsync(() -> this.store.ask(request), this.store.executor())
+			.handleAsync((answer, failure) -> (failure != null) ? unavailable(failure) : answer,
+					this.context.background());
 	}
 
 	/**
@@ -131,7 +133,7 @@ public final class StoreRequests {
 	private <T> T unavailable(Throwable failure) {
 		Throwable cause = FailureCode.unwrap(failure);
 		throw new ProcessUnavailableException(this.context.hubId(), null, "The process store of hub '%s' has failed: %s"
-			.formatted(this.context.hubId(), ErrorText.message(cause)), cause);
+			.formatted(this.context.hubId(), ErrorText.rootMessage(cause)), cause);
 	}
 
 	/**
