@@ -9,10 +9,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
@@ -44,6 +42,8 @@ final class JdbcMessageStore implements MessageStore {
 
 	private final MessageQueues queues;
 
+	private final IndexedAccess access;
+
 	private final JdbcTemplate jdbc;
 
 	private final CommittedReads transaction;
@@ -62,6 +62,7 @@ final class JdbcMessageStore implements MessageStore {
 		this.table = table;
 		this.rows = rows;
 		this.queues = new MessageQueues(jdbc, table);
+		this.access = new IndexedAccess(jdbc, transaction);
 	}
 
 	@Override
@@ -85,22 +86,25 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public List<Boolean> save(String hub, List<StateCommit> commits) {
-		return change(() -> this.rows.save(this.jdbc, hub, commits));
+		return this.access.change(() -> this.rows.save(this.jdbc, hub, commits));
 	}
 
 	@Override
 	public Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
-		return this.transaction.read(() -> this.queues.read(hub, processIds, limit));
+		return this.access.read(() -> this.queues.read(hub, processIds, limit));
 	}
 
 	@Override
 	public void remove(String hub, List<HandledMessage> messages) {
-		this.transaction.executeWithoutResult((status) -> this.rows.remove(this.jdbc, messages));
+		this.access.change(() -> {
+			this.rows.remove(this.jdbc, messages);
+			return true;
+		});
 	}
 
 	@Override
 	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		change(() -> this.jdbc.update(
+		this.access.change(() -> this.jdbc.update(
 				"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
 						+ "WHERE ID = ? AND ATTEMPTS < ?" + AND_PHASE + "= " + MessageRows.WAITING,
 				(retryAt != null) ? MessageRows.DELAYED : MessageRows.FAILED, MessageRows.time(retryAt), attempts,
@@ -110,7 +114,7 @@ final class JdbcMessageStore implements MessageStore {
 	@Override
 	public Slice<String> release(String hub, Instant now, int limit) {
 		// H2 would begin with the rows that have no time
-		List<Due> due = this.transaction.read(() -> this.jdbc.query(
+		List<Due> due = this.access.read(() -> this.jdbc.query(
 				"SELECT ID, PHASE, DUE_AT, PROCESS_ID FROM " + this.table
 						+ " WHERE DUE_AT BETWEEN 0 AND ? AND HUB_ID = ? ORDER BY DUE_AT, ID LIMIT " + limit,
 				(row, number) -> new Due(row.getLong(1), row.getInt(2), row.getLong(3), row.getString(4)),
@@ -135,29 +139,29 @@ final class JdbcMessageStore implements MessageStore {
 			.map((row) -> new Object[] { row.id(), row.at() })
 			.toList();
 		if (!arguments.isEmpty()) {
-			change(() -> this.jdbc.batchUpdate(statement + " WHERE ID = ? AND DUE_AT = ?" + AND_PHASE + "= " + phase,
-					arguments));
+			this.access.change(() -> this.jdbc
+				.batchUpdate(statement + " WHERE ID = ? AND DUE_AT = ?" + AND_PHASE + "= " + phase, arguments));
 		}
 	}
 
 	@Override
 	public Slice<String> recipients(String hub, String after, int limit) {
-		return this.transaction.read(() -> this.queues.recipients(hub, after, limit));
+		return this.access.read(() -> this.queues.recipients(hub, after, limit));
 	}
 
 	@Override
 	public List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after, int limit) {
-		return this.transaction.read(() -> this.queues.listOf(hub, status, processId, after, limit));
+		return this.access.read(() -> this.queues.listOf(hub, status, processId, after, limit));
 	}
 
 	@Override
 	public List<MessageInfo> listAfter(String hub, MessageStatus status, String processId, int limit) {
-		return this.transaction.read(() -> this.queues.listAfter(hub, status, processId, limit));
+		return this.access.read(() -> this.queues.listAfter(hub, status, processId, limit));
 	}
 
 	@Override
 	public Optional<String> repeat(String hub, long id) {
-		return change(() -> {
+		return this.access.change(() -> {
 			int changed = this.jdbc.update(
 					"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = NULL, ATTEMPTS = 0 WHERE ID = ? AND HUB_ID = ?"
 							+ AND_PHASE + "IN (?, ?)",
@@ -169,13 +173,9 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public boolean drop(String hub, long id) {
-		return change(() -> this.jdbc.update(
+		return this.access.change(() -> this.jdbc.update(
 				"DELETE FROM " + this.table + " WHERE ID = ? AND HUB_ID = ?" + AND_PHASE + "<> ?", id, hub,
 				MessageRows.HANDLED)) > 0;
-	}
-
-	private <T> T change(Supplier<T> change) {
-		return Objects.requireNonNull(this.transaction.execute((status) -> change.get()));
 	}
 
 	private record Due(long id, int phase, long at, String processId) {

@@ -120,7 +120,7 @@ final class MessageRows {
 	 */
 	private static @Nullable String unlessThere(JdbcTemplate jdbc) {
 		return switch (StoreTemplate.product(jdbc)) {
-			case "PostgreSQL" -> " ON CONFLICT (MESSAGE_KEY, HUB_ID) DO NOTHING";
+			case "PostgreSQL" -> " ON CONFLICT (MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL DO NOTHING";
 			case "MySQL", "MariaDB" -> " ON DUPLICATE KEY UPDATE FORMAT = FORMAT";
 			default -> null;
 		};

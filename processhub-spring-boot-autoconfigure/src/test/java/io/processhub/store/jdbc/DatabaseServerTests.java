@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -36,6 +37,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.store.EntryRefusedException;
+import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
@@ -62,6 +64,32 @@ class DatabaseServerTests {
 		@Override
 		DatabaseServer start() {
 			return DatabaseServer.postgresql();
+		}
+
+		@Test
+		void plansFromAnEmptyTableOfMessagesDoNotScanABurst() {
+			JdbcTemplate jdbc = new JdbcTemplate(database());
+			jdbc.execute("TRUNCATE PROCESSHUB_MESSAGE");
+			jdbc.execute("VACUUM ANALYZE PROCESSHUB_MESSAGE");
+			MessageQueues queues = new MessageQueues(jdbc, "PROCESSHUB_MESSAGE");
+			MessageRows rows = new MessageRows("PROCESSHUB_MESSAGE", new StateRows("", Clock.systemUTC()));
+			LongSupplier rowsRead = () -> jdbc.queryForObject(
+					"SELECT SUM(PG_STAT_GET_XACT_TUPLES_RETURNED(OID)) FROM PG_CLASS WHERE RELNAME LIKE 'processhub_message%'",
+					Long.class);
+			Runnable work = () -> {
+				queues.read("burst", List.of("a"), 10);
+				queues.recipients("burst", "", 10);
+				rows.remove(jdbc, List.of(new HandledMessage(0, null)));
+			};
+			long read = new IndexedAccess(jdbc, new CommittedReads(database())).read(() -> {
+				IntStream.range(0, 15).forEach((i) -> work.run());
+				rows.add(jdbc, "burst",
+						Collections.nCopies(2000, new NewMessage("a", null, "Text", new byte[1], Instant.EPOCH, null)));
+				long before = rowsRead.getAsLong();
+				work.run();
+				return rowsRead.getAsLong() - before;
+			});
+			assertThat(read).isBetween(20L, 100L);
 		}
 
 		/**
