@@ -37,7 +37,9 @@ final class Saving {
 	 */
 	private final Gate gate = new Gate();
 
-	/// {@code null} until the process has sent or handled a durable message.
+	/**
+	 * {@code null} until the process has sent or handled a durable message.
+	 */
 	private volatile @Nullable UnsavedMessages messages;
 
 	Saving(Cell cell) {

@@ -66,7 +66,9 @@ final class Turn implements Runnable {
 	 */
 	private @Nullable List<Runnable> sent;
 
-	/// Whether the handler at work has sent a durable message in its transaction.
+	/**
+	 * Whether the handler at work has sent a durable message in its transaction.
+	 */
 	private boolean sentInTransaction;
 
 	Turn(Cell cell) {

@@ -155,8 +155,7 @@ public final class MessageResults {
 
 	/**
 	 * A message that was handled.
-	 */
-	/**
+	 *
 	 * @param losses those of the writer before that
 	 */
 	private record Removal(String processId, StoredMessage message, long losses, CompletableFuture<Boolean> done) {
