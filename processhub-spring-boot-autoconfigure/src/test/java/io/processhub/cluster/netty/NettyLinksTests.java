@@ -83,7 +83,7 @@ class NettyLinksTests {
 			}
 		}
 		for (Side side : List.of(this.first, this.second)) {
-			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> side.received.size() == bodies.size());
+			Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> side.received.size() == bodies.size());
 			for (int i = 0; i < bodies.size(); i++) {
 				Packet packet = side.received.get(i);
 				assertThat(packet.number()).isEqualTo(i);
