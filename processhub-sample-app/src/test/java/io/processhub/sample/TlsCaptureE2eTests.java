@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * What {@code tcpdump} sees on the ports of a cluster, whose nodes join, call each other
  * and are killed. Skipped without the program, or the right to capture.
  */
+@Tag("application")
 @Tag("slow")
 class TlsCaptureE2eTests {
 
