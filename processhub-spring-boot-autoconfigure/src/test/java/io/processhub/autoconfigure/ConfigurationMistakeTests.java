@@ -66,7 +66,8 @@ class ConfigurationMistakeTests {
 						    name: orders
 						""", "There is no property 'processhub.claster.name'", "Did you mean 'cluster'?",
 						"The properties under 'processhub' are 'accept-processes', 'cluster', 'dashboard', 'enabled', "
-								+ "'executor', 'hubs', 'messages', 'node-name', 'observations', 'readiness-follows-quorum', 'store'."),
+								+ "'executor', 'hubs', 'messages', 'node-name', 'observations', 'readiness-follows-quorum', "
+								+ "'show-states', 'store'."),
 				new Mistake("hubs that are a text", """
 						processhub:
 						  hubs: orders
