@@ -41,6 +41,7 @@ import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.durable.Journal.Entry;
 import io.processhub.durable.Journal.Script;
+import io.processhub.process.When;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
@@ -239,8 +240,8 @@ class DurableMessageTests {
 
 	@Test
 	void storedProcessesAreListedAwakeOrAsleep() {
-		this.script.on("remind", (context) -> context.remind("later", Duration.ofDays(1), "reminded"));
 		Instant due = this.time.clock().instant().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.MILLIS);
+		this.script.on("remind", (context) -> context.remind("later", When.at(due), "reminded"));
 		this.hub.start(ProcessSpec.of("tagged", "stored").withTag("gold")).join().orThrow();
 		Stream.of("stored-1", "stored-2", "tagged", "copied-1").forEach((id) -> this.hub.call(id, "remind").join());
 		this.time.advance(Duration.ofMinutes(3));

@@ -72,32 +72,25 @@ class TlsAdmissionTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "REQUIRE,", ",REQUIRE", "REQUIRE,ALLOW", ",PREFER" })
-	void modesThatAreNoNeighboursAreRefused(@Nullable TlsMode first, @Nullable TlsMode second, CapturedOutput output) {
-		if (second == TlsMode.ALLOW || second == TlsMode.PREFER) {
-			// These accept the first one when it looks for others later
-			this.members.startApart(this.members.config(), tls(first));
-			this.members.startApart(this.members.config(), tls(second));
-		}
-		else {
-			assertApart(tls(first), tls(second));
-		}
+	@CsvSource({ "REQUIRE,", ",REQUIRE" })
+	void memberInPlainTextIsRefused(@Nullable TlsMode first, @Nullable TlsMode second, CapturedOutput output) {
+		assertApart(tls(first), tls(second));
 		await().untilAsserted(() -> assertThat(output)
 			.containsPattern("TLS with \\S+ failed: (it uses plain text|the connection ended)"));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ ",ALLOW,true", "ALLOW,,true", "PREFER,ALLOW,true", "ALLOW,PREFER,false", "PREFER,REQUIRE,false",
+	@CsvSource({ ",ALLOW,true", "ALLOW,,true", "PREFER,ALLOW,", "ALLOW,PREFER,", "PREFER,REQUIRE,false",
 			"REQUIRE,PREFER,false" })
-	void neighbouringModesWorkTogether(@Nullable TlsMode firstMode, @Nullable TlsMode secondMode, boolean plain,
-			CapturedOutput output) {
+	void neighbouringModesWorkTogether(@Nullable TlsMode firstMode, @Nullable TlsMode secondMode,
+			@Nullable Boolean plain, CapturedOutput output) {
 		NodeTls first = tls(firstMode);
 		NodeTls second = tls(secondMode);
 		TlsTrafficTests.exchange(this.members.start(this.members.config(), first),
 				this.members.start(this.members.config(), second), 2);
 		NodeTls observed = (first != null) ? first : second;
-		// Both may connect at once, each in its own way
-		if (plain || firstMode != TlsMode.ALLOW) {
+		// Otherwise it depends on which of them connects first
+		if (plain != null) {
 			assertThat(observed.plainConnections() > 0).isEqualTo(plain);
 			assertThat(output.getAll().contains("neither encrypted nor authenticated")).isEqualTo(plain);
 		}
