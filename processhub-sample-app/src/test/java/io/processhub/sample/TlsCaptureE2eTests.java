@@ -48,7 +48,7 @@ class TlsCaptureE2eTests {
 
 	@Test
 	void plainTextShowsEverything() throws Exception {
-		cluster.startAnew();
+		cluster.startAnew("--processhub.store.jdbc.table-prefix=PLAIN_");
 		String wire = capture(() -> work(2));
 		assertThat(SECRETS).allMatch(wire::contains);
 	}
@@ -60,8 +60,9 @@ class TlsCaptureE2eTests {
 			work(3);
 			cluster.node(2).kill();
 			cluster.ensureNodes(3);
-			cluster.awaitSettled(PATIENCE);
-			assertThat(cluster.liveIds()).containsAll(SampleCluster.ids(ID, DEVICES));
+			assertThat(SampleCluster.ids(ID, DEVICES)).allSatisfy((id) -> assertThat(
+					cluster.node(2).get("/api/devices/" + id + "/state").as(DeviceState.class).counter())
+				.isEqualTo(3));
 		});
 		assertThat(wire.length()).isGreaterThan(500_000);
 		assertThat(SECRETS).noneMatch(wire::contains);
