@@ -27,6 +27,11 @@ class MessageServerTests {
 			return DatabaseServer.postgresql();
 		}
 
+		@Override
+		boolean commitsAfterAnError() {
+			return false;
+		}
+
 	}
 
 	@Nested

@@ -84,6 +84,13 @@ class MessageTransactionTests {
 		return "jdbc:h2:mem:" + UUID.randomUUID();
 	}
 
+	/**
+	 * Return whether a transaction can commit after one of its statements has failed.
+	 */
+	boolean commitsAfterAnError() {
+		return true;
+	}
+
 	@BeforeAll
 	void start() {
 		LoopbackCluster cluster = new LoopbackCluster();
@@ -131,6 +138,47 @@ class MessageTransactionTests {
 		assertThatException().isThrownBy(undone::join).withMessageContaining("rolled back");
 		done.join();
 		assertHandled("done");
+	}
+
+	@Test
+	void senderLearnsWhatACaughtErrorHasMadeOfTheCommit() {
+		CompletableFuture<Void> sent = this.transaction.execute((status) -> {
+			send("first");
+			CompletableFuture<Void> second = send("second");
+			catchError(this.jdbc);
+			return second;
+		});
+		if (commitsAfterAnError()) {
+			sent.join();
+			assertHandled("first", "second");
+		}
+		else {
+			assertThatException().isThrownBy(sent::join).withMessageContaining("rolled back");
+			assertHandled();
+		}
+		assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+	}
+
+	@Test
+	void callIsAnsweredOnlyIfItsCheckpointHasOutlivedACaughtError() {
+		this.nodes.forEach((node) -> node.getBean(Script.class)
+			.on("catch", (context) -> node.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				context.checkpoint();
+				catchError(node.getBean(JdbcTemplate.class));
+			})));
+		CompletableFuture<Object> answer = this.hub.call(this.target, "catch");
+		if (commitsAfterAnError()) {
+			answer.join();
+			assertHandled("catch");
+		}
+		else {
+			assertThatException().isThrownBy(answer::join);
+			assertHandled();
+		}
+	}
+
+	private static void catchError(JdbcTemplate jdbc) {
+		assertThatException().isThrownBy(() -> jdbc.execute("DELETE FROM NO_SUCH_TABLE"));
 	}
 
 	@Test

@@ -7,6 +7,7 @@ package io.processhub.store.jdbc;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
@@ -26,15 +27,18 @@ import io.processhub.store.StoreTransaction;
  */
 final class OpenTransaction implements StoreTransaction {
 
+	private final DataSource bound;
+
 	private final JdbcTemplate jdbc;
 
 	private final StateRows states;
 
 	private final MessageRows messages;
 
-	private OpenTransaction(JdbcTemplate jdbc, StateRows states, MessageRows messages) {
+	private OpenTransaction(DataSource bound, StateRows states, MessageRows messages) {
 		this.messages = messages;
-		this.jdbc = jdbc;
+		this.bound = bound;
+		this.jdbc = new StoreTemplate(bound);
 		this.states = states;
 	}
 
@@ -46,7 +50,7 @@ final class OpenTransaction implements StoreTransaction {
 	 */
 	static @Nullable OpenTransaction on(DataSource database, StateRows states, MessageRows messages) {
 		DataSource bound = TransactionEnd.isOpen() ? bound(database) : null;
-		return (bound != null) ? new OpenTransaction(new StoreTemplate(bound), states, messages) : null;
+		return (bound != null) ? new OpenTransaction(bound, states, messages) : null;
 	}
 
 	/**
@@ -80,7 +84,17 @@ final class OpenTransaction implements StoreTransaction {
 
 	@Override
 	public CompletionStage<Boolean> end() {
-		return TransactionEnd.next();
+		return endOn(this.bound);
+	}
+
+	/**
+	 * Return how the transaction of the calling thread ends in the database.
+	 * @param bound what it has its connection bound to
+	 * @return completes as {@link TransactionEnd#next()} does
+	 */
+	static CompletionStage<Boolean> endOn(DataSource bound) {
+		BooleanSupplier rolledBack = SilentRollback.watch(bound);
+		return TransactionEnd.next().thenApply((committed) -> committed && !rolledBack.getAsBoolean());
 	}
 
 }

@@ -28,12 +28,15 @@ import io.processhub.store.NewMessage;
  */
 final class SendingTransaction implements MessageTransaction {
 
+	private final DataSource bound;
+
 	private final JdbcTemplate jdbc;
 
 	private final MessageRows rows;
 
-	private SendingTransaction(JdbcTemplate jdbc, MessageRows rows) {
-		this.jdbc = jdbc;
+	private SendingTransaction(DataSource bound, MessageRows rows) {
+		this.bound = bound;
+		this.jdbc = new JdbcTemplate(bound);
 		this.rows = rows;
 	}
 
@@ -58,7 +61,7 @@ final class SendingTransaction implements MessageTransaction {
 					.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), database));
 		Assert.state(!TransactionSynchronizationManager.isCurrentTransactionReadOnly(),
 				"A durable message cannot be part of a read-only transaction");
-		return new SendingTransaction(new JdbcTemplate(bound), rows);
+		return new SendingTransaction(bound, rows);
 	}
 
 	@Override
@@ -66,7 +69,7 @@ final class SendingTransaction implements MessageTransaction {
 		this.rows.add(this.jdbc, hub, List.of(message));
 		LateCommit late = new LateCommit();
 		TransactionSynchronizationManager.registerSynchronization(late);
-		return TransactionEnd.next().thenApply((committed) -> committed && late.ensure());
+		return OpenTransaction.endOn(this.bound).thenApply((committed) -> committed && late.ensure());
 	}
 
 	@Override
@@ -76,7 +79,7 @@ final class SendingTransaction implements MessageTransaction {
 
 	@Override
 	public void unlessCommitted(Runnable action) {
-		TransactionEnd.unlessCommitted(action);
+		TransactionEnd.unlessCommitted(SilentRollback.watch(this.bound), action);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -59,11 +60,15 @@ public final class TransactionEnd implements TransactionSynchronization {
 	 * @param action the action
 	 */
 	public static void unlessCommitted(Runnable action) {
+		unlessCommitted(() -> false, action);
+	}
+
+	static void unlessCommitted(BooleanSupplier rolledBack, Runnable action) {
 		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 
 			@Override
 			public void afterCompletion(int status) {
-				if (status != STATUS_COMMITTED) {
+				if (status != STATUS_COMMITTED || rolledBack.getAsBoolean()) {
 					action.run();
 				}
 			}
