@@ -405,7 +405,8 @@ final class HubParts {
 		MessageNotices notices = new MessageNotices(this.context, this.registry, this.nodes, this.requests, clearance,
 				this.creation, reader);
 		return new DurableMessages(table,
-				new DurableSender(this.calls, table, writer, notices, specs, observer, this.ports.propagation()),
+				new DurableSender(this.calls, table, writer, notices, specs, observer, this.ports.propagation(),
+						this.ports.scheduler(), this.settings.callTimeout()),
 				writer, reader, results, new MessagePoller(this.context, this.nodes, clearance, table, notices),
 				new MessageBacklog(table, notices));
 	}

@@ -7,12 +7,14 @@ package io.processhub.supervisor;
 
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
 import io.processhub.supervisor.state.UnsavedMessage;
+import io.processhub.work.Worker;
 
 /**
  * The instance of a stored process whose handler sends durable messages. They are
@@ -51,6 +53,27 @@ public final class StoredSender {
 	 */
 	public boolean ownsTransactions() {
 		return !this.instance.cell().isOnCallersThread();
+	}
+
+	/**
+	 * Return what tells any thread whether the handler at work waits for a future.
+	 * @return supplies an object that is the same as long as one wait lasts, or
+	 * {@code null} if the handler goes on or has ended
+	 */
+	public Supplier<@Nullable Object> obstacle() {
+		Cell cell = this.instance.cell();
+		Envelope handled = cell.current();
+		return () -> {
+			synchronized (cell) {
+				Turn turn = cell.turn();
+				if (turn == null || turn.current() != handled) {
+					return null;
+				}
+				// Without a thread, it has returned a future that is not complete
+				Thread thread = turn.thread();
+				return (thread != null) ? Worker.waitForFuture(thread) : turn;
+			}
+		};
 	}
 
 	/**

@@ -5,7 +5,9 @@
 
 package io.processhub.work;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,17 @@ public final class Worker {
 		if (worker != null && worker.requests.open.get() != 0) {
 			worker.requests = new Requests();
 		}
+	}
+
+	/**
+	 * Return the wait of a thread for a {@link CompletableFuture}.
+	 * @param thread the thread
+	 * @return an object that is the same as long as that wait lasts, or {@code null} if
+	 * the thread waits for no future
+	 */
+	public static @Nullable Object waitForFuture(Thread thread) {
+		Object blocker = LockSupport.getBlocker(thread);
+		return (blocker != null && blocker.getClass().getNestHost() == CompletableFuture.class) ? blocker : null;
 	}
 
 	/**

@@ -5,10 +5,12 @@
 
 package io.processhub.engine.durable;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,6 @@ import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.routing.CallContext;
-import io.processhub.engine.routing.CallFuture;
 import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
@@ -31,6 +32,8 @@ import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.handler.MethodInvocation;
+import io.processhub.time.HubScheduler;
+import io.processhub.work.Worker;
 
 /**
  * Sends durable messages: in the transaction of their sender, with its state, or in a
@@ -56,8 +59,13 @@ public final class DurableSender {
 
 	private final Propagation propagation;
 
+	private final HubScheduler scheduler;
+
+	private final Duration callTimeout;
+
 	public DurableSender(CallContext calls, MessageTable table, MessageWriter writer, MessageNotices notices,
-			SpecReader specs, Observer observer, Propagation propagation) {
+			SpecReader specs, Observer observer, Propagation propagation, HubScheduler scheduler,
+			Duration callTimeout) {
 		this.calls = calls;
 		this.table = table;
 		this.writer = writer;
@@ -65,6 +73,8 @@ public final class DurableSender {
 		this.specs = specs;
 		this.observer = observer;
 		this.propagation = propagation;
+		this.scheduler = scheduler;
+		this.callTimeout = callTimeout;
 	}
 
 	public CompletableFuture<Void> send(String id, Object message, SendOptions options) {
@@ -80,8 +90,8 @@ public final class DurableSender {
 	 * @return as much of the commit as the calling thread can wait for
 	 */
 	public CompletableFuture<Void> send(String id, Class<?> type, MethodInvocation invocation, SendOptions options) {
-		Commit commit = store(id, type, invocation, options);
-		return commit.waitsForCaller.getAsBoolean() ? CompletableFuture.completedFuture(null) : commit;
+		CommitFuture commit = store(id, type, invocation, options);
+		return commit.waitsForCaller() ? CompletableFuture.completedFuture(null) : commit;
 	}
 
 	/**
@@ -104,11 +114,11 @@ public final class DurableSender {
 		}
 	}
 
-	private Commit store(String id, @Nullable Class<?> through, Object message, SendOptions options) {
+	private CommitFuture store(String id, @Nullable Class<?> through, Object message, SendOptions options) {
 		this.specs.checkId(id);
 		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);
 		try {
-			Commit commit = store(write(id, through,
+			CommitFuture commit = store(write(id, through,
 					new Content(message, this.propagation.captureTexts(), sending.trace()), options));
 			sending.end(null);
 			return commit;
@@ -134,7 +144,7 @@ public final class DurableSender {
 		}
 	}
 
-	private Commit store(NewMessage message) {
+	private CommitFuture store(NewMessage message) {
 		CallingProcesses callers = this.calls.supervisor().callers();
 		StoredSender process = callers.storedSender();
 		MessageTransaction transaction = (process == null || process.ownsTransactions()) ? this.table.transaction()
@@ -145,26 +155,33 @@ public final class DurableSender {
 			}
 			Thread thread = Thread.currentThread();
 			return follow(message, transaction.add(this.calls.hubId(), message),
-					"was not sent: its transaction was rolled back", () -> Thread.currentThread() == thread);
+					"was not sent: its transaction was rolled back", () -> Thread.currentThread() == thread,
+					() -> Worker.waitForFuture(thread));
 		}
 		if (process != null) {
 			return follow(message, process.include(message),
 					"is only sent if the last state of its sender was saved, which has ended before it knew",
-					() -> callers.isAt(process.id()));
+					() -> callers.isAt(process.id()), process.obstacle());
 		}
 		return follow(message, this.writer.add(message),
-				"was not sent: the process store has refused it or does not answer, as the log says", () -> false);
+				"was not sent: the process store has refused it or does not answer, as the log says", () -> false,
+				null);
 	}
 
 	/**
 	 * Follow a commit.
 	 * @param committed fails if it is not known whether there was one
 	 * @param otherwise what to say if there was none
+	 * @param obstacle returns what the sender waits for, if the commit comes after it
 	 */
-	private Commit follow(NewMessage message, CompletionStage<Boolean> committed, String otherwise,
-			BooleanSupplier waitsForCaller) {
-		Commit commit = new Commit(this.calls, waitsForCaller);
+	private CommitFuture follow(NewMessage message, CompletionStage<Boolean> committed, String otherwise,
+			BooleanSupplier waitsForCaller, @Nullable Supplier<@Nullable Object> obstacle) {
+		CommitFuture commit = new CommitFuture(this.calls, waitsForCaller);
+		if (obstacle != null) {
+			commit.watch(this.scheduler, this.callTimeout, obstacle);
+		}
 		commit.follow(committed.<Void>handle((done, failure) -> {
+			commit.unwatch();
 			if (failure != null || !done) {
 				throw new ProcessUnavailableException(this.calls.hubId(), message.processId(),
 						"The durable message %s to process '%s' of hub '%s' %s".formatted(message.name(),
@@ -180,28 +197,6 @@ public final class DurableSender {
 			return null;
 		}));
 		return commit;
-	}
-
-	/**
-	 * Completes when a message is committed. Whoever would wait for ever is told so.
-	 */
-	private static final class Commit extends CallFuture<Void> {
-
-		private final BooleanSupplier waitsForCaller;
-
-		Commit(CallContext calls, BooleanSupplier waitsForCaller) {
-			super(calls);
-			this.waitsForCaller = waitsForCaller;
-		}
-
-		@Override
-		public void awaited() {
-			if (!isAnswered() && this.waitsForCaller.getAsBoolean()) {
-				end(new IllegalStateException("A durable message is committed when the transaction or the handler that "
-						+ "sends it has ended, so that cannot wait for it: ignore the result of 'send' there"));
-			}
-		}
-
 	}
 
 }
