@@ -33,6 +33,8 @@ final class HubExecutors implements AutoCloseable {
 	 */
 	static final int STORE_THREADS = 4;
 
+	private static final long STORE_PATIENCE_SECONDS = 2;
+
 	private static final String WORKER = "processhub-worker-";
 
 	private static final String LOOP = "processhub-loop-";
@@ -139,6 +141,20 @@ final class HubExecutors implements AutoCloseable {
 			if (this.control != null) {
 				this.control.shutdownNow();
 			}
+		}
+		awaitStore();
+	}
+
+	/**
+	 * Let no request reach the database of an application that has ended, unless it
+	 * hangs.
+	 */
+	private void awaitStore() {
+		try {
+			this.store.awaitTermination(STORE_PATIENCE_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 	}
 
