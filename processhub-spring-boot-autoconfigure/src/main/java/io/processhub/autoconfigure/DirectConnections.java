@@ -37,7 +37,7 @@ final class DirectConnections {
 			Checks.between(PREFIX + "direct-port", port, 1, 65_535);
 		}
 		Checks.atLeast(PREFIX + "threads.control", properties.threads().control(), 1);
-		if (!properties.directMessages() || !isPresent("io.netty.channel.epoll.Epoll")) {
+		if (!properties.directMessages() || !isPresent("io.netty.channel.nio.NioIoHandler")) {
 			return null;
 		}
 		if (tls != null && !isPresent("io.netty.handler.ssl.SslHandler")) {

@@ -36,6 +36,14 @@ public interface Link {
 	void flush();
 
 	/**
+	 * Send what waits, on the calling thread if that can be. That spares a packet the
+	 * wait for another thread, but it shares its way with no other. Never blocks.
+	 */
+	default void flushHere() {
+		flush();
+	}
+
+	/**
 	 * Close the connection, after what waits has been sent.
 	 */
 	void close();

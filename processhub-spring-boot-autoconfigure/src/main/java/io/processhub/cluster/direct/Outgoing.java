@@ -8,10 +8,8 @@ package io.processhub.cluster.direct;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.direct.Exit.Mode;
@@ -21,20 +19,16 @@ import io.processhub.cluster.direct.Exit.Mode;
  */
 final class Outgoing {
 
-	private final Map<Lane, Exit> exits = new EnumMap<>(Lane.class);
+	private static final int QUIET = 2;
+
+	private final List<Exit> exits = Stream.of(Lane.values()).map(Exit::new).toList();
 
 	private final Deque<Packet> unacknowledged = new ArrayDeque<>();
 
 	private long last;
 
-	Outgoing() {
-		for (Lane lane : Lane.values()) {
-			this.exits.put(lane, new Exit(lane));
-		}
-	}
-
 	Exit exit(Lane lane) {
-		return Objects.requireNonNull(this.exits.get(lane));
+		return this.exits.get(lane.ordinal());
 	}
 
 	/**
@@ -46,7 +40,23 @@ final class Outgoing {
 	}
 
 	boolean isEmpty() {
-		return this.unacknowledged.isEmpty() && this.exits.values().stream().allMatch((exit) -> exit.held.isEmpty());
+		if (!this.unacknowledged.isEmpty()) {
+			return false;
+		}
+		for (Exit exit : this.exits) {
+			if (!exit.held.isEmpty()) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Return whether so few messages are on their way that none is likely to follow at
+	 * once.
+	 */
+	boolean isQuiet() {
+		return this.unacknowledged.size() <= QUIET;
 	}
 
 	/**
@@ -99,7 +109,7 @@ final class Outgoing {
 	 */
 	boolean hold() {
 		boolean any = false;
-		for (Exit exit : this.exits.values()) {
+		for (Exit exit : this.exits) {
 			if (exit.mode == Mode.PLAIN) {
 				exit.mode = Mode.HELD;
 			}
@@ -112,7 +122,7 @@ final class Outgoing {
 	 * Return the lanes that wait.
 	 */
 	List<Exit> held() {
-		return this.exits.values().stream().filter((exit) -> exit.mode == Mode.HELD).toList();
+		return this.exits.stream().filter((exit) -> exit.mode == Mode.HELD).toList();
 	}
 
 	/**
@@ -122,7 +132,7 @@ final class Outgoing {
 	List<Packet> plain() {
 		List<Packet> waiting = new ArrayList<>(this.unacknowledged);
 		this.unacknowledged.clear();
-		this.exits.values().forEach((exit) -> {
+		this.exits.forEach((exit) -> {
 			waiting.addAll(exit.held);
 			exit.held.clear();
 		});
@@ -131,7 +141,7 @@ final class Outgoing {
 	}
 
 	void open(Mode mode) {
-		this.exits.values().forEach((exit) -> exit.mode = mode);
+		this.exits.forEach((exit) -> exit.mode = mode);
 	}
 
 }

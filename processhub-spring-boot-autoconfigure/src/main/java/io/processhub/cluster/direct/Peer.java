@@ -125,6 +125,7 @@ final class Peer {
 		}
 		Packet packet = Packet.message(lane, 0, 0, key, message);
 		Link way;
+		boolean quiet;
 		synchronized (this) {
 			if (this.gone) {
 				return true;
@@ -152,9 +153,13 @@ final class Peer {
 			}
 			transmit(packet);
 			way = way();
+			quiet = this.outgoing.isQuiet();
 			checkLater();
 		}
-		if (way != null) {
+		if (way != null && quiet) {
+			way.flushHere();
+		}
+		else if (way != null) {
 			way.flush();
 		}
 		return true;

@@ -21,12 +21,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -63,8 +58,6 @@ public final class NettyLinks implements Links {
 
 	private final MultiThreadIoEventLoopGroup threads;
 
-	private final boolean epoll = Epoll.isAvailable();
-
 	private final @Nullable NodeTls tls;
 
 	private final Duration handshakeTimeout;
@@ -79,15 +72,16 @@ public final class NettyLinks implements Links {
 		this.tls = tls;
 		this.handshakeTimeout = (tls != null) ? NodeTls.HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT;
 		new SecureRandom().nextBytes(this.secret);
-		IoHandlerFactory handlers = this.epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+		// Not the native transport: its sockets are not safe for other threads to write
+		// to
 		this.threads = new MultiThreadIoEventLoopGroup(THREADS, new DefaultThreadFactory("processhub-direct", true),
-				handlers);
+				NioIoHandler.newFactory());
 	}
 
 	@Override
 	public synchronized @Nullable Contact listen(String host, int port, int ports) {
 		ServerBootstrap bootstrap = new ServerBootstrap().group(this.threads)
-			.channel(this.epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+			.channel(NioServerSocketChannel.class)
 			.option(ChannelOption.SO_REUSEADDR, true)
 			.childOption(ChannelOption.TCP_NODELAY, true)
 			.childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -181,7 +175,7 @@ public final class NettyLinks implements Links {
 			ClientHandshake handshake = new ClientHandshake(this.id, this.contacts.local(), member, contact.secret(),
 					this.listener, NettyLinks.this.handshakeTimeout);
 			new Bootstrap().group(NettyLinks.this.threads)
-				.channel(NettyLinks.this.epoll ? EpollSocketChannel.class : NioSocketChannel.class)
+				.channel(NioSocketChannel.class)
 				.option(ChannelOption.TCP_NODELAY, true)
 				.option(ChannelOption.SO_KEEPALIVE, true)
 				.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())

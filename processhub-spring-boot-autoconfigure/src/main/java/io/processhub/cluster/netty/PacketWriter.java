@@ -5,7 +5,9 @@
 
 package io.processhub.cluster.netty;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.zip.CRC32C;
 
 import io.netty.buffer.ByteBuf;
@@ -54,6 +56,16 @@ final class PacketWriter {
 	boolean writeTo(ByteBuf piece) {
 		write(piece, this.head, this.written);
 		write(piece, this.body, this.written - this.head.length);
+		return left() == 0;
+	}
+
+	/**
+	 * Write as much of the whole packet as a socket takes at once.
+	 * @param buffer has room for the packet
+	 * @return whether that was all
+	 */
+	boolean writeTo(SocketChannel socket, ByteBuffer buffer) throws IOException {
+		this.written = socket.write(buffer.clear().put(this.head).put(this.body).flip());
 		return left() == 0;
 	}
 

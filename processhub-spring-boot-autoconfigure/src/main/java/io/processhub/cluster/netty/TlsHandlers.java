@@ -36,6 +36,7 @@ final class TlsHandlers {
 				tls.failed(channel.remoteAddress(), NodeTls.reason(refusal));
 			}
 		});
+		channel.attr(LinkWriter.ENCRYPTED).set(true);
 		channel.pipeline().addLast(handler);
 	}
 

@@ -20,7 +20,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +95,85 @@ class NettyLinksTests {
 				assertThat(packet.body()).isEqualTo(bodies.get(i));
 			}
 		}
+	}
+
+	@Test
+	void sendersThatWriteThemselvesOvertakeNothing() throws Exception {
+		connect();
+		Link link = Objects.requireNonNull(this.first.link);
+		AtomicInteger numbers = new AtomicInteger();
+		List<Thread> senders = IntStream.range(0, 3).mapToObj((seed) -> new Thread(() -> {
+			Random random = new Random(seed);
+			for (int i = 0; i < 1000; i++) {
+				synchronized (numbers) {
+					link.write(packet(numbers.getAndIncrement(), (i % 250 == 0) ? 300_000 : random.nextInt(5000)));
+				}
+				link.flushHere();
+			}
+		})).toList();
+		senders.forEach(Thread::start);
+		assertReceived(3000);
+	}
+
+	@Test
+	void senderNeverWaitsForASideThatDoesNotRead() {
+		connect();
+		Link link = Objects.requireNonNull(this.first.link);
+		// More than the buffers of two sockets hold
+		int count = 5000;
+		synchronized (this.second.reading) {
+			for (int i = 0; i < count; i++) {
+				link.write(packet(i, 4000));
+				link.flushHere();
+			}
+		}
+		assertReceived(count);
+	}
+
+	@Test
+	void interruptedSenderLeavesTheConnectionOpen() {
+		connect();
+		Link link = Objects.requireNonNull(this.first.link);
+		for (int i = 0; i < 5; i++) {
+			link.write(packet(i, 10));
+			Thread.currentThread().interrupt();
+			link.flushHere();
+			assertThat(Thread.interrupted()).isTrue();
+			assertReceived(i + 1);
+		}
+		assertThat(this.first.events).isEmpty();
+	}
+
+	@Test
+	void whatWaitsIsSentBeforeTheEnd() {
+		connect();
+		Link link = Objects.requireNonNull(this.first.link);
+		IntStream.range(0, 10).forEach((number) -> link.write(packet(number, 100)));
+		link.close();
+		assertThat(this.second.next()).isEqualTo("closed");
+		assertReceived(10);
+	}
+
+	@Test
+	void connectionEndsThoughTheOtherSideDoesNotRead() {
+		connect();
+		Link link = Objects.requireNonNull(this.first.link);
+		synchronized (this.second.reading) {
+			IntStream.range(0, 100).forEach((number) -> link.write(packet(number, (number == 0) ? 1 : 1_000_000)));
+			link.flushHere();
+			link.close();
+			assertThat(this.first.next()).isEqualTo("closed");
+		}
+	}
+
+	private static Packet packet(int number, int size) {
+		return Packet.read(2, 0, number, 0, 0, new byte[size]);
+	}
+
+	private void assertReceived(int count) {
+		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.second.received.size() == count);
+		assertThat(this.second.received.stream().map(Packet::number).toList())
+			.isEqualTo(LongStream.range(0, count).boxed().toList());
 	}
 
 	@Test
@@ -195,6 +276,11 @@ class NettyLinksTests {
 
 		private final List<Packet> received = new CopyOnWriteArrayList<>();
 
+		/**
+		 * Who holds this keeps the side from reading.
+		 */
+		private final Object reading = new Object();
+
 		private volatile @Nullable Link link;
 
 		private boolean wrongSecret;
@@ -247,7 +333,9 @@ class NettyLinksTests {
 
 		@Override
 		public void received(Link link, Packet packet) {
-			this.received.add(packet);
+			synchronized (this.reading) {
+				this.received.add(packet);
+			}
 		}
 
 		@Override

@@ -1,0 +1,263 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.netty;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.nio.AbstractNioChannel.NioUnsafe;
+import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.Future;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.cluster.direct.Packet;
+
+/**
+ * Writes the packets of a connection. One thread at a time does so: that of the channel,
+ * which sends what has gathered in one piece, or a sender, with a single short packet.
+ * The thread of the channel remains the writer until the socket has taken all that Netty
+ * was given, so no sender overtakes it.
+ */
+final class LinkWriter {
+
+	/**
+	 * The attribute of a channel that encrypts.
+	 */
+	static final AttributeKey<Boolean> ENCRYPTED = AttributeKey.valueOf(LinkWriter.class, "encrypted");
+
+	private static final Log logger = LogFactory.getLog(LinkWriter.class);
+
+	/**
+	 * How much is put together before it is handed to the network.
+	 */
+	private static final int PIECE = 64 * 1024;
+
+	/**
+	 * The longest packet that its sender writes.
+	 */
+	private static final int SHORT = 4 * 1024;
+
+	private final Channel channel;
+
+	/**
+	 * Missing if the channel encrypts, which only its own thread can do.
+	 */
+	private final @Nullable SocketChannel socket;
+
+	private final Queue<Packet> waiting = new ConcurrentLinkedQueue<>();
+
+	/**
+	 * Whether a thread is the writer. At first, the handshake is.
+	 */
+	private final AtomicBoolean writing = new AtomicBoolean(true);
+
+	private final Runnable send = this::send;
+
+	private volatile boolean closing;
+
+	/**
+	 * For the writer: a packet of which a part is sent.
+	 */
+	private @Nullable PacketWriter current;
+
+	private @Nullable ByteBuffer buffer;
+
+	/**
+	 * For the thread of the channel: whether the socket takes no more.
+	 */
+	private boolean blocked;
+
+	LinkWriter(Channel channel) {
+		this.channel = channel;
+		this.socket = (!channel.hasAttr(ENCRYPTED) && channel.unsafe() instanceof NioUnsafe nio
+				&& nio.ch() instanceof SocketChannel plain) ? plain : null;
+	}
+
+	/**
+	 * Begin to write, behind the handshake.
+	 */
+	void begin() {
+		this.channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(this::sendAfter);
+	}
+
+	void add(Packet packet) {
+		this.waiting.add(packet);
+	}
+
+	void flush() {
+		if (becomeWriter()) {
+			execute(this.send);
+		}
+	}
+
+	void flushHere() {
+		if (!becomeWriter()) {
+			return;
+		}
+		boolean sent = false;
+		try {
+			sent = this.socket != null && sendOne(this.socket);
+		}
+		finally {
+			if (sent) {
+				resign();
+			}
+			else {
+				execute(this.send);
+			}
+		}
+	}
+
+	private boolean becomeWriter() {
+		return !this.writing.get() && this.writing.compareAndSet(false, true);
+	}
+
+	private void resign() {
+		this.writing.set(false);
+		if (this.closing || !this.waiting.isEmpty()) {
+			flush();
+		}
+	}
+
+	/**
+	 * Send the first packet if it is short. The socket does not block, so an interrupt of
+	 * this thread does not close it.
+	 * @return whether all of it was sent
+	 */
+	private boolean sendOne(SocketChannel socket) {
+		Packet packet = this.waiting.peek();
+		if (packet == null || packet.body().length > SHORT - PacketWriter.PREFIX - Packet.HEADER) {
+			return false;
+		}
+		if (this.buffer == null) {
+			this.buffer = ByteBuffer.allocateDirect(SHORT);
+		}
+		PacketWriter writer = new PacketWriter(packet);
+		this.current = writer;
+		this.waiting.poll();
+		try {
+			if (!writer.writeTo(socket, this.buffer)) {
+				return false;
+			}
+		}
+		catch (IOException ex) {
+			// The channel meets the same error, and tells of it
+			return false;
+		}
+		this.current = null;
+		return true;
+	}
+
+	/**
+	 * Send a piece of what waits, and go on once the socket has taken it.
+	 */
+	private void send() {
+		ByteBuf piece;
+		try {
+			piece = next();
+		}
+		catch (RuntimeException | Error ex) {
+			this.channel.pipeline().fireExceptionCaught(ex);
+			return;
+		}
+		if (piece == null) {
+			end();
+			return;
+		}
+		ChannelFuture written = this.channel.writeAndFlush(piece);
+		if (written.isSuccess() && this.current == null && !this.closing) {
+			resign();
+			return;
+		}
+		this.blocked = !written.isDone();
+		written.addListener(this::sendAfter);
+		if (this.blocked && this.closing) {
+			this.channel.close();
+		}
+	}
+
+	private void sendAfter(Future<?> written) {
+		this.blocked = false;
+		if (written.isSuccess()) {
+			execute(this.send);
+		}
+		else {
+			this.channel.close();
+		}
+	}
+
+	private void end() {
+		if (this.closing) {
+			this.channel.close();
+		}
+		else {
+			resign();
+		}
+	}
+
+	private @Nullable ByteBuf next() {
+		ByteBuf piece = null;
+		while (piece == null || piece.readableBytes() < PIECE) {
+			if (this.current == null) {
+				Packet next = this.waiting.poll();
+				if (next == null) {
+					break;
+				}
+				this.current = new PacketWriter(next);
+			}
+			if (piece == null) {
+				piece = this.channel.alloc().ioBuffer(Math.min(PIECE, this.current.left()), PIECE);
+			}
+			if (this.current.writeTo(piece)) {
+				this.current = null;
+			}
+		}
+		return piece;
+	}
+
+	/**
+	 * Close the channel after what waits, unless the other side does not read.
+	 */
+	void close() {
+		execute(() -> {
+			this.closing = true;
+			if (this.blocked) {
+				this.channel.close();
+			}
+			else if (becomeWriter()) {
+				send();
+			}
+		});
+	}
+
+	/**
+	 * Forget what waits, for the channel is closed.
+	 */
+	void clear() {
+		this.waiting.clear();
+	}
+
+	private void execute(Runnable task) {
+		try {
+			this.channel.eventLoop().execute(task);
+		}
+		catch (RejectedExecutionException ex) {
+			logger.debug("The connection to " + this.channel.remoteAddress() + " is closed", ex);
+		}
+	}
+
+}
