@@ -11,13 +11,14 @@ import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks that wait for a thread of a pool, first in, first out. To wake a thread takes
- * longer than most messages, so one thread at a time looks for the next task for some
- * microseconds before it sleeps, and the thread that slept last is woken first. Without
+ * longer than most messages, so one thread at a time {@linkplain Lookout looks out} for
+ * the next task before it sleeps, and the thread that slept last is woken first. Without
  * that, a call to a process on the same node takes ten times as long.
  * <p>
  * A task that comes in wakes a thread only if none is searching. So whoever stops
@@ -27,11 +28,11 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 
 	private static final long serialVersionUID = 1L;
 
-	/**
-	 * How often a thread looks before it sleeps. Where there is but one processor,
-	 * looking keeps others from working.
-	 */
-	private static final int LOOKS = (Runtime.getRuntime().availableProcessors() > 1) ? 500 : 0;
+	private static final int LOOKS = 50;
+
+	private final transient Lookout lookout = new Lookout(LOOKS);
+
+	private final transient BooleanSupplier hasTask = () -> !isEmpty();
 
 	private final transient Deque<Sleeper> sleepers = new ConcurrentLinkedDeque<>();
 
@@ -98,11 +99,8 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	 */
 	private @Nullable Runnable search() {
 		Runnable task = poll();
-		for (int i = 0; i < LOOKS && task == null; i++) {
-			Thread.onSpinWait();
-			if (!isEmpty()) {
-				task = poll();
-			}
+		if (task == null) {
+			this.lookout.await(this.hasTask);
 		}
 		this.searching.set(false);
 		if (task == null) {

@@ -23,6 +23,7 @@ import io.processhub.engine.protocol.SentException;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubMonitor;
+import io.processhub.work.Lookout;
 
 /**
  * Tracks the calls of this node that wait for an answer from another thread or node, and
@@ -33,6 +34,23 @@ import io.processhub.observation.HubMonitor;
 public final class CallTable {
 
 	private static final Duration SWEEP_INTERVAL = Duration.ofMillis(20);
+
+	/**
+	 * With more calls in progress than this, answers of other nodes come in batches, and
+	 * too late to look out for.
+	 */
+	private static final int MANY = Runtime.getRuntime().availableProcessors();
+
+	private static final int LOCAL_LOOKS = 50;
+
+	/**
+	 * Enough for a round trip of about 100 microseconds.
+	 */
+	private static final int REMOTE_LOOKS = 200;
+
+	private final Lookout forLocalAnswers = new Lookout(LOCAL_LOOKS);
+
+	private final Lookout forRemoteAnswers = new Lookout(REMOTE_LOOKS);
 
 	private final HubContext context;
 
@@ -77,6 +95,21 @@ public final class CallTable {
 	 */
 	Collection<PendingCall> all() {
 		return this.pending.values();
+	}
+
+	/**
+	 * Wait a moment for the answer to a call, before the thread sleeps.
+	 */
+	void lookOut(PendingCall call) {
+		if (call.isAnswered()) {
+			return;
+		}
+		if (call.member() == null) {
+			this.forLocalAnswers.await(call::isAnswered);
+		}
+		else if (size() <= MANY) {
+			this.forRemoteAnswers.await(call::isAnswered);
+		}
 	}
 
 	public void replied(Frame frame) {

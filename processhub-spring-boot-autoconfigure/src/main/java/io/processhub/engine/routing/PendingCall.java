@@ -25,20 +25,6 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
-	/**
-	 * How often a thread checks for the answer of a process on the same node before it
-	 * sleeps. Most answers take less time than to wake a thread.
-	 */
-	private static final int LOOKS = (Runtime.getRuntime().availableProcessors() > 1) ? 200 : 0;
-
-	/**
-	 * How often it then checks and yields the processor while many calls are in progress,
-	 * because the other threads are then most likely callers, too.
-	 */
-	private static final int YIELDS = 10;
-
-	private static final int MANY = 4 * Runtime.getRuntime().availableProcessors();
-
 	private final Router router;
 
 	private final String processId;
@@ -225,16 +211,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
 	@Override
 	protected void look() {
-		if (this.member != null) {
-			return;
-		}
-		for (int i = 0; i < LOOKS && !isAnswered(); i++) {
-			Thread.onSpinWait();
-		}
-		boolean many = this.router.table().size() > MANY;
-		for (int i = 0; many && i < YIELDS && !isAnswered(); i++) {
-			Thread.yield();
-		}
+		this.router.table().lookOut(this);
 	}
 
 	@Override
