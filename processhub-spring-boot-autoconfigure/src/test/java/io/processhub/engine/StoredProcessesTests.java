@@ -14,8 +14,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.util.Assert;
+
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
+import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
@@ -169,6 +172,25 @@ class StoredProcessesTests {
 		this.cluster.advance(Duration.ofMillis(1500));
 		assertThat(first.parts().supervisor().contains(id)).isTrue();
 		assertThat(get(first, id)).isEqualTo(3);
+	}
+
+	@Test
+	void processesRunWhileTheStoreIsStillAskedForOthers() {
+		Member first = this.cluster.join("m1");
+		int count = 2 * StoredProcesses.BATCH;
+		this.cluster.await(first.hub.start(
+				IntStream.range(0, count).mapToObj((i) -> ProcessSpec.of("p" + i, TestCluster.TYPE)).toList(),
+				StartOptions.defaults()));
+		add(first, "p0", 2);
+		this.cluster.beforeTake = (id) -> Assert.state(!"p0".equals(id), "Its row is locked");
+		Member next = restartAll(first);
+		this.cluster.advance(Duration.ofSeconds(15));
+		assertThat(next.parts().supervisor().size()).isEqualTo(StoredProcesses.BATCH);
+		this.cluster.beforeTake = (id) -> {
+		};
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(next.parts().supervisor().size()).isEqualTo(count);
+		assertThat(get(next, "p0")).isEqualTo(2);
 	}
 
 	@Test

@@ -181,6 +181,12 @@ final class TestCluster {
 	boolean storeAway;
 
 	/**
+	 * Gets the id of each process that is to be taken from the store.
+	 */
+	Consumer<String> beforeTake = (id) -> {
+	};
+
+	/**
 	 * Whether something is away that processes need.
 	 */
 	boolean otherAway;
@@ -277,6 +283,7 @@ final class TestCluster {
 		public synchronized List<TakeResult> take(String hub, List<TakeRequest> requests) {
 			reach();
 			check(requests.stream().map(TakeRequest::id));
+			requests.forEach((request) -> TestCluster.this.beforeTake.accept(request.id()));
 			return super.take(hub, requests);
 		}
 

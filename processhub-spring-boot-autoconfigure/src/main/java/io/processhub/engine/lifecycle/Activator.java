@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -236,7 +237,7 @@ public final class Activator {
 			this.events.starting(cause, ids(fresh));
 		}
 		CompletionStage<Map<String, Throwable>> started = activations.isEmpty()
-				? CompletableFuture.completedStage(Map.of()) : start(activations, start, failures);
+				? CompletableFuture.completedStage(Map.of()) : start(activations, start);
 		// Only now, for a passive instance must not get messages before it is active
 		continued.forEach((record) -> this.registry.apply(RegistryChange.of(record)));
 		List<ProcessRecord> assigned = List.copyOf(wanted.values());
@@ -288,25 +289,35 @@ public final class Activator {
 	}
 
 	/**
-	 * Start processes, those that are stored with their states from the store.
+	 * Start processes, of which all or none are stored. Those that are start batch by
+	 * batch, as the store hands out their states.
 	 */
 	private CompletionStage<Map<String, Throwable>> start(List<Activation> activations,
-			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start,
-			Map<String, Throwable> failures) {
+			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
+		if (!this.stored.isStored(activations.get(0).spec().type())) {
+			return start.apply(activations);
+		}
+		Map<String, Throwable> failures = new ConcurrentHashMap<>();
+		List<CompletableFuture<?>> batches = new ArrayList<>();
+		for (int from = 0; from < activations.size(); from += StoredProcesses.BATCH) {
+			List<Activation> batch = activations.subList(from,
+					Math.min(from + StoredProcesses.BATCH, activations.size()));
+			batches.add(startStored(batch, start).thenAccept(failures::putAll).toCompletableFuture());
+		}
+		return CompletableFuture.allOf(batches.toArray(CompletableFuture[]::new)).thenApply((all) -> failures);
+	}
+
+	private CompletionStage<Map<String, Throwable>> startStored(List<Activation> activations,
+			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
 		// An instance that continues keeps its state
 		Map<Boolean, List<Activation>> current = activations.stream()
 			.collect(Collectors.partitioningBy(
 					(each) -> InstanceCheck.isContinued(this.supervisor.assignment(each.spec().id()), each.token())
 							&& !this.supervisor.isSuspended(each.spec().id(), each.replica().number())));
-		return this.stored.take(current.getOrDefault(false, List.of())).thenCompose((ready) -> {
+		return this.stored.takeAndStart(current.getOrDefault(false, List.of()), (ready) -> {
 			ready.activations().addAll(current.getOrDefault(true, List.of()));
-			failures.putAll(ready.failures());
 			return ready.activations().isEmpty() ? CompletableFuture.completedStage(ready.failures())
-					: start.apply(ready.activations()).thenApply((failed) -> {
-						Map<String, Throwable> all = new HashMap<>(failed);
-						all.putAll(ready.failures());
-						return all;
-					});
+					: start.apply(ready.activations()).thenApply((failed) -> both(failed, ready.failures()));
 		});
 	}
 

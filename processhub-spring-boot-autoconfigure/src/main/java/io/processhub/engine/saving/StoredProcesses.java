@@ -51,11 +51,14 @@ import io.processhub.supervisor.state.Checkpoint;
  */
 public final class StoredProcesses {
 
+	/**
+	 * How many processes are taken in one transaction.
+	 */
+	public static final int BATCH = 500;
+
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
 	private static final Duration RETAKE_DELAY = Duration.ofSeconds(2);
-
-	private static final int BATCH = 500;
 
 	private final HubContext context;
 
@@ -142,6 +145,28 @@ public final class StoredProcesses {
 		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply((all) -> {
 			this.busy.unmark(ids);
 			return taken;
+		});
+	}
+
+	/**
+	 * Take processes as {@link #take(Collection)} does, and start them. They count as
+	 * busy until that has begun, or they would seem to be missing.
+	 * @param <T> the type of the result
+	 * @param activations the processes that are to run here
+	 * @param start starts what can be started
+	 * @return completes as that does
+	 */
+	public <T> CompletionStage<T> takeAndStart(Collection<Activation> activations,
+			Function<Taken, CompletionStage<T>> start) {
+		List<String> ids = activations.stream().map((each) -> each.spec().id()).toList();
+		this.busy.mark(ids);
+		return take(activations).thenCompose((taken) -> {
+			try {
+				return start.apply(taken);
+			}
+			finally {
+				this.busy.unmark(ids);
+			}
 		});
 	}
 
