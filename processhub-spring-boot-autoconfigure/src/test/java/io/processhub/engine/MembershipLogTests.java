@@ -16,6 +16,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.strategy.partition.StaticQuorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -195,8 +197,27 @@ class MembershipLogTests {
 		int taken = second.parts().supervisor().size();
 		this.cluster.kill(second);
 		this.cluster.advance(SETTLED);
-		assertThat(lines()).containsExactly(
-				"Hub 'test' on m1: m2 lost, 1 node now; processes: %d taken over, in # ms".formatted(taken));
+		assertThat(lines())
+			.containsExactly("Hub 'test' on m1: m2 lost, 1 node now; processes: %d taken over, in # ms".formatted(taken)
+					+ " (claimed after # ms, assigned after # ms, running after # ms)");
+	}
+
+	@Test
+	void takeoverThatWaitsForTheStoreIsTimedFromItsClaim() {
+		this.cluster.durability = Durability.STORE;
+		Member first = join("m1");
+		Member second = join("m2");
+		start(first);
+		this.cluster.storeAway = true;
+		this.cluster.kill(second);
+		this.cluster.advance(SETTLED);
+		this.cluster.storeAway = false;
+		this.cluster.advance(SETTLED);
+		assertThat(this.appender.list).map(ILoggingEvent::getFormattedMessage)
+			.filteredOn((line) -> line.contains("taken over, in"))
+			.singleElement(InstanceOfAssertFactories.STRING)
+			.containsPattern(
+					"in [56]\\d{3} ms \\(claimed after 0 ms, assigned after \\d{1,2} ms, running after [56]\\d{3} ms");
 	}
 
 	@Test
@@ -257,7 +278,7 @@ class MembershipLogTests {
 		this.appender.list.clear();
 		return events.stream()
 			.map(ILoggingEvent::getFormattedMessage)
-			.map((line) -> line.replace("address of ", "").replaceAll("\\d+ ms", "# ms"))
+			.map((line) -> line.replace("address of ", "").replaceAll("(\\d+ to )?\\d+ ms", "# ms"))
 			.toList();
 	}
 

@@ -299,6 +299,14 @@ public final class HookEvents {
 		}
 	}
 
+	/**
+	 * Note that the directory has assigned processes of a lost node to this one.
+	 * @param claimed when it was asked to, by the monotonic clock
+	 */
+	public void assigned(long claimed) {
+		this.membershipLog.assigned(claimed);
+	}
+
 	private void count(StartCause cause, List<ProcessRecord> records, Map<String, Throwable> failures) {
 		int started = 0;
 		int withState = 0;

@@ -18,6 +18,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
+import io.processhub.engine.events.TakeoverSteps.Step;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.hook.StartCause;
@@ -57,6 +58,8 @@ public final class MembershipLog {
 	private final Set<HubNode> left = new LinkedHashSet<>();
 
 	private final Set<HubNode> lost = new LinkedHashSet<>();
+
+	private final TakeoverSteps steps = new TakeoverSteps();
 
 	private int takenOver;
 
@@ -113,17 +116,31 @@ public final class MembershipLog {
 	}
 
 	synchronized void started(StartCause cause, int count) {
+		if (cause == StartCause.TAKEN_OVER && count <= 0 && this.takenOver == 0) {
+			this.steps.clear();
+		}
 		if (cause == StartCause.REQUESTED || count == 0) {
 			return;
 		}
 		if (cause == StartCause.TAKEN_OVER) {
 			this.takenOver += count;
+			this.steps.note(Step.RUNNING, this.context.now());
 		}
 		else {
 			this.movedHere += count;
 		}
 		noted();
 		this.lastMove = this.last;
+	}
+
+	/**
+	 * Note that the directory has assigned processes of a lost node to this one.
+	 * @param claimed when it was asked to
+	 */
+	synchronized void assigned(long claimed) {
+		this.steps.note(Step.CLAIMED, claimed);
+		this.steps.note(Step.ASSIGNED, this.context.now());
+		noted();
 	}
 
 	synchronized void movedAway(int count) {
@@ -145,7 +162,8 @@ public final class MembershipLog {
 		this.last = this.context.now();
 		if (!this.pending && !this.closed) {
 			this.pending = true;
-			this.first = this.last;
+			// Processes may take longer to start than the log waits for them
+			this.first = this.steps.begin(this.last);
 			lookAfter(QUIET);
 		}
 	}
@@ -186,6 +204,9 @@ public final class MembershipLog {
 		this.joined.clear();
 		this.left.clear();
 		this.lost.clear();
+		if (this.takenOver > 0) {
+			this.steps.clear();
+		}
 		this.takenOver = 0;
 		this.movedHere = 0;
 		this.movedAway = 0;
@@ -205,8 +226,8 @@ public final class MembershipLog {
 		add(moves, this.takenOver, "taken over");
 		add(moves, this.movedHere, "moved here");
 		add(moves, this.movedAway, "moved away");
-		String processes = moves.isEmpty() ? "no process moved" : "processes: %s, in %d ms"
-			.formatted(String.join(", ", moves), (this.lastMove - this.first) / 1_000_000);
+		String processes = moves.isEmpty() ? "no process moved" : "processes: %s, in %d ms%s"
+			.formatted(String.join(", ", moves), (this.lastMove - this.first) / 1_000_000, this.steps.text(this.first));
 		return nodes.isEmpty() ? processes : String.join(", ", nodes) + "; " + processes;
 	}
 

@@ -198,6 +198,9 @@ public final class Takeover {
 				this.synchronizer.learn(id, answer);
 			}
 		});
+		if (!taken.isEmpty()) {
+			this.events.assigned(from);
+		}
 		CompletionStage<Map<String, Throwable>> activated = this.activator.activate(taken);
 		this.synchronizer.announce(dropped);
 		activated.thenAccept((failures) -> {
