@@ -6,12 +6,14 @@
 package io.processhub.benchmark;
 
 import java.time.Duration;
+import java.util.function.IntConsumer;
 
 import io.processhub.benchmark.cluster.ClusterSetup;
 import io.processhub.benchmark.cluster.NodeCluster;
 import io.processhub.benchmark.cluster.Settled;
 import io.processhub.benchmark.cluster.Span;
 import io.processhub.benchmark.node.BenchmarkNode;
+import io.processhub.benchmark.node.Usage;
 
 /**
  * What measurements have in common.
@@ -67,12 +69,30 @@ record Bench(Options options, ClusterSetup setup, Figures figures) {
 		return new Span(call.from(), cluster.awaitSettled(0, PATIENCE).since());
 	}
 
+	/**
+	 * Do something again and again for the time of the warm-up.
+	 * @param step gets the number of the step
+	 */
+	void warmUp(IntConsumer step) {
+		long end = System.nanoTime() + this.options.warmUp().toNanos();
+		for (int number = 0; System.nanoTime() - end < 0; number++) {
+			step.accept(number);
+		}
+	}
+
 	static String number(int count) {
 		return "%,d".formatted(count);
 	}
 
 	static long sum(NodeCluster<BenchmarkNode> cluster) {
 		return cluster.nodes().stream().mapToLong((node) -> node.ask(BenchmarkNode::sum)).sum();
+	}
+
+	/**
+	 * Return what all nodes together have used.
+	 */
+	static Usage usage(NodeCluster<BenchmarkNode> cluster) {
+		return cluster.nodes().stream().map((node) -> node.ask(BenchmarkNode::usage)).reduce(Usage::plus).orElseThrow();
 	}
 
 	static void printStates(String title, Settled settled) {

@@ -5,12 +5,15 @@
 
 package io.processhub.benchmark;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,9 +39,11 @@ public final class ClusterBenchmark {
 		measurements.put("start", new StartMeasurement());
 		measurements.put("start-one", new StartOneMeasurement());
 		measurements.put("lookup", new LookupMeasurement());
-		measurements.put("call", new CallMeasurement());
+		measurements.put("call", new CallMeasurement(true));
+		measurements.put("call-alone", new CallMeasurement(false));
 		measurements.put("tls", new TlsMeasurement());
-		measurements.put("durable", new DurableMeasurement());
+		measurements.put("durable", new DurableMeasurement("none", "auto", "cluster", "store"));
+		measurements.put("durable-store", new DurableMeasurement("store"));
 		measurements.put("kill", new KillMeasurement(false));
 		measurements.put("kill-oldest", new KillMeasurement(true));
 		measurements.put("store", new StoreMeasurement());
@@ -63,20 +68,38 @@ public final class ClusterBenchmark {
 		Figures figures = new Figures();
 		List<String> failures = new ArrayList<>();
 		for (String name : options.only()) {
-			ClusterSetup setup = new ClusterSetup(BenchmarkApplication.class, options.presets().get(0), options.heap(),
-					options.jvmArguments(), List.of("--logging.level.root=INFO"),
-					options.out().resolve("logs").resolve(name));
-			Figures.print("%s", name);
-			try {
-				measurements.get(name).run(new Bench(options, setup, figures));
+			Path before = options.before();
+			if (before != null) {
+				Assert.isTrue(Files.exists(before), () -> "There is no " + before);
+				List<String> arguments = new ArrayList<>(options.jvmArguments());
+				arguments.addAll(List.of("-cp", before + File.pathSeparator + System.getProperty("java.class.path")));
+				figures.prefix("before: ");
+				run(name + "-before", measurements.get(name), options, arguments, figures).ifPresent(failures::add);
+				figures.prefix("");
 			}
-			catch (IllegalStateException ex) {
-				failures.add(name + ": " + ex.getMessage());
-				Figures.print("  failed: %s", ex);
-			}
+			run(name, measurements.get(name), options, options.jvmArguments(), figures).ifPresent(failures::add);
 		}
 		report(options, figures, failures);
 		System.exit(failures.isEmpty() ? 0 : 1);
+	}
+
+	/**
+	 * Take a measurement.
+	 * @return why it has failed, if it has
+	 */
+	private static Optional<String> run(String name, Measurement measurement, Options options,
+			List<String> jvmArguments, Figures figures) {
+		ClusterSetup setup = new ClusterSetup(BenchmarkApplication.class, options.presets().get(0), options.heap(),
+				jvmArguments, List.of("--logging.level.root=INFO"), options.out().resolve("logs").resolve(name));
+		Figures.print("%s", name);
+		try {
+			measurement.run(new Bench(options, setup, figures));
+			return Optional.empty();
+		}
+		catch (IllegalStateException ex) {
+			Figures.print("  failed: %s", ex);
+			return Optional.of(name + ": " + ex.getMessage());
+		}
 	}
 
 	private static void report(Options options, Figures figures, List<String> failures) throws IOException {

@@ -6,6 +6,7 @@
 package io.processhub.benchmark;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.processhub.benchmark.cluster.NodeCluster;
 import io.processhub.benchmark.node.BenchmarkNode;
@@ -16,41 +17,50 @@ import io.processhub.benchmark.node.Latencies;
  */
 final class DurableMeasurement implements Measurement {
 
-	private static final List<String> TYPES = List.of("durable-none", "durable-auto", "durable-cluster",
-			"durable-store");
-
 	private static final int PROCESSES = 10_000;
 
 	private static final List<Integer> CALLERS = List.of(64, 512);
+
+	private final List<String> types;
+
+	/**
+	 * Create a measurement.
+	 * @param levels the levels, with the first of which the others are compared
+	 */
+	DurableMeasurement(String... levels) {
+		this.types = Stream.of(levels).map((level) -> "durable-" + level).toList();
+	}
 
 	@Override
 	public void run(Bench bench) {
 		try (Database database = new Database(bench.setup().directory());
 				NodeCluster<BenchmarkNode> cluster = bench.launch(database)) {
 			Figures.print("  durable-store is in %s", database);
-			TYPES.forEach((type) -> cluster.node(0).tell((agent) -> agent.startType(type, PROCESSES)));
+			this.types.forEach((type) -> cluster.node(0).tell((agent) -> agent.startType(type, PROCESSES)));
+			cluster.watch(false);
 			measure(bench, cluster, true);
+			bench.warmUp((step) -> measure(bench, cluster, this.types.get(step % this.types.size()), 512));
 			for (int i = 0; i < bench.options().runs(); i++) {
 				measure(bench, cluster, false);
 			}
 		}
 	}
 
-	private static void measure(Bench bench, NodeCluster<BenchmarkNode> cluster, boolean cold) {
-		for (String type : TYPES) {
+	private void measure(Bench bench, NodeCluster<BenchmarkNode> cluster, boolean cold) {
+		for (String type : this.types) {
 			Latencies alone = measure(bench, cluster, type, 1);
 			bench.figures().add(type + ", 1 caller, p50", "µs", cold, alone.p50() / 1e3);
 		}
 		for (int callers : CALLERS) {
 			double undurable = 0;
-			for (String type : TYPES) {
+			for (String type : this.types) {
 				Latencies many = measure(bench, cluster, type, callers);
 				String measure = type + ", " + callers + " callers";
 				undurable = (undurable > 0) ? undurable : many.perSecond();
 				bench.figures().add(measure, "1/s", cold, many.perSecond());
 				bench.figures().add(measure + ", p50", "µs", cold, many.p50() / 1e3);
 				bench.figures().add(measure + ", p99", "µs", cold, many.p99() / 1e3);
-				bench.figures().add(measure + " : " + TYPES.get(0), "ratio", cold, many.perSecond() / undurable);
+				bench.figures().add(measure + " : " + this.types.get(0), "ratio", cold, many.perSecond() / undurable);
 			}
 		}
 	}

@@ -21,6 +21,15 @@ final class Figures {
 
 	private final Map<String, Figure> figures = new LinkedHashMap<>();
 
+	private String prefix = "";
+
+	/**
+	 * Set what the names of measures begin with from now on.
+	 */
+	void prefix(String prefix) {
+		this.prefix = prefix;
+	}
+
 	/**
 	 * Add the result of a run.
 	 * @param measure what was measured
@@ -29,7 +38,7 @@ final class Figures {
 	 * @param value the result
 	 */
 	void add(String measure, String unit, boolean cold, double value) {
-		Figure figure = this.figures.computeIfAbsent(measure, (key) -> new Figure(key, unit));
+		Figure figure = this.figures.computeIfAbsent(this.prefix + measure, (key) -> new Figure(key, unit));
 		if (cold) {
 			figure.first = value;
 		}

@@ -11,6 +11,7 @@ import io.processhub.benchmark.cluster.ClusterSetup;
 import io.processhub.benchmark.cluster.NodeCluster;
 import io.processhub.benchmark.cluster.NodeProcess;
 import io.processhub.benchmark.cluster.Settled;
+import io.processhub.benchmark.cluster.Span;
 import io.processhub.benchmark.node.BenchmarkNode;
 
 /**
@@ -45,6 +46,7 @@ final class KillMeasurement implements Measurement {
 
 	private void measure(Figures figures, NodeCluster<BenchmarkNode> cluster, String preset, int count, boolean cold) {
 		NodeProcess<BenchmarkNode> victim = cluster.node(this.oldest ? 0 : 1);
+		Timeline.begin(cluster);
 		long from = System.nanoTime();
 		victim.kill();
 		victim.awaitExit(10);
@@ -53,6 +55,9 @@ final class KillMeasurement implements Measurement {
 				Bench.number(count), preset);
 		figures.addMillis(measure + "all run and all registries agree", cold, settled.since() - from);
 		figures.addMillis(measure + "every node knows", cold, settled.nodesSince() - from);
+		figures.addMillis(measure + "all run, from when every node knows", cold, settled.since() - settled.nodesSince());
+		Span takeover = new Span(from, settled.since());
+		new Timeline(cluster, List.of(takeover)).print("from the kill until all registries agree", takeover);
 		cluster.add(victim.name(), List.of());
 		cluster.watch(true);
 		cluster.awaitSettled(count, Bench.PATIENCE, Settled::isBalanced);

@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.util.Assert;
@@ -26,16 +28,21 @@ import org.springframework.util.Assert;
  * @param counts how many processes to start and to take over
  * @param moved how many processes there are when nodes join and leave
  * @param duration how long calls are measured
+ * @param warmUp for how long calls and single starts go on between their first measurement
+ * and the others
  * @param rate the calls per second and node while processes move
  * @param heap the heap of a node
  * @param jvmArguments more arguments for the JVMs of nodes
+ * @param before the jar of another build of the library, which each measurement takes
+ * first
  * @param out where results and logs go
  */
 record Options(int nodes, int runs, List<String> presets, List<String> only, List<Integer> counts, int moved,
-		Duration duration, int rate, String heap, List<String> jvmArguments, Path out) {
+		Duration duration, Duration warmUp, int rate, String heap, List<String> jvmArguments,
+		@Nullable Path before, Path out) {
 
 	private static final Set<String> NAMES = Set.of("nodes", "runs", "preset", "only", "counts", "moved", "seconds",
-			"rate", "heap", "jvm-arguments", "out", "large");
+			"warm-up", "rate", "heap", "jvm-arguments", "before", "out", "large");
 
 	static Options parse(List<String> defaults, String... arguments) {
 		SimpleCommandLinePropertySource given = new SimpleCommandLinePropertySource(arguments);
@@ -51,8 +58,11 @@ record Options(int nodes, int runs, List<String> presets, List<String> only, Lis
 				list(given, "counts", "1000,10000,100000").stream().map(Integer::valueOf).toList(),
 				Integer.parseInt(get(given, "moved", "10000")),
 				Duration.ofSeconds(Long.parseLong(get(given, "seconds", "2"))),
+				Duration.ofSeconds(Long.parseLong(get(given, "warm-up", "60"))),
 				Integer.parseInt(get(given, "rate", "1000")), get(given, "heap", "1g"),
-				list(given, "jvm-arguments", ""), Path.of(get(given, "out", "target/benchmarks")));
+				list(given, "jvm-arguments", ""),
+				given.containsProperty("before") ? Path.of(get(given, "before", "")) : null,
+				Path.of(get(given, "out", "target/benchmarks")));
 	}
 
 	private static String get(PropertySource<?> source, String name, String fallback) {

@@ -5,7 +5,11 @@
 
 package io.processhub.benchmark;
 
+import java.time.Duration;
+import java.util.List;
+
 import io.processhub.benchmark.cluster.NodeCluster;
+import io.processhub.benchmark.cluster.Span;
 import io.processhub.benchmark.node.BenchmarkNode;
 import io.processhub.benchmark.node.ByPlace;
 import io.processhub.benchmark.node.Latencies;
@@ -17,18 +21,19 @@ final class StartOneMeasurement implements Measurement {
 
 	private static final int FIRST = 100;
 
-	private static final int WARM_UP = 5000;
-
 	private static final int COUNT = 2000;
 
 	@Override
 	public void run(Bench bench) {
 		try (NodeCluster<BenchmarkNode> cluster = bench.launch()) {
 			measure(bench.figures(), cluster, FIRST, true);
-			startEach(cluster, WARM_UP);
+			bench.warmUp((step) -> startEach(cluster, 5 * COUNT));
 			for (int i = 0; i < bench.options().runs(); i++) {
 				measure(bench.figures(), cluster, COUNT, false);
 			}
+			Timeline.begin(cluster);
+			List<Span> starts = cluster.node(0).ask((agent) -> agent.sampleStarts(Bench.PREFIX, Duration.ofSeconds(1)));
+			new Timeline(cluster, starts).printPercentiles("start of one", starts);
 		}
 	}
 

@@ -115,8 +115,10 @@ public final class NodeCluster<A extends NodeAgent> implements AutoCloseable {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		command.add("-Xmx" + this.setup.heap());
+		command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+		// Behind the class path, so that they can name another
 		command.addAll(this.setup.jvmArguments());
-		command.addAll(List.of("-cp", System.getProperty("java.class.path"), this.setup.application().getName()));
+		command.add(this.setup.application().getName());
 		command.add("--processhub.node-name=" + node);
 		command.add("--processhub.cluster.name=" + this.name);
 		command.add("--processhub.cluster.port=" + this.port);

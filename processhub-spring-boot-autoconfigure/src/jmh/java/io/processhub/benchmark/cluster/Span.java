@@ -15,4 +15,8 @@ import java.io.Serializable;
  */
 public record Span(long from, long to) implements Serializable {
 
+	public boolean includes(long time) {
+		return time - this.from >= 0 && time - this.to <= 0;
+	}
+
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,8 @@ import io.processhub.StopResult;
 import io.processhub.benchmark.cluster.ExportedAgent;
 import io.processhub.benchmark.cluster.HubWatch;
 import io.processhub.benchmark.cluster.Span;
+import io.processhub.benchmark.trace.Mark;
+import io.processhub.benchmark.trace.Trace;
 
 /**
  * Does on this node what the driver asks for.
@@ -198,14 +201,48 @@ class BenchmarkAgent extends ExportedAgent implements BenchmarkNode {
 	}
 
 	private Latencies measureCalls(boolean local, int callers, Duration duration) {
-		String[] ids = this.hub.processes()
+		String[] ids = ids(local);
+		Add message = new Add(1);
+		return Meter.measure((index) -> this.hub.<Long>call(ids[index], message).join(), ids.length, callers, duration);
+	}
+
+	@Override
+	public List<Span> sampleCalls(Duration duration) {
+		String[] ids = ids(false);
+		Add message = new Add(1);
+		return Meter.sample((index) -> this.hub.<Long>call(ids[index], message).join(), ids.length, duration);
+	}
+
+	@Override
+	public List<Span> sampleStarts(String prefix, Duration duration) {
+		AtomicInteger count = new AtomicInteger();
+		return Meter.sample(
+				(index) -> this.hub.start(ProcessSpec.of(prefix + count.getAndIncrement(), Counter.TYPE)).join().orThrow(),
+				1, duration);
+	}
+
+	@Override
+	public void beginTrace() {
+		Trace.begin();
+	}
+
+	@Override
+	public List<Mark> endTrace(List<Span> spans) {
+		return Trace.end(spans);
+	}
+
+	@Override
+	public Usage usage() {
+		return Usage.ofThisJvm();
+	}
+
+	private String[] ids(boolean local) {
+		return this.hub.processes()
 			.stream()
 			.filter((process) -> process.node().equals(this.hub.localNode()) == local)
 			.limit(TARGETS)
 			.map(ProcessInfo::id)
 			.toArray(String[]::new);
-		Add message = new Add(1);
-		return Meter.measure((index) -> this.hub.<Long>call(ids[index], message).join(), ids.length, callers, duration);
 	}
 
 	private Latencies measureMap(BiConsumer<IMap<Integer, Long>, Integer> action, int callers, Duration duration) {

@@ -7,9 +7,11 @@ package io.processhub.benchmark.node;
 
 import java.rmi.RemoteException;
 import java.time.Duration;
+import java.util.List;
 
 import io.processhub.benchmark.cluster.NodeAgent;
 import io.processhub.benchmark.cluster.Span;
+import io.processhub.benchmark.trace.Mark;
 
 /**
  * What the driver can ask of a node that is measured.
@@ -94,6 +96,28 @@ public interface BenchmarkNode extends NodeAgent {
 	 * @throws RemoteException if the node cannot be reached
 	 */
 	Latencies measure(Operation operation, int callers, Duration duration) throws RemoteException;
+
+	/**
+	 * Call processes on other nodes, one after another.
+	 * @return when each call was made and answered, for the median, the 99th and the
+	 * 99.9th percentile, and the slowest
+	 */
+	List<Span> sampleCalls(Duration duration) throws RemoteException;
+
+	/**
+	 * Start processes, one after another.
+	 * @return as {@link #sampleCalls} does
+	 */
+	List<Span> sampleStarts(String prefix, Duration duration) throws RemoteException;
+
+	void beginTrace() throws RemoteException;
+
+	/**
+	 * Return what has happened in some spans of time since the trace began.
+	 */
+	List<Mark> endTrace(List<Span> spans) throws RemoteException;
+
+	Usage usage() throws RemoteException;
 
 	/**
 	 * Begin to call processes at a fixed rate, without waiting for answers.

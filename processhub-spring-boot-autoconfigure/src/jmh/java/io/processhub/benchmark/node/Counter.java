@@ -12,6 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import io.processhub.StopReason;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.benchmark.trace.Trace;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
@@ -35,6 +36,7 @@ class Counter implements ProcessLifecycle, HandoverAware<Long> {
 
 	@OnMessage
 	long add(Add command) {
+		Trace.mark("handler runs");
 		this.value += command.amount();
 		return this.value;
 	}
@@ -52,6 +54,7 @@ class Counter implements ProcessLifecycle, HandoverAware<Long> {
 
 	@Override
 	public void started(ProcessContext context) {
+		Trace.mark("process starts");
 		live.increment();
 	}
 

@@ -18,9 +18,11 @@ import org.HdrHistogram.Histogram;
  * @param perSecond how many there were in a second
  * @param p50 the median, in nanoseconds
  * @param p99 the 99th percentile, in nanoseconds
+ * @param p999 the 99.9th percentile, in nanoseconds
  * @param max the longest, in nanoseconds
  */
-public record Latencies(long count, double perSecond, long p50, long p99, long max) implements Serializable {
+public record Latencies(long count, double perSecond, long p50, long p99, long p999, long max)
+		implements Serializable {
 
 	/**
 	 * Sum a histogram up.
@@ -32,7 +34,7 @@ public record Latencies(long count, double perSecond, long p50, long p99, long m
 		long count = histogram.getTotalCount();
 		double seconds = (double) duration.toNanos() / TimeUnit.SECONDS.toNanos(1);
 		return new Latencies(count, count / seconds, histogram.getValueAtPercentile(50),
-				histogram.getValueAtPercentile(99), histogram.getMaxValue());
+				histogram.getValueAtPercentile(99), histogram.getValueAtPercentile(99.9), histogram.getMaxValue());
 	}
 
 }

@@ -7,6 +7,7 @@ package io.processhub.benchmark.node;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -14,9 +15,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntConsumer;
+import java.util.stream.DoubleStream;
 
 import org.HdrHistogram.Histogram;
 
+import io.processhub.benchmark.cluster.Span;
 
 /**
  * Measures something that callers do again and again, each waiting for its answer.
@@ -65,6 +68,23 @@ final class Meter {
 		finally {
 			threads.shutdownNow();
 		}
+	}
+
+	/**
+	 * Do something again and again on this thread.
+	 * @return the spans at the 50th, 99th, 99.9th and 100th percentile
+	 */
+	static List<Span> sample(IntConsumer action, int bound, Duration duration) {
+		List<Span> spans = new ArrayList<>();
+		long to = System.nanoTime() + duration.toNanos();
+		for (long before = System.nanoTime(); before - to < 0; before = System.nanoTime()) {
+			action.accept(ThreadLocalRandom.current().nextInt(bound));
+			spans.add(new Span(before, System.nanoTime()));
+		}
+		spans.sort(Comparator.comparingLong((span) -> span.to() - span.from()));
+		return DoubleStream.of(0.5, 0.99, 0.999, 1)
+			.mapToObj((part) -> spans.get((int) (part * (spans.size() - 1))))
+			.toList();
 	}
 
 	private static Histogram repeat(IntConsumer action, int bound, long to) {
