@@ -210,14 +210,14 @@ class MembershipLogTests {
 		start(first);
 		this.cluster.storeAway = true;
 		this.cluster.kill(second);
-		this.cluster.advance(SETTLED);
+		this.cluster.advance(Duration.ofSeconds(40));
 		this.cluster.storeAway = false;
 		this.cluster.advance(SETTLED);
 		assertThat(this.appender.list).map(ILoggingEvent::getFormattedMessage)
 			.filteredOn((line) -> line.contains("taken over, in"))
 			.singleElement(InstanceOfAssertFactories.STRING)
 			.containsPattern(
-					"in [56]\\d{3} ms \\(claimed after 0 ms, assigned after \\d{1,2} ms, running after [56]\\d{3} ms");
+					"in 4[01]\\d{3} ms \\(claimed after 0 ms, assigned after \\d{1,2} ms, running after 4[01]\\d{3} ms\\)$");
 	}
 
 	@Test

@@ -162,8 +162,7 @@ public final class MembershipLog {
 		this.last = this.context.now();
 		if (!this.pending && !this.closed) {
 			this.pending = true;
-			// Processes may take longer to start than the log waits for them
-			this.first = this.steps.begin(this.last);
+			this.first = this.last;
 			lookAfter(QUIET);
 		}
 	}
@@ -226,8 +225,10 @@ public final class MembershipLog {
 		add(moves, this.takenOver, "taken over");
 		add(moves, this.movedHere, "moved here");
 		add(moves, this.movedAway, "moved away");
+		// Processes may take longer to start than the log waits for them
+		long from = (this.takenOver > 0) ? Math.min(this.first, this.steps.begin(this.first)) : this.first;
 		String processes = moves.isEmpty() ? "no process moved" : "processes: %s, in %d ms%s"
-			.formatted(String.join(", ", moves), (this.lastMove - this.first) / 1_000_000, this.steps.text(this.first));
+			.formatted(String.join(", ", moves), (this.lastMove - from) / 1_000_000, this.steps.text(from));
 		return nodes.isEmpty() ? processes : String.join(", ", nodes) + "; " + processes;
 	}
 
