@@ -128,11 +128,24 @@ public final class StoredProcesses {
 	 * @return completes with what can be started, once the store has answered
 	 */
 	public CompletionStage<Taken> take(Collection<Activation> activations) {
+		return takeAndStart(activations, CompletableFuture::completedStage);
+	}
+
+	/**
+	 * Take processes as {@link #take(Collection)} does, and start them. Those that are
+	 * stored count as busy until that has begun, or they would seem to be missing.
+	 * @param <T> the type of the result
+	 * @param activations the processes that are to run here
+	 * @param start starts what can be started
+	 * @return completes as that does
+	 */
+	public <T> CompletionStage<T> takeAndStart(Collection<Activation> activations,
+			Function<Taken, CompletionStage<T>> start) {
 		List<Activation> stored = new ArrayList<>();
 		Taken taken = new Taken(new ArrayList<>(), new HashMap<>());
 		activations.forEach((each) -> (isStored(each.spec().type()) ? stored : taken.activations()).add(each));
 		if (stored.isEmpty()) {
-			return CompletableFuture.completedStage(taken);
+			return CompletableFuture.completedStage(taken).thenCompose(start);
 		}
 		// The store may take longer than others wait before they look after a process
 		List<String> ids = stored.stream().map((each) -> each.spec().id()).toList();
@@ -142,25 +155,7 @@ public final class StoredProcesses {
 			List<Activation> batch = stored.subList(from, Math.min(from + BATCH, stored.size()));
 			parts.add(take(batch, taken).toCompletableFuture());
 		}
-		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply((all) -> {
-			this.busy.unmark(ids);
-			return taken;
-		});
-	}
-
-	/**
-	 * Take processes as {@link #take(Collection)} does, and start them. They count as
-	 * busy until that has begun, or they would seem to be missing.
-	 * @param <T> the type of the result
-	 * @param activations the processes that are to run here
-	 * @param start starts what can be started
-	 * @return completes as that does
-	 */
-	public <T> CompletionStage<T> takeAndStart(Collection<Activation> activations,
-			Function<Taken, CompletionStage<T>> start) {
-		List<String> ids = activations.stream().map((each) -> each.spec().id()).toList();
-		this.busy.mark(ids);
-		return take(activations).thenCompose((taken) -> {
+		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenCompose((all) -> {
 			try {
 				return start.apply(taken);
 			}
