@@ -641,6 +641,26 @@ public interface ProcessHubOperations {
 	}
 
 	/**
+	 * Move all processes from this node, as {@link #drain()} does, but with a deadline.
+	 * @param deadline after how long processes move although they want to stay
+	 * @return completes when all processes have moved that can
+	 */
+	default CompletableFuture<Void> drain(Duration deadline) {
+		throw new UnsupportedOperationException("These operations drain no node");
+	}
+
+	/**
+	 * Move all processes from a node, as {@link #drain(Duration)} does.
+	 * @param node the name of the node, or its id
+	 * @param deadline after how long processes move although they want to stay
+	 * @return completes when all processes have moved that can
+	 * @throws IllegalArgumentException if the hub has no such node
+	 */
+	default CompletableFuture<Void> drain(String node, Duration deadline) {
+		throw new UnsupportedOperationException("These operations drain no node");
+	}
+
+	/**
 	 * Take processes on this node again.
 	 * @return completes when all nodes know it
 	 * @throws HubNotRunningException if the hub does not run on this node
@@ -667,6 +687,24 @@ public interface ProcessHubOperations {
 	 */
 	default boolean takesProcesses(HubNode node) {
 		return nodes().contains(node);
+	}
+
+	/**
+	 * Return the zone of a node. Local memory.
+	 * @param node the node
+	 * @return the zone, or nothing if it has none or is not there
+	 */
+	default Optional<String> zone(HubNode node) {
+		return Optional.empty();
+	}
+
+	/**
+	 * Return the labels of a node. Local memory.
+	 * @param node the node
+	 * @return the values by name
+	 */
+	default Map<String, String> labels(HubNode node) {
+		return Map.of();
 	}
 
 	/**

@@ -6,11 +6,14 @@
 package io.processhub;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 /**
@@ -33,10 +36,12 @@ import org.springframework.util.Assert;
  * timeout of its type or hub
  * @param tag a tag to find the process by, or {@code null} for the tag of its type
  * @param metadata string pairs that describe the process
+ * @param labels the labels that its node must have, besides
+ * {@linkplain io.processhub.annotation.HubProcess#labels() those of its type}
  * @since 0.1.0
  */
 public record ProcessSpec(String id, String type, @Nullable Object argument, @Nullable RestartPolicy restart,
-		@Nullable Duration shutdownTimeout, @Nullable String tag, Map<String, String> metadata) {
+		@Nullable Duration shutdownTimeout, @Nullable String tag, Map<String, String> metadata, Set<String> labels) {
 
 	/**
 	 * The greatest length of a process id, in characters.
@@ -46,6 +51,23 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	public ProcessSpec {
 		Assert.notNull(metadata, "'metadata' must not be null");
 		metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
+		Assert.notNull(labels, "'labels' must not be null");
+		labels = Set.copyOf(labels);
+	}
+
+	/**
+	 * Create a spec that asks for no labels.
+	 * @param id the id of the process
+	 * @param type the process type
+	 * @param argument the argument, or {@code null}
+	 * @param restart the restart policy, or {@code null}
+	 * @param shutdownTimeout how long the process may take to stop, or {@code null}
+	 * @param tag the tag, or {@code null}
+	 * @param metadata the string pairs
+	 */
+	public ProcessSpec(String id, String type, @Nullable Object argument, @Nullable RestartPolicy restart,
+			@Nullable Duration shutdownTimeout, @Nullable String tag, Map<String, String> metadata) {
+		this(id, type, argument, restart, shutdownTimeout, tag, metadata, Set.of());
 	}
 
 	/**
@@ -76,7 +98,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 */
 	public ProcessSpec withId(String id) {
 		return new ProcessSpec(id, this.type, this.argument, this.restart, this.shutdownTimeout, this.tag,
-				this.metadata);
+				this.metadata, this.labels);
 	}
 
 	/**
@@ -86,7 +108,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 */
 	public ProcessSpec withArgument(@Nullable Object argument) {
 		return new ProcessSpec(this.id, this.type, argument, this.restart, this.shutdownTimeout, this.tag,
-				this.metadata);
+				this.metadata, this.labels);
 	}
 
 	/**
@@ -96,7 +118,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 */
 	public ProcessSpec withRestart(@Nullable RestartPolicy restart) {
 		return new ProcessSpec(this.id, this.type, this.argument, restart, this.shutdownTimeout, this.tag,
-				this.metadata);
+				this.metadata, this.labels);
 	}
 
 	/**
@@ -106,7 +128,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 */
 	public ProcessSpec withShutdownTimeout(@Nullable Duration shutdownTimeout) {
 		return new ProcessSpec(this.id, this.type, this.argument, this.restart, shutdownTimeout, this.tag,
-				this.metadata);
+				this.metadata, this.labels);
 	}
 
 	/**
@@ -116,7 +138,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 */
 	public ProcessSpec withTag(@Nullable String tag) {
 		return new ProcessSpec(this.id, this.type, this.argument, this.restart, this.shutdownTimeout, tag,
-				this.metadata);
+				this.metadata, this.labels);
 	}
 
 	/**
@@ -126,7 +148,18 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 */
 	public ProcessSpec withMetadata(Map<String, String> metadata) {
 		return new ProcessSpec(this.id, this.type, this.argument, this.restart, this.shutdownTimeout, this.tag,
-				metadata);
+				metadata, this.labels);
+	}
+
+	/**
+	 * Return a copy that runs only on nodes with some labels.
+	 * @param labels the labels, such as {@code gpu} or {@code region=eu}
+	 * @return the changed copy
+	 * @see io.processhub.annotation.HubProcess#labels()
+	 */
+	public ProcessSpec withLabels(String... labels) {
+		return new ProcessSpec(this.id, this.type, this.argument, this.restart, this.shutdownTimeout, this.tag,
+				this.metadata, Set.copyOf(Arrays.asList(labels)));
 	}
 
 }

@@ -85,6 +85,15 @@ public @interface HubProcess {
 	String tag() default "";
 
 	/**
+	 * The labels that a node must have to run processes of this type, from
+	 * {@code processhub.cluster.labels}. Each is {@code name=value}, or a name alone,
+	 * which any value but {@code false} fulfils. While there is no such node, the
+	 * processes wait. By default none.
+	 * @return the labels
+	 */
+	String[] labels() default {};
+
+	/**
 	 * What an exception from a handler means.
 	 * @return the error policy
 	 */

@@ -7,11 +7,13 @@ package io.processhub.autoconfigure;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
+import org.springframework.util.StringUtils;
 
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.ClusterSettings.FailureDetection;
@@ -19,7 +21,8 @@ import io.processhub.cluster.tls.TlsMode;
 
 /**
  * Properties of the membership in the cluster. If the hubs use the application's
- * Hazelcast instance, only those of direct messages have an effect.
+ * Hazelcast instance, only those of direct messages, the zone and the labels have an
+ * effect.
  *
  * @param name Name of the cluster, which must be the same on all nodes. By default
  * 'processhub', or on the loopback address 'processhub-' and the name of the application.
@@ -47,6 +50,10 @@ import io.processhub.cluster.tls.TlsMode;
  * @param directPort Port for these connections. By default the port of the cluster plus
  * 100, or the next free one.
  * @param ssl Mutual TLS between nodes.
+ * @param zone Zone of this node: what fails together, such as an availability zone or a
+ * rack. Copies of states and replicas are kept in other zones. By default what the
+ * discovery finds out, if anything.
+ * @param labels Labels of this node, which processes can ask for.
  * @since 0.1.0
  */
 public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int port,
@@ -55,7 +62,12 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 		@DefaultValue("tcp-ip") Discovery discovery, @DefaultValue Kubernetes kubernetes,
 		@DefaultValue Detection failureDetection, @DefaultValue Deserialization deserialization,
 		@DefaultValue("1") int backupCount, @DefaultValue Threads threads, @DefaultValue("false") boolean ownInstance,
-		@DefaultValue("true") boolean directMessages, @Nullable Integer directPort, @DefaultValue Ssl ssl) {
+		@DefaultValue("true") boolean directMessages, @Nullable Integer directPort, @DefaultValue Ssl ssl,
+		@Nullable String zone, @DefaultValue Map<String, String> labels) {
+
+	public ClusterProperties {
+		zone = StringUtils.hasText(zone) ? zone.strip() : null;
+	}
 
 	/**
 	 * Mutual TLS between nodes.

@@ -81,7 +81,7 @@ class HubHazelcastConfiguration {
 	 * instance of the application, too.
 	 */
 	private static final Set<String> USED_WITH_ANY_INSTANCE = Set.of("owninstance", "directmessages", "directport",
-			"ssl.bundle", "ssl.mode", "ssl.peername");
+			"ssl.bundle", "ssl.mode", "ssl.peername", "zone");
 
 	private static final Log logger = LogFactory.getLog(HubHazelcastConfiguration.class);
 
@@ -142,6 +142,12 @@ class HubHazelcastConfiguration {
 				|| beanFactory.getBeanProvider(Config.class).getIfUnique() != null)) {
 			warnOfUnusedProperties(instance, beanFactory.getBean(Environment.class));
 		}
+		if (properties.cluster().zone() != null && !HazelcastClusterMember.hasGroups(instance)) {
+			logger
+				.warn(("The Hazelcast instance '%s' has no partition groups, so the copy of a state may be in the same "
+						+ "zone as the state: configure ZONE_AWARE there, or set '%s' to true")
+					.formatted(instance.getName(), OWN_INSTANCE));
+		}
 		ProcessStore processes = store.getIfAvailable();
 		DirectSettings direct = DirectConnections.create(properties.cluster(), tls, executors, scheduler);
 		return new HazelcastEngineFactory(new HazelcastCluster(instance, executors.background(), direct), executors,
@@ -180,7 +186,8 @@ class HubHazelcastConfiguration {
 			.bind(CLUSTER_PROPERTIES, Bindable.mapOf(String.class, String.class))
 			.orElseGet(Map::of)
 			.keySet());
-		names.removeIf((name) -> USED_WITH_ANY_INSTANCE.contains(name.replace("-", "").toLowerCase(Locale.ROOT)));
+		names.removeIf((name) -> name.startsWith("labels.")
+				|| USED_WITH_ANY_INSTANCE.contains(name.replace("-", "").toLowerCase(Locale.ROOT)));
 		if (!names.isEmpty()) {
 			logger
 				.warn(("The application has a Hazelcast instance or configuration of its own, so these properties under "
@@ -208,6 +215,7 @@ class HubHazelcastConfiguration {
 			Config config = HazelcastClusterConfig.create(settings);
 			// Messages are made of the classes that the application has
 			config.setClassLoader(resourceLoader.getClassLoader());
+			HazelcastClusterMember.spreadOverZones(config, properties.cluster().zone());
 			changes.accept(config);
 			HazelcastClusterConfig.check(config);
 			if (properties.cluster().name() == null) {

@@ -37,6 +37,8 @@ import io.processhub.strategy.ReplicationModel;
  * gives up the move.
  * @param maxConcurrentMigrations Maximum number of processes that move away from this
  * node at the same time.
+ * @param maxMoveDelay How long a MoveAware process may put off a move. By default as long
+ * as it wants, unless its node shuts down.
  * @param maxConcurrentStarts Maximum number of processes that start on this node at the
  * same time.
  * @param mailboxCapacity Maximum number of messages that wait for one process. Further
@@ -55,8 +57,8 @@ import io.processhub.strategy.ReplicationModel;
 public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValue("5s") Duration callTimeout,
 		@DefaultValue("10s") Duration discoveryInterval, @DefaultValue("15s") Duration purgeInterval,
 		@DefaultValue("15s") Duration migrationBaseTimeout, @DefaultValue("60s") Duration deadlockRecoveryTimeout,
-		@DefaultValue("2048") int maxConcurrentMigrations, @DefaultValue("16") int maxConcurrentStarts,
-		@DefaultValue("10000") int mailboxCapacity,
+		@DefaultValue("2048") int maxConcurrentMigrations, @Nullable Duration maxMoveDelay,
+		@DefaultValue("16") int maxConcurrentStarts, @DefaultValue("10000") int mailboxCapacity,
 		@NestedConfigurationProperty @DefaultValue SupervisorProperties supervisor,
 		@NestedConfigurationProperty @DefaultValue DurabilityProperties durability,
 		@DefaultValue List<StaticProcess> processes, @DefaultValue Distribution distribution,
@@ -79,11 +81,13 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * interrupted. By default the timeout of its type.
 	 * @param nodes Names of the nodes that the process runs on, one for each instance.
 	 * Required with the distribution strategy 'guided', and refused with any other.
+	 * @param labels Labels that the node of the process must have, besides those of its
+	 * type, each as 'name' or 'name=value'.
 	 */
 	@ConfigurationPropertiesSource
 	public record StaticProcess(@Nullable String id, @Nullable String type, @Nullable RawArgument argument,
 			@Nullable String tag, @DefaultValue Map<String, String> metadata, @Nullable RestartPolicy restart,
-			@Nullable Duration shutdownTimeout, @DefaultValue List<String> nodes) {
+			@Nullable Duration shutdownTimeout, @DefaultValue List<String> nodes, @DefaultValue List<String> labels) {
 	}
 
 	/**

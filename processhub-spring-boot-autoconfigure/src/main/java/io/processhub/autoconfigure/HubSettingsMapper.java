@@ -6,8 +6,10 @@
 package io.processhub.autoconfigure;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,9 @@ import org.springframework.util.StringUtils;
 import io.processhub.ProcessSpec;
 import io.processhub.autoconfigure.DurabilityProperties.WhenStoreFails;
 import io.processhub.context.HubProcesses;
+import io.processhub.directory.Labels;
 import io.processhub.engine.HubEngineDurability;
+import io.processhub.engine.HubEnginePlacement;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.supervisor.SupervisorSettings;
 
@@ -46,7 +50,8 @@ final class HubSettingsMapper {
 		this.prefix = "processhub.hubs." + hub + ".";
 	}
 
-	HubEngineSettings map(HubProperties properties, @Nullable String nodeName, HubProcesses beans) {
+	HubEngineSettings map(HubProperties properties, @Nullable String nodeName, ClusterProperties cluster,
+			HubProcesses beans) {
 		if (nodeName != null) {
 			Checks.resolved("processhub.node-name", Checks.hasText("processhub.node-name", nodeName));
 		}
@@ -59,7 +64,30 @@ final class HubSettingsMapper {
 		return new HubEngineSettings(this.hub, nodeName, properties.discoveryInterval(), properties.purgeInterval(),
 				properties.callTimeout(), properties.migrationBaseTimeout(), properties.deadlockRecoveryTimeout(),
 				properties.maxConcurrentMigrations(), supervisor(properties), processes(properties, beans),
-				new StaticMapping(this.hub, this.guided).of(properties, beans), durability(properties.durability()));
+				new StaticMapping(this.hub, this.guided).of(properties, beans), durability(properties.durability()),
+				placement(properties, cluster));
+	}
+
+	private HubEnginePlacement placement(HubProperties properties, ClusterProperties cluster) {
+		Checks.notNegative(this.prefix + "max-move-delay", properties.maxMoveDelay());
+		if (cluster.zone() != null) {
+			Checks.resolved("processhub.cluster.zone", cluster.zone());
+		}
+		Map<String, String> labels = new HashMap<>();
+		cluster.labels().forEach((name, value) -> {
+			// As with a variable that is set on some nodes only
+			if (StringUtils.hasText(value)) {
+				checkLabel("processhub.cluster.labels." + name, name + "=" + value.strip());
+				labels.put(name, value.strip());
+			}
+		});
+		return new HubEnginePlacement(cluster.zone(), labels, properties.maxMoveDelay());
+	}
+
+	private static void checkLabel(String property, String label) {
+		if (!Labels.isValid(label)) {
+			throw new InvalidHubPropertyException(property, label, Labels.FORM + ".");
+		}
 	}
 
 	private HubEngineDurability durability(DurabilityProperties durability) {
@@ -137,9 +165,10 @@ final class HubSettingsMapper {
 					+ "The process types of hub '%s' are %s.".formatted(this.hub, Suggestions.list(known)));
 		}
 		Checks.notNegative(specPrefix + "shutdown-timeout", process.shutdownTimeout());
+		process.labels().forEach((label) -> checkLabel(specPrefix + "labels", label));
 		Object argument = this.arguments.bind(index, argumentType(beans, type));
 		return new ProcessSpec(id, type, argument, process.restart(), process.shutdownTimeout(), process.tag(),
-				process.metadata());
+				process.metadata(), Set.copyOf(process.labels()));
 	}
 
 	private static Class<?> argumentType(HubProcesses beans, String processType) {

@@ -96,7 +96,7 @@ public final class ProcessHubAutoConfiguration {
 			ProcessTypes.check(id, resolved, beans.types(), stored);
 			HubEngineSettings settings = new HubSettingsMapper(id, resolved.distribution().isGuided(),
 					new StaticArguments(typedBinder, environment, id))
-				.map(hub, properties.nodeName(), beans);
+				.map(hub, properties.nodeName(), properties.cluster(), beans);
 			checked.put(id, new Checked(hub, settings, resolved, beans));
 		});
 		// Only now is there a member of the cluster

@@ -8,6 +8,8 @@ package io.processhub.cluster;
 import java.time.Duration;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The port through which a hub sees the members of the cluster. Which of them take part
  * in the hub, the hub finds out by itself. Thread-safe; never blocks.
@@ -45,6 +47,14 @@ public interface Membership {
 	 * @return host and port, or the member itself if it is not there any more
 	 */
 	String address(String member);
+
+	/**
+	 * Return the zone of the local member, as the cluster library has found it out.
+	 * @return the zone, or {@code null} if it is not known
+	 */
+	default @Nullable String zone() {
+		return null;
+	}
 
 	/**
 	 * Return how often members let each other know that they are there.

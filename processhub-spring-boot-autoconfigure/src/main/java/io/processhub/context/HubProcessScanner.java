@@ -8,10 +8,12 @@ package io.processhub.context;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -25,6 +27,7 @@ import org.springframework.util.StringUtils;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
+import io.processhub.directory.Labels;
 import io.processhub.directory.OuterBlanks;
 import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessType;
@@ -156,7 +159,20 @@ public final class HubProcessScanner {
 		ProcessType processType = annotation.callerRuns() ? onWorkers.runByCallers() : onWorkers;
 		Durability durability = methods.durability(hub, annotation.durable(), fields);
 		return processType.keeping(new StateKeeping(durability, stateVersion(beanName, annotation, hub), null, fields))
-			.startedBy(onDemand(methods, annotation, hub, durability, fields));
+			.startedBy(onDemand(methods, annotation, hub, durability, fields))
+			.needing(labels(beanName, annotation, hub));
+	}
+
+	private List<String> labels(String beanName, HubProcess annotation, String hub) {
+		List<String> labels = Arrays.stream(annotation.labels()).map(this::resolve).filter(Objects::nonNull).toList();
+		for (String label : labels) {
+			if (!Labels.isValid(label)) {
+				throw new HubConfigurationException(hub,
+						"The label '%s' of the @HubProcess bean '%s' is not valid.".formatted(label, beanName),
+						Labels.FORM + ".");
+			}
+		}
+		return labels;
 	}
 
 	private @Nullable OnDemand onDemand(HandlerMethods methods, HubProcess annotation, String hub,

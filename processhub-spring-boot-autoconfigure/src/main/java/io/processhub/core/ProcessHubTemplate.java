@@ -411,13 +411,30 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	public CompletableFuture<Void> drain() {
-		return this.engine.drain(null);
+		return this.engine.drain(null, null);
 	}
 
 	@Override
 	public CompletableFuture<Void> drain(String node) {
 		Assert.notNull(node, "'node' must not be null");
-		return this.engine.drain(node);
+		return this.engine.drain(node, null);
+	}
+
+	@Override
+	public CompletableFuture<Void> drain(Duration deadline) {
+		return this.engine.drain(null, checked(deadline));
+	}
+
+	@Override
+	public CompletableFuture<Void> drain(String node, Duration deadline) {
+		Assert.notNull(node, "'node' must not be null");
+		return this.engine.drain(node, checked(deadline));
+	}
+
+	private static Duration checked(Duration deadline) {
+		Assert.notNull(deadline, "'deadline' must not be null");
+		Assert.isTrue(!deadline.isNegative(), "'deadline' must not be negative");
+		return deadline;
 	}
 
 	@Override
@@ -435,6 +452,18 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	public boolean takesProcesses(HubNode node) {
 		Assert.notNull(node, "'node' must not be null");
 		return this.engine.takesProcesses(node);
+	}
+
+	@Override
+	public Optional<String> zone(HubNode node) {
+		Assert.notNull(node, "'node' must not be null");
+		return Optional.ofNullable(this.engine.zone(node));
+	}
+
+	@Override
+	public Map<String, String> labels(HubNode node) {
+		Assert.notNull(node, "'node' must not be null");
+		return this.engine.labels(node);
 	}
 
 	@Override

@@ -5,8 +5,10 @@
 
 package io.processhub.directory;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +28,14 @@ import io.processhub.wire.WireWriter;
  * @param shutdownTimeout how long the process may take to stop, in milliseconds
  * @param tag the tag, or {@code null} if there is none
  * @param metadata the string pairs
- * @param nodes the names of the nodes that the process may run on, or empty if the hub is
- * to choose
+ * @param places where it may run: its {@link #nodes()} and its {@link #labels()}. They
+ * are in one list, so that nodes which know no labels pass them on
  * @since 0.1.0
  */
 public record StoredSpec(String id, String type, byte @Nullable [] argument, RestartPolicy restart,
-		long shutdownTimeout, @Nullable String tag, Map<String, String> metadata, List<String> nodes) {
+		long shutdownTimeout, @Nullable String tag, Map<String, String> metadata, List<String> places) {
+
+	private static final String LABEL = "@label:";
 
 	private static final RestartPolicy[] RESTARTS = RestartPolicy.values();
 
@@ -51,13 +55,46 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 	}
 
 	/**
+	 * Return the places of a process.
+	 * @param nodes the names of its nodes
+	 * @param labels the labels that it asks for
+	 * @return both in one list
+	 */
+	public static List<String> places(List<String> nodes, Collection<String> labels) {
+		return labels.isEmpty() ? nodes
+				: Stream.concat(nodes.stream(), labels.stream().sorted().map((label) -> (LABEL + label).intern()))
+					.toList();
+	}
+
+	/**
+	 * Return the names of the nodes that the process may run on.
+	 * @return the names; none if the hub is to choose
+	 */
+	public List<String> nodes() {
+		return this.places.isEmpty() ? this.places
+				: this.places.stream().filter((place) -> !place.startsWith(LABEL)).toList();
+	}
+
+	/**
+	 * Return the {@link Labels} that the process asks for, besides those of its type.
+	 * @return the labels
+	 */
+	public List<String> labels() {
+		return this.places.isEmpty() ? this.places
+				: this.places.stream()
+					.filter((place) -> place.startsWith(LABEL))
+					.map((place) -> place.substring(LABEL.length()))
+					.toList();
+	}
+
+	/**
 	 * Return a copy for another replica of the process.
 	 * @param id the id of the process or of a replica
 	 * @return the changed copy
 	 */
 	public StoredSpec withId(String id) {
 		return new StoredSpec(id, this.type, this.argument, this.restart, this.shutdownTimeout, this.tag, this.metadata,
-				this.nodes);
+				this.places);
 	}
 
 	/**
@@ -67,7 +104,7 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 	 */
 	public StoredSpec withArgument(byte @Nullable [] argument) {
 		return new StoredSpec(this.id, this.type, argument, this.restart, this.shutdownTimeout, this.tag, this.metadata,
-				this.nodes);
+				this.places);
 	}
 
 	/**
@@ -77,7 +114,7 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 	 */
 	public StoredSpec withMetadata(Map<String, String> metadata) {
 		return new StoredSpec(this.id, this.type, this.argument, this.restart, this.shutdownTimeout, this.tag, metadata,
-				this.nodes);
+				this.places);
 	}
 
 	/**
@@ -92,7 +129,7 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 		writer.writeLong(this.shutdownTimeout);
 		writer.writeOptionalString(this.tag);
 		writer.writeStrings(this.metadata);
-		writer.writeAll(this.nodes, WireWriter::writeString);
+		writer.writeAll(this.places, WireWriter::writeString);
 	}
 
 	/**

@@ -265,11 +265,13 @@ public final class HubEngine {
 	/**
 	 * Move all processes from a node, and let it take none.
 	 * @param node the id or the name of the node, or {@code null} for this one
+	 * @param deadline after how long processes move although they want to stay, or
+	 * {@code null} for never
 	 * @return completes when none is left there
 	 */
-	public CompletableFuture<Void> drain(@Nullable String node) {
+	public CompletableFuture<Void> drain(@Nullable String node, @Nullable Duration deadline) {
 		HubParts hub = hub();
-		return result(hub, hub.nodeCommands.drain(node));
+		return result(hub, hub.nodeCommands.drain(node, deadline));
 	}
 
 	/**
@@ -480,6 +482,14 @@ public final class HubEngine {
 
 	public boolean takesProcesses(HubNode node) {
 		return read((hub) -> hub.nodes.cluster().view().targets().contains(node), false);
+	}
+
+	public @Nullable String zone(HubNode node) {
+		return read((hub) -> hub.nodes.cluster().topology().of(node).zone());
+	}
+
+	public Map<String, String> labels(HubNode node) {
+		return read((hub) -> hub.nodes.cluster().topology().of(node).labels(), Map.of());
 	}
 
 	public boolean isAlive() {

@@ -34,12 +34,13 @@ import org.jspecify.annotations.Nullable;
  * @param childMapping the names of the nodes that these run on, by process id, if the
  * distribution strategy is guided
  * @param durability how states and processes outlive their nodes
+ * @param placement the zone and the labels of this node, and how long moves can wait
  * @since 0.1.0
  */
 public record HubEngineSettings(String hubId, @Nullable String nodeName, Duration discoveryInterval,
 		Duration purgeInterval, Duration callTimeout, Duration migrationBaseTimeout, Duration deadlockRecoveryTimeout,
 		int maxConcurrentMigrations, SupervisorSettings supervisor, List<ProcessSpec> processes,
-		Map<String, List<String>> childMapping, HubEngineDurability durability) {
+		Map<String, List<String>> childMapping, HubEngineDurability durability, HubEnginePlacement placement) {
 
 	public HubEngineSettings {
 		processes = List.copyOf(processes);

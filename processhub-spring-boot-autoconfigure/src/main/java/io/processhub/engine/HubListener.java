@@ -48,6 +48,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.quorum.clusterChanged(before, after);
 		this.hub.router.membersChanged(this.hub.ports.membership().members());
 		this.hub.reconciler.clusterChanged(before, after);
+		this.hub.nodeCommands.clusterChanged(before, after);
 		this.hub.loads.clusterChanged(before, after);
 		this.hub.sharedCopies.clusterChanged(before, after);
 	}

@@ -108,6 +108,7 @@ import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Agreement;
+import io.processhub.engine.view.NodeTraits;
 import io.processhub.engine.view.Nodes;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.registry.Registry;
@@ -265,7 +266,10 @@ final class HubParts {
 		this.supervisor = new ProcessSupervisor(settings.hubId(), localNode, settings.supervisor(), codec,
 				ports.scheduler(), ports.workers(), ports.loopThreads(), ports.random(), this::reference, listener,
 				ports.observations(), ports.propagation());
-		this.nodes = new Nodes(this.context, types.keySet(), ports.membership(),
+		HubEnginePlacement placement = settings.placement();
+		NodeTraits traits = new NodeTraits((placement.zone() != null) ? placement.zone() : ports.membership().zone(),
+				placement.labels());
+		this.nodes = new Nodes(this.context, traits, ports.membership(),
 				Agreement.of(strategies.distribution(), strategies.redundancy(), ports.directory())
 					.with(types.values()),
 				strategies.distribution(), strategies.redundancy(), strategies.partitionTolerance(), this.requests,
@@ -347,7 +351,7 @@ final class HubParts {
 		MoveRollback rollback = new MoveRollback(this.context, this.nodes, this.directory, this.synchronizer,
 				this.supervisor, this.replicas, this.router, this.reports, this.stored);
 		MovePlanner planner = new MovePlanner(this.context, this.registry, this.nodes, this.busy, this.supervisor,
-				this.replicas, this.loads, this.stored, this.outageCopies, this.trigger);
+				this.replicas, this.loads, this.stored, this.outageCopies, this.trigger, placement.maxMoveDelay());
 		MoveOrders moveOrders = new MoveOrders(this.context, this.nodes, this.requests, orders, this.unopened);
 		MoveBatches batches = new MoveBatches(this.context, this.registry, this.directory, this.synchronizer,
 				this.supervisor, this.router, this.sharedCopies, moveOrders, rollback);
@@ -367,7 +371,7 @@ final class HubParts {
 		this.reconciler = new Reconciler(this.context, this.synchronizer, this.nodes, this.events, clearance,
 				this.trigger, this.unopened, replicator, this.mover, takeover, pins);
 		this.replacer = new SpecReplacer(this.context, this.registry, this.directory, this.synchronizer, this.busy,
-				this.supervisor, this.sharedCopies, rollback, activator);
+				this.supervisor, this.sharedCopies, rollback, activator, this.nodes, this.successors);
 		this.sets = new DeclaredSets(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
 				clearance, this.commands, this.stopper, specs, this.replacer);
 		this.idle = new IdleProcesses(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,

@@ -18,7 +18,8 @@ public interface MoveAware {
 	 * Return whether the process may move now. Called between two messages, on a worker
 	 * thread, before a move that can wait: because a node has joined, the hub is
 	 * rebalanced, or the node is drained. If it may not, it is asked again some seconds
-	 * later.
+	 * later, until the deadline of the drain or the {@code max-move-delay} of the hub has
+	 * passed.
 	 * <p>
 	 * Not called if the move cannot wait, because the node is leaving, or if the process
 	 * is {@linkplain io.processhub.ProcessHubOperations#move moved by hand}.

@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +41,12 @@ import io.processhub.supervisor.state.StateKeeping;
  * a caller
  * @param states what becomes of the states of the processes
  * @param onDemand which processes start when they are called, or {@code null} if none do
+ * @param labels the labels that a node must have to run them
  * @since 0.1.0
  */
 public record ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 		ErrorPolicy onError, InstanceFactory factory, MessageHandlers handlers, ProcessMonitor monitor,
-		boolean callerRuns, StateKeeping states, @Nullable OnDemand onDemand) {
+		boolean callerRuns, StateKeeping states, @Nullable OnDemand onDemand, List<String> labels) {
 
 	/**
 	 * Create a type whose handlers run on workers only, and keep no state when a node is
@@ -59,7 +61,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 			InstanceFactory factory, MessageHandlers handlers) {
 		this(name, restart, shutdownTimeout, tag, ErrorPolicy.REPLY, factory, handlers, ProcessMonitor.NONE, false,
-				StateKeeping.NONE, null);
+				StateKeeping.NONE, null, List.of());
 	}
 
 	/**
@@ -69,7 +71,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType continuing(ErrorPolicy onError) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand);
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels);
 	}
 
 	/**
@@ -79,7 +81,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType monitoredBy(ProcessMonitor monitor) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, monitor, this.callerRuns, this.states, this.onDemand);
+				this.handlers, monitor, this.callerRuns, this.states, this.onDemand, this.labels);
 	}
 
 	/**
@@ -88,7 +90,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType runByCallers() {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, true, this.states, this.onDemand);
+				this.handlers, this.monitor, true, this.states, this.onDemand, this.labels);
 	}
 
 	/**
@@ -116,7 +118,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType keeping(StateKeeping states) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, states, this.onDemand);
+				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels);
 	}
 
 	/**
@@ -126,7 +128,17 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType startedBy(@Nullable OnDemand onDemand) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, this.states, onDemand);
+				this.handlers, this.monitor, this.callerRuns, this.states, onDemand, this.labels);
+	}
+
+	/**
+	 * Return the same type, whose processes run only on some nodes.
+	 * @param labels the labels that these must have
+	 * @return the changed copy
+	 */
+	public ProcessType needing(List<String> labels) {
+		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, List.copyOf(labels));
 	}
 
 	/**

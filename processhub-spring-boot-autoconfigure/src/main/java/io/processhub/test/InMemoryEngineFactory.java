@@ -108,7 +108,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 						type.handlers().onWorkers())
 					.continuing(type.onError())
 					.keeping(type.states())
-					.startedBy(type.onDemand())));
+					.startedBy(type.onDemand())
+					.needing(type.labels())));
 		PayloadCodec codec = HazelcastClusterCodec.create(settings.hubId(), this.deserializationAllowed,
 				this.classLoader);
 		SendableArguments.check(settings.hubId(), settings.processes(), codec);

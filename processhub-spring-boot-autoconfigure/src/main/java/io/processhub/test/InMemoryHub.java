@@ -67,7 +67,7 @@ final class InMemoryHub {
 				this.settings.callTimeout(), this.settings.migrationBaseTimeout(),
 				this.settings.deadlockRecoveryTimeout(), this.settings.maxConcurrentMigrations(),
 				this.settings.supervisor(), this.settings.processes(), this.settings.childMapping(),
-				this.settings.durability()), name);
+				this.settings.durability(), this.settings.placement()), name);
 	}
 
 	/**

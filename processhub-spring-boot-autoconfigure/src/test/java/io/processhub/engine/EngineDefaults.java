@@ -27,7 +27,7 @@ public final class EngineDefaults {
 	public static HubEngineSettings settings(String hubId) {
 		return new HubEngineSettings(hubId, null, Duration.ofSeconds(10), Duration.ofSeconds(15), Duration.ofSeconds(5),
 				Duration.ofSeconds(15), Duration.ofSeconds(60), 2048, SupervisorSettings.defaults(), List.of(),
-				Map.of(), HubEngineDurability.DEFAULT);
+				Map.of(), HubEngineDurability.DEFAULT, HubEnginePlacement.DEFAULTS);
 	}
 
 }

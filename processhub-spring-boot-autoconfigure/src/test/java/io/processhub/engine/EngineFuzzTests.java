@@ -31,6 +31,7 @@ import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.view.Agreement;
 import io.processhub.engine.view.Announcement;
 import io.processhub.engine.view.NodeRecord;
+import io.processhub.engine.view.NodeTraits;
 import io.processhub.strategy.LoadSample;
 import io.processhub.strategy.NodeLoad;
 import io.processhub.testing.Fuzz;
@@ -82,7 +83,7 @@ class EngineFuzzTests {
 	void nodeRecords() {
 		NodeRecord node = new NodeRecord(new HubNode("0123456789abcdef", "node-1"), NodeRecord.Status.UP, 3,
 				Set.of("twin", "counter"), new Agreement(Map.of("distribution", "ring", "directory", "1")),
-				Protocol.NEWEST, true);
+				Protocol.NEWEST, true, new NodeTraits("north", Map.of("gpu", "true")));
 		new Fuzz("NodeRecord", List.of(body(node::writeTo)))
 			.decode((input) -> NodeRecord.readFrom(new WireReader(input)), WireException.class);
 		new Fuzz("Foreign",

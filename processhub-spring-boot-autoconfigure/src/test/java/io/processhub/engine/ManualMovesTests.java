@@ -8,6 +8,7 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -154,6 +155,54 @@ class ManualMovesTests {
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(drained).isCompleted();
 		assertThat(third.hub.localProcesses()).isNotEmpty();
+	}
+
+	@Test
+	void drainMovesProcessesThatWantToStayWhenItsDeadlineHasCome() {
+		startTen();
+		this.mayMove = false;
+		CompletableFuture<Void> drained = this.first.hub.drain(this.second.hub.localNode().name(),
+				Duration.ofSeconds(20));
+		this.cluster.advance(Duration.ofSeconds(19));
+		assertThat(drained).isNotDone();
+		assertThat(this.second.hub.localProcesses()).isNotEmpty();
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(drained).isCompleted();
+		assertThat(this.first.hub.localProcesses()).hasSize(10);
+	}
+
+	@Test
+	void deadlineEndsWithItsDrain() {
+		startTen();
+		this.cluster.await(this.second.hub.drain(Duration.ZERO));
+		this.cluster.await(this.second.hub.drain(Duration.ofSeconds(20)));
+		this.cluster.await(this.second.hub.undrain());
+		this.cluster.advance(Duration.ofSeconds(3));
+		this.mayMove = false;
+		CompletableFuture<Void> drained = this.second.hub.drain();
+		this.cluster.advance(Duration.ofSeconds(60));
+		assertThat(drained).isNotDone();
+	}
+
+	@Test
+	void processPutsOffAMoveForNoLongerThanTheHubAllows() {
+		this.cluster.placement = (name) -> new HubEnginePlacement(null, Map.of(), Duration.ofSeconds(45));
+		this.cluster.leave(this.second);
+		this.second = this.cluster.join("m3");
+		this.cluster.leave(this.first);
+		this.first = this.second;
+		startTen();
+		this.mayMove = false;
+		Member gone = this.cluster.join("m4");
+		this.cluster.advance(Duration.ofSeconds(30));
+		this.cluster.leave(gone);
+		this.cluster.advance(Duration.ofSeconds(60));
+		// The time that they have stayed for that node does not count
+		Member joined = this.cluster.join("m4");
+		this.cluster.advance(Duration.ofSeconds(43));
+		assertThat(joined.hub.localProcesses()).isEmpty();
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(joined.hub.localProcesses()).isNotEmpty();
 	}
 
 	@Test

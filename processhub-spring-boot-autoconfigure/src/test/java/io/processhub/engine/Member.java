@@ -193,7 +193,8 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 		Frame frame = Frame.read(message);
 		boolean announcement = frame.kind() == MessageKind.ANNOUNCE
 				|| (frame.kind() == MessageKind.ANSWER && this.announced.contains(frame.correlation()));
-		return announcement ? Arrays.copyOf(message, message.length - 2) : message;
+		// The protocol, whether it is drained, no zone, and no labels
+		return announcement ? Arrays.copyOf(message, message.length - 4) : message;
 	}
 
 	private static byte[] foreign(byte[] message) {

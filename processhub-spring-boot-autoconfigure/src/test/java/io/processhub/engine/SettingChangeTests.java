@@ -157,7 +157,7 @@ class SettingChangeTests {
 					before.deadlockRecoveryTimeout(), before.maxConcurrentMigrations(),
 					new SupervisorSettings(supervisor.maxRestarts(), supervisor.restartWindow(), supervisor.backoff(),
 							supervisor.shutdownTimeout(), mailbox, starts),
-					before.processes(), before.childMapping(), before.durability());
+					before.processes(), before.childMapping(), before.durability(), before.placement());
 		} : UnaryOperator.identity());
 	}
 

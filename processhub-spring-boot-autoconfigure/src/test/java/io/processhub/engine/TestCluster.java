@@ -402,6 +402,11 @@ final class TestCluster {
 	Function<String, List<String>> types = (name) -> List.of(TYPE);
 
 	/**
+	 * The zone and the labels of a member, by its name.
+	 */
+	Function<String, HubEnginePlacement> placement = (name) -> HubEnginePlacement.DEFAULTS;
+
+	/**
 	 * Return the hub of a new member.
 	 */
 	HubEngine engine(Member member) {
@@ -415,8 +420,10 @@ final class TestCluster {
 				}), null));
 		Map<String, ProcessType> types = new LinkedHashMap<>();
 		this.types.apply(member.name).forEach((name) -> types.put(name, this.typeChange.apply(type(member, name))));
-		return new HubEngine(this.settingsChange.apply(settings()), new HubEngineStrategies(this.distribution.get(),
-				this.redundancy, this.migration, this.synchronization, this.partitionTolerance), ports, types);
+		return new HubEngine(this.settingsChange.apply(settings(member)),
+				new HubEngineStrategies(this.distribution.get(), this.redundancy, this.migration, this.synchronization,
+						this.partitionTolerance),
+				ports, types);
 	}
 
 	private ProcessType type(Member member, String name) {
@@ -428,7 +435,7 @@ final class TestCluster {
 			.startedBy(this.onDemand);
 	}
 
-	private HubEngineSettings settings() {
+	private HubEngineSettings settings(Member member) {
 		HubEngineSettings defaults = EngineDefaults.settings("test");
 		SupervisorSettings supervisor = defaults.supervisor();
 		return new HubEngineSettings(defaults.hubId(), this.nodeName, defaults.discoveryInterval(),
@@ -437,7 +444,8 @@ final class TestCluster {
 				new SupervisorSettings(supervisor.maxRestarts(), supervisor.restartWindow(), this.backoff,
 						supervisor.shutdownTimeout(), supervisor.mailboxCapacity(), supervisor.maxConcurrentStarts()),
 				this.configured, this.childMapping, new HubEngineDurability(Duration.ofSeconds(1), this.startWithNodes,
-						Duration.ofSeconds(30), this.copiedInOutages, 512, 2, Duration.ofDays(7)));
+						Duration.ofSeconds(30), this.copiedInOutages, 512, 2, Duration.ofDays(7)),
+				this.placement.apply(member.name));
 	}
 
 	/**

@@ -360,7 +360,7 @@ final class TestHubs implements AutoCloseable {
 					defaults.maxConcurrentMigrations(),
 					new SupervisorSettings(2, Duration.ofMinutes(1), supervisor.backoff(), Duration.ofSeconds(5),
 							supervisor.mailboxCapacity(), supervisor.maxConcurrentStarts()),
-					List.of(), Map.of(), defaults.durability());
+					List.of(), Map.of(), defaults.durability(), defaults.placement());
 		}
 
 		private static ProcessType type(String name, Class<?> userClass, InstanceFactory factory) {

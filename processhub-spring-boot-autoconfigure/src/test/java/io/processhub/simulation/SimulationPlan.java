@@ -204,8 +204,10 @@ class SimulationPlan {
 		HubEngineSettings defaults = EngineDefaults.settings("sim");
 		return new HubEngineSettings("sim", name, defaults.discoveryInterval(), defaults.purgeInterval(),
 				defaults.callTimeout(), defaults.migrationBaseTimeout(), defaults.deadlockRecoveryTimeout(),
-				defaults.maxConcurrentMigrations(), supervisor(), List.of(), Map.of(), new HubEngineDurability(
-						Duration.ofSeconds(1), 1, Duration.ofSeconds(30), hasOutages(), 512, 2, Duration.ofDays(7)));
+				defaults.maxConcurrentMigrations(), supervisor(), List.of(), Map.of(),
+				new HubEngineDurability(Duration.ofSeconds(1), 1, Duration.ofSeconds(30), hasOutages(), 512, 2,
+						Duration.ofDays(7)),
+				defaults.placement());
 	}
 
 	SupervisorSettings supervisor() {

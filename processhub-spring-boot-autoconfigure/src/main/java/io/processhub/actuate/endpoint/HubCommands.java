@@ -5,10 +5,12 @@
 
 package io.processhub.actuate.endpoint;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +56,9 @@ final class HubCommands {
 
 	private static final int ACCEPTED = 202;
 
-	private static final long PATIENCE_SECONDS = 10;
+	private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+	private static final Duration MAX_DEADLINE = Duration.ofDays(1);
 
 	private final HubCatalog catalog;
 
@@ -76,7 +80,8 @@ final class HubCommands {
 		Object argument = this.catalog.argument(hub.hubId(), type, request.argument());
 		ProcessSpec spec = ProcessSpec.of(id, type, argument)
 			.withTag(request.tag())
-			.withMetadata(pairs(request.metadata()));
+			.withMetadata(pairs(request.metadata()))
+			.withLabels(Objects.requireNonNullElse(request.labels(), List.<String>of()).toArray(String[]::new));
 		StartOptions options = StartOptions.defaults();
 		hub.start(List.of(spec),
 				(request.nodes() != null) ? options.withChildMapping(Map.of(id, request.nodes())) : options)
@@ -135,10 +140,13 @@ final class HubCommands {
 	 * @param action what to do
 	 * @param id the process to move or reset, or the message
 	 * @param node the name or the id of a node; the one that answers if there is none
+	 * @param deadline after how long a drain moves processes that want to stay
 	 * @return says whether it is done or goes on
 	 */
-	WebEndpointResponse<Object> run(ProcessHubOperations hub, String action, @Nullable String id,
-			@Nullable String node) {
+	WebEndpointResponse<Object> run(ProcessHubOperations hub, String action, @Nullable String id, @Nullable String node,
+			@Nullable Duration deadline) {
+		Assert.isTrue(deadline == null || DRAIN.equals(action) || !ACTIONS.contains(action),
+				"Only 'drain' takes a 'deadline'. Leave it out");
 		Assert.isTrue(!ACTIONS.contains(action) || id == null || WITH_ID.contains(action),
 				() -> "Only 'move', 'reset', 'repeat-message' and 'drop-message' take an 'id'. Leave it out");
 		return switch (action) {
@@ -146,7 +154,7 @@ final class HubCommands {
 			case RESET_QUORUM -> await(onWhole(hub.hubId(), node, hub::resetQuorum));
 			case MOVE -> await(move(hub, id, node));
 			case RESET -> await(reset(hub, id, node));
-			case DRAIN -> await((node != null) ? hub.drain(node) : hub.drain());
+			case DRAIN -> drain(hub, node, deadline);
 			case UNDRAIN -> await((node != null) ? hub.undrain(node) : hub.undrain());
 			case REPEAT_MESSAGE -> this.store.repeat(hub, messageId(id, node));
 			case DROP_MESSAGE -> this.store.drop(hub, messageId(id, node));
@@ -154,6 +162,15 @@ final class HubCommands {
 					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain', 'reset-quorum', "
 							+ "'repeat-message' and 'drop-message'. To start a process, send a POST to 'processes/<id>'");
 		};
+	}
+
+	private static WebEndpointResponse<Object> drain(ProcessHubOperations hub, @Nullable String node,
+			@Nullable Duration deadline) {
+		if (deadline == null) {
+			return await((node != null) ? hub.drain(node) : hub.drain());
+		}
+		Assert.isTrue(deadline.compareTo(MAX_DEADLINE) <= 0, "The 'deadline' must not be longer than a day");
+		return await((node != null) ? hub.drain(node, deadline) : hub.drain(deadline), deadline.plus(PATIENCE));
 	}
 
 	private static CompletableFuture<Void> onWhole(String hub, @Nullable String node,
@@ -184,8 +201,12 @@ final class HubCommands {
 	}
 
 	private static WebEndpointResponse<Object> await(CompletableFuture<Void> action) {
+		return await(action, PATIENCE);
+	}
+
+	private static WebEndpointResponse<Object> await(CompletableFuture<Void> action, Duration patience) {
 		int status = action.thenApply((done) -> WebEndpointResponse.STATUS_NO_CONTENT)
-			.completeOnTimeout(ACCEPTED, PATIENCE_SECONDS, TimeUnit.SECONDS)
+			.completeOnTimeout(ACCEPTED, patience.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
 		return new WebEndpointResponse<>(status);
 	}
@@ -198,9 +219,10 @@ final class HubCommands {
 	 * @param tag its tag
 	 * @param metadata its metadata as {@code key=value}
 	 * @param nodes the names of the nodes to run on, if the hub wants to be told
+	 * @param labels the labels that its node must have
 	 */
 	record StartRequest(@Nullable String type, @Nullable String argument, @Nullable String tag,
-			@Nullable List<String> metadata, @Nullable List<String> nodes) {
+			@Nullable List<String> metadata, @Nullable List<String> nodes, @Nullable List<String> labels) {
 
 	}
 

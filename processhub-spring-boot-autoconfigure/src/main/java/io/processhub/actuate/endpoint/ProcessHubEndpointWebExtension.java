@@ -5,6 +5,7 @@
 
 package io.processhub.actuate.endpoint;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -113,22 +114,23 @@ public class ProcessHubEndpointWebExtension {
 
 	@WriteOperation
 	public WebEndpointResponse<Object> run(@Selector String hub, @Selector String action) {
-		return on(hub, (operations) -> this.commands.run(operations, action, null, null));
+		return on(hub, (operations) -> this.commands.run(operations, action, null, null, null));
 	}
 
 	// What takes parameters is for requests with a body alone
 	@WriteOperation
 	public WebEndpointResponse<Object> runWith(@Selector String hub, @Selector String action, @Nullable String id,
-			@Nullable String node) {
-		return on(hub, (operations) -> this.commands.run(operations, action, id, node));
+			@Nullable String node, @Nullable Duration deadline) {
+		return on(hub, (operations) -> this.commands.run(operations, action, id, node, deadline));
 	}
 
 	@WriteOperation
 	public WebEndpointResponse<Object> start(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id,
 			@Nullable String type, @Nullable String argument, @Nullable String tag, @Nullable List<String> metadata,
-			@Nullable List<String> nodes) {
+			@Nullable List<String> nodes, @Nullable List<String> labels) {
 		return onProcess(path, id, (hub, processId) -> {
-			this.commands.start(hub, processId, new HubCommands.StartRequest(type, argument, tag, metadata, nodes));
+			this.commands.start(hub, processId,
+					new HubCommands.StartRequest(type, argument, tag, metadata, nodes, labels));
 			// It may have ended already
 			return hub.contains(processId) ? new WebEndpointResponse<>(process(hub, processId), CREATED)
 					: new WebEndpointResponse<>(CREATED);

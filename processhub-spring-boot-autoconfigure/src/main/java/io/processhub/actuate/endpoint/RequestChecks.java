@@ -5,6 +5,7 @@
 
 package io.processhub.actuate.endpoint;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -139,6 +140,9 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			return "Use " + list(Arrays.stream(wrapper.getEnumConstants())
 				.map((constant) -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT))
 				.toList()).replaceFirst("(.*), ", "$1 or ");
+		}
+		if (wrapper == Duration.class) {
+			return "Use a duration such as '30s' or '5m'";
 		}
 		if (wrapper == Boolean.class) {
 			return "Use 'true' or 'false'";

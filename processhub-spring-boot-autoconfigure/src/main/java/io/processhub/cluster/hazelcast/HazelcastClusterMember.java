@@ -11,6 +11,8 @@ import java.util.logging.Level;
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
+import com.hazelcast.config.PartitionGroupConfig;
+import com.hazelcast.config.PartitionGroupConfig.MemberGroupType;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.apache.commons.logging.Log;
@@ -92,6 +94,31 @@ public final class HazelcastClusterMember {
 		finally {
 			config.getListenerConfigs().remove(listener);
 		}
+	}
+
+	/**
+	 * Have the backups of a member kept in other zones.
+	 * @param config the configuration of the member
+	 * @param zone its zone, or {@code null} for what its discovery finds out
+	 */
+	public static void spreadOverZones(Config config, @Nullable String zone) {
+		if (zone != null) {
+			config.getMemberAttributeConfig().setAttribute(MemberZones.ZONE, zone);
+		}
+		config.addListenerConfig(new ListenerConfig(new MemberZones()));
+	}
+
+	/**
+	 * Return whether the backups of a member may be kept by zones.
+	 * @param instance the member
+	 * @return {@code false} if each member is a partition group of its own
+	 */
+	public static boolean hasGroups(HazelcastInstance instance) {
+		PartitionGroupConfig groups = instance.getConfig().getPartitionGroupConfig();
+		return (groups.isEnabled() && groups.getGroupType() != MemberGroupType.PER_MEMBER) || instance.getConfig()
+			.getListenerConfigs()
+			.stream()
+			.anyMatch((listener) -> listener.getImplementation() instanceof MemberZones);
 	}
 
 	/**

@@ -5,8 +5,10 @@
 
 package io.processhub.cluster.hazelcast;
 
+import com.hazelcast.internal.partition.impl.PartitionStateManagerImpl;
 import com.hazelcast.spi.merge.DiscardMergePolicy;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -27,6 +29,7 @@ public final class HazelcastClusterRuntimeHints implements RuntimeHintsRegistrar
 				SlotProcessor.Backup.class, SlotQuestion.class, SlotMergePolicy.class, DiscardMergePolicy.class }) {
 			hints.reflection().registerType(type, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
 		}
+		hints.reflection().registerType(PartitionStateManagerImpl.class, MemberCategory.ACCESS_DECLARED_FIELDS);
 		// An exception of an operation goes back to the member that asked for it
 		hints.reflection().registerJavaSerialization(WireException.class);
 	}

@@ -173,6 +173,11 @@ final class InstanceMembership implements Membership {
 	}
 
 	@Override
+	public @Nullable String zone() {
+		return MemberZones.of(this.cluster.getLocalMember());
+	}
+
+	@Override
 	public Duration heartbeatInterval() {
 		return time(ClusterProperty.HEARTBEAT_INTERVAL_SECONDS);
 	}

@@ -116,7 +116,8 @@ public final class ManualMoves {
 			throw refusal(id, "It is FAILED, and runs nowhere. Start it again");
 		}
 		if (cluster.target(process.spec(), target::equals) == null) {
-			throw refusal(id, "It may not run on node %s, or the node does not know its type".formatted(target.name()));
+			throw refusal(id,
+					"It may not run on node %s, or the node lacks its type or its labels".formatted(target.name()));
 		}
 		if (this.unopened.isRefusedBy(target, id)) {
 			throw refusal(id, "Node %s cannot read its state".formatted(target.name()));

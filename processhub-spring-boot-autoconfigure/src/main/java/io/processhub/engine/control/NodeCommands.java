@@ -28,6 +28,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.engine.view.Nodes;
+import io.processhub.time.Durations;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -71,6 +72,12 @@ public final class NodeCommands {
 
 	private final Duration rebalanceTimeout;
 
+	/**
+	 * How often this node has begun to take processes: a deadline holds until the next
+	 * time.
+	 */
+	private int drains;
+
 	public NodeCommands(HubContext context, Nodes nodes, Requests requests, DirectoryReports reports, Mover mover,
 			BusyIds busy, Reconciler reconciler, ReconcileTrigger trigger, Duration rebalanceTimeout) {
 		this.context = context;
@@ -87,11 +94,13 @@ public final class NodeCommands {
 	/**
 	 * Move all processes from a node, and let it take none.
 	 * @param node the id or the name of the node, or {@code null} for this one
+	 * @param deadline after how long processes move although they want to stay, or
+	 * {@code null} for never
 	 * @return completes when none is left there; fails if the node takes processes again
 	 * before
 	 */
-	public CompletionStage<Void> drain(@Nullable String node) {
-		return ask(find(node), Wish.DRAIN);
+	public CompletionStage<Void> drain(@Nullable String node, @Nullable Duration deadline) {
+		return ask(find(node), Wish.DRAIN, deadline);
 	}
 
 	/**
@@ -100,7 +109,7 @@ public final class NodeCommands {
 	 * @return completes when all other nodes know it
 	 */
 	public CompletionStage<Void> undrain(@Nullable String node) {
-		return ask(find(node), Wish.UNDRAIN);
+		return ask(find(node), Wish.UNDRAIN, null);
 	}
 
 	/**
@@ -138,24 +147,28 @@ public final class NodeCommands {
 				.formatted(this.context.hubId(), node, current.stream().map(HubNode::name).toList())));
 	}
 
-	private CompletionStage<Void> ask(HubNode node, Wish wish) {
+	private CompletionStage<Void> ask(HubNode node, Wish wish, @Nullable Duration deadline) {
 		Cluster cluster = this.nodes.cluster();
 		if (cluster.isHere(node)) {
-			return fulfil(wish).thenCompose((progress) -> proceed(node, progress));
+			return fulfil(wish, deadline).thenCompose((progress) -> proceed(node, progress));
 		}
 		String member = cluster.member(node.id());
 		if (member == null) {
 			return (wish != Wish.UNDRAIN) ? CompletableFuture.completedStage(null) : CompletableFuture
 				.failedStage(unavailable("Node %s of hub '%s' has left".formatted(node.name(), this.context.hubId())));
 		}
-		return this.requests.ask(member, MessageKind.DRAIN, 16, TIMEOUT, (writer) -> writer.writeByte(wish.ordinal()))
-			.thenCompose((answer) -> proceed(node, answer.readEnum(Progress.values())));
+		return this.requests.ask(member, MessageKind.DRAIN, 16, TIMEOUT, (writer) -> {
+			writer.writeByte(wish.ordinal());
+			if (deadline != null) {
+				writer.writeLong(Durations.bounded(deadline).toMillis());
+			}
+		}).thenCompose((answer) -> proceed(node, answer.readEnum(Progress.values())));
 	}
 
 	private CompletionStage<Void> proceed(HubNode node, Progress progress) {
 		return switch (progress) {
 			case DONE -> CompletableFuture.completedStage(null);
-			case MOVING -> this.context.after(INTERVAL, () -> ask(node, Wish.GO_ON));
+			case MOVING -> this.context.after(INTERVAL, () -> ask(node, Wish.GO_ON, null));
 			case GIVEN_UP -> CompletableFuture.failedStage(unavailable(
 					("Node %s of hub '%s' takes processes again: no other node does, or the hub has stopped there, or "
 							+ "'undrain' was called")
@@ -173,18 +186,51 @@ public final class NodeCommands {
 	 * @return writes how far it is
 	 */
 	public CompletionStage<Consumer<WireWriter>> requested(WireReader request) {
-		return fulfil(request.readEnum(Wish.values()))
+		Wish wish = request.readEnum(Wish.values());
+		return fulfil(wish, (request.remaining() > 0) ? Duration.ofMillis(request.readLong()) : null)
 			.thenApply((progress) -> (writer) -> writer.writeByte(progress.ordinal()));
 	}
 
-	private CompletionStage<Progress> fulfil(Wish wish) {
+	private CompletionStage<Progress> fulfil(Wish wish, @Nullable Duration deadline) {
 		return switch (wish) {
-			case DRAIN -> this.nodes.drain()
-				.thenCompose((announced) -> this.reports.flush())
+			case DRAIN -> drainHere(deadline).thenCompose((announced) -> this.reports.flush())
 				.thenCompose((flushed) -> continueHere());
 			case GO_ON -> continueHere();
 			case UNDRAIN -> undrain();
 		};
+	}
+
+	private CompletionStage<?> drainHere(@Nullable Duration deadline) {
+		CompletionStage<?> announced = this.nodes.drain();
+		if (deadline != null) {
+			int drain = drains();
+			this.context.later(Durations.bounded(deadline), () -> hurry(drain));
+		}
+		return announced;
+	}
+
+	private synchronized int drains() {
+		return this.drains;
+	}
+
+	private void hurry(int drain) {
+		boolean drained = this.nodes.isDrained();
+		synchronized (this) {
+			if (drained && drain == this.drains) {
+				this.mover.overdue(true);
+			}
+		}
+		this.trigger.wake();
+	}
+
+	/**
+	 * Forget the deadline of a drain when this node takes processes again.
+	 */
+	public synchronized void clusterChanged(Cluster before, Cluster after) {
+		if (after.takesHere() && !before.takesHere()) {
+			this.drains++;
+			this.mover.overdue(false);
+		}
 	}
 
 	/**

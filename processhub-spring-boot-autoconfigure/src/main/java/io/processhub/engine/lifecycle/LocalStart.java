@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-import io.processhub.ProcessError.Reason;
 import io.processhub.ProcessError;
+import io.processhub.ProcessError.Reason;
 import io.processhub.ProcessState;
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
@@ -36,6 +36,7 @@ import io.processhub.engine.saving.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.hook.StartCause;
 import io.processhub.process.ProcessStart;
@@ -138,15 +139,20 @@ public final class LocalStart {
 
 	private CompletionStage<Map<String, StartOutcome>> claim(StartOrder order, long deadline) {
 		String local = this.context.node().id();
-		Map<String, StartOutcome> unknown = new HashMap<>();
+		Cluster cluster = this.nodes.cluster();
+		Map<String, StartOutcome> refused = new HashMap<>();
 		List<SlotOperation> claims = new ArrayList<>(order.size());
 		for (StoredSpec spec : order.specs()) {
-			if (this.context.types().get(spec.type()) != null) {
+			if (!cluster.fitsHere(spec)) {
+				// The sender does not know the labels of this node, or of the type
+				refused.put(spec.id(), new Failed(this.startErrors.unlabelled(spec, cluster)));
+			}
+			else if (this.context.types().get(spec.type()) != null) {
 				remind(claims, spec.id());
 				claims.add(new SlotOperation.Claim(spec, local, order.token()));
 			}
 			else {
-				unknown.put(spec.id(),
+				refused.put(spec.id(),
 						new Failed(new ProcessError(spec.id(), this.context.node().name(), Reason.UNKNOWN_TYPE,
 								"Node %s has no process type '%s'".formatted(this.context.node(), spec.type()))));
 			}
@@ -165,7 +171,7 @@ public final class LocalStart {
 			.exceptionally((failure) -> this.startErrors.fail(order.specs(), Reason.UNAVAILABLE,
 					"The directory did not answer: " + FailureCode.unwrap(failure).getMessage()))
 			.thenApply((outcomes) -> {
-				outcomes.putAll(unknown);
+				outcomes.putAll(refused);
 				return outcomes;
 			});
 	}

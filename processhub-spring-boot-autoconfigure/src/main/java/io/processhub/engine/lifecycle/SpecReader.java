@@ -27,6 +27,7 @@ import io.processhub.MessageSerializationException;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.UnknownProcessTypeException;
+import io.processhub.directory.Labels;
 import io.processhub.directory.OuterBlanks;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.StoredSpec;
@@ -166,6 +167,12 @@ public final class SpecReader {
 
 	private void checkTexts(ProcessSpec spec, Map<String, String> metadata) {
 		checkMetadata(spec.id(), spec.tag(), merged(spec, metadata));
+		for (String label : spec.labels()) {
+			if (!Labels.isValid(label)) {
+				throw invalid(spec.id(),
+						"The label '%s' of process '%s' is not valid. %s".formatted(label, spec.id(), Labels.FORM));
+			}
+		}
 		Duration timeout = spec.shutdownTimeout();
 		if (timeout != null && timeout.isNegative()) {
 			throw invalid(spec.id(), "The shutdown timeout of process '%s' must not be negative".formatted(spec.id()));
@@ -185,7 +192,8 @@ public final class SpecReader {
 		Map<String, String> pairs = merged(spec, metadata);
 		return new StoredSpec(spec.id(), type.name(), argument,
 				(spec.restart() != null) ? spec.restart() : type.restart(), Durations.bounded(timeout).toMillis(),
-				(spec.tag() != null) ? spec.tag() : type.tag(), pairs, mapping.nodes(spec.id()));
+				(spec.tag() != null) ? spec.tag() : type.tag(), pairs,
+				StoredSpec.places(mapping.nodes(spec.id()), spec.labels()));
 	}
 
 	private byte[] argument(ProcessSpec spec, ProcessType type, Object argument) {
@@ -275,7 +283,7 @@ public final class SpecReader {
 	public boolean runsAlike(StoredSpec one, StoredSpec other) {
 		return one.type().equals(other.type()) && one.restart() == other.restart()
 				&& one.shutdownTimeout() == other.shutdownTimeout() && Objects.equals(one.tag(), other.tag())
-				&& one.nodes().equals(other.nodes())
+				&& one.places().equals(other.places())
 				&& (Arrays.equals(one.argument(), other.argument()) || Objects.equals(argument(one), argument(other)));
 	}
 

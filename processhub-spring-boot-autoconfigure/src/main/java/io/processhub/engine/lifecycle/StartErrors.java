@@ -13,9 +13,10 @@ import java.util.concurrent.TimeoutException;
 
 import io.processhub.HubNode;
 import io.processhub.HubPartitionedException;
-import io.processhub.ProcessError.Reason;
 import io.processhub.ProcessError;
+import io.processhub.ProcessError.Reason;
 import io.processhub.UnknownProcessTypeException;
+import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.lifecycle.StartOutcome.Failed;
@@ -79,6 +80,12 @@ public final class StartErrors {
 				("Process '%s' of hub '%s' must run on node %s, which is not in the cluster. Choose one of %s, or "
 						+ "start that node first")
 					.formatted(spec.id(), this.context.hubId(), String.join(", ", spec.nodes()), names));
+	}
+
+	ProcessError unlabelled(StoredSpec spec, Cluster cluster) {
+		return new ProcessError(spec.id(), null, Reason.NODE_ABSENT,
+				"Process '%s' of hub '%s' needs %s, and there is none that takes it. Set 'processhub.cluster.labels' on a node"
+					.formatted(spec.id(), this.context.hubId(), Labels.describe(cluster.labels(spec))));
 	}
 
 	/**

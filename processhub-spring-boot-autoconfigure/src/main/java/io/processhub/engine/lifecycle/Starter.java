@@ -48,6 +48,11 @@ public final class Starter {
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
+	/**
+	 * How long before its timeout a start says which labels it has waited for.
+	 */
+	private static final Duration LAST_ATTEMPT = Duration.ofMillis(200);
+
 	private final HubContext context;
 
 	private final Nodes nodes;
@@ -92,6 +97,9 @@ public final class Starter {
 			if (target == null && cluster.isAbsent(spec)) {
 				outcomes.put(spec.id(), new Failed(this.startErrors.absent(spec, cluster)));
 			}
+			else if (target == null && cluster.lacks(cluster.labels(spec)) && !mayWait(order, deadline)) {
+				outcomes.put(spec.id(), new Failed(this.startErrors.unlabelled(spec, cluster)));
+			}
 			else if (target == null) {
 				homeless.add(spec);
 			}
@@ -118,6 +126,14 @@ public final class Starter {
 		});
 		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
 			.thenCompose((all) -> retryUnavailable(order, outcomes, deadline));
+	}
+
+	/**
+	 * Return whether a start waits for a node with its labels. What is to run for good is
+	 * tried again anyway, and must not hold up the start of the application.
+	 */
+	private boolean mayWait(StartOrder order, long deadline) {
+		return !order.forGood() && TimeLimit.left(this.context, deadline).compareTo(LAST_ATTEMPT) > 0;
 	}
 
 	/**

@@ -18,8 +18,8 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
 
 /**
- * Lets replicas continue as the first instances of their processes when those were given
- * up.
+ * Lets processes continue on other nodes without a move: replicas as the first instances
+ * when those were given up, and processes that now ask for labels which this node lacks.
  *
  * @since 0.1.0
  */
@@ -55,9 +55,18 @@ public final class Successors {
 	 * do not take the replicas for removed ones.
 	 */
 	public void continueOn(String node, List<ProcessRecord> successors) {
-		String member = this.nodes.cluster().member(node);
 		logger.info("%d processes of hub '%s' that were given up continue on %s".formatted(successors.size(),
 				this.context.hubId(), this.nodes.node(node)));
+		runOn(node, successors);
+	}
+
+	/**
+	 * Have a node run processes that the directory has assigned to it, and tell the
+	 * others. If it is not there, they wait to be taken over.
+	 * @return completes when the others are being told
+	 */
+	public CompletionStage<Void> runOn(String node, List<ProcessRecord> successors) {
+		String member = this.nodes.cluster().member(node);
 		CompletionStage<?> told = CompletableFuture.completedStage(null);
 		if (node.equals(this.context.node().id())) {
 			told = this.activator.activate(successors);
@@ -68,7 +77,7 @@ public final class Successors {
 		else {
 			this.trigger.sweep();
 		}
-		told.exceptionally((failure) -> null)
+		return told.exceptionally((failure) -> null)
 			.thenCompose((answer) -> this.synchronizer.learn(successors.stream().map(ProcessRecord::process).toList()))
 			.thenAccept((current) -> this.synchronizer
 				.publish(current.stream().map((record) -> RegistryChange.of(record.stripped())).toList()));

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
@@ -37,12 +40,24 @@ final class DeferredMoves {
 
 	private final ProcessSupervisor supervisor;
 
-	private final Map<String, Long> unwilling = new ConcurrentHashMap<>();
+	private final ReconcileTrigger trigger;
+
+	private final @Nullable Duration maxDelay;
+
+	private final Map<String, Refusals> unwilling = new ConcurrentHashMap<>();
+
+	/**
+	 * Whether this node is drained, and the time for that is over.
+	 */
+	private volatile boolean overdue;
 
 	private final Map<String, Long> givenUp = new ConcurrentHashMap<>();
 
-	DeferredMoves(HubContext context, ProcessSupervisor supervisor) {
+	DeferredMoves(HubContext context, ProcessSupervisor supervisor, ReconcileTrigger trigger,
+			@Nullable Duration maxDelay) {
 		this.context = context;
+		this.trigger = trigger;
+		this.maxDelay = maxDelay;
 		this.supervisor = supervisor;
 	}
 
@@ -51,30 +66,65 @@ final class DeferredMoves {
 	 * @return completes with those that may not
 	 */
 	CompletionStage<Set<String>> ask(List<String> ids) {
-		return this.supervisor.unwilling(ids, LIMIT).thenApply((unwilling) -> {
-			ids.forEach(this.unwilling::remove);
-			note(unwilling, this.unwilling);
+		List<String> asked = ids.stream().filter((id) -> !isOverdue(id)).toList();
+		return this.supervisor.unwilling(asked, LIMIT).thenApply((unwilling) -> {
+			long now = this.context.now();
+			long earliest = now;
+			for (String id : ids) {
+				Refusals before = recentRefusals(id);
+				if (unwilling.contains(id)) {
+					long first = (before != null) ? before.first() : now;
+					earliest = (first - earliest < 0) ? first : earliest;
+					this.unwilling.put(id, new Refusals(first, now));
+				}
+				else {
+					this.unwilling.remove(id);
+				}
+			}
+			if (this.maxDelay != null && !unwilling.isEmpty()) {
+				Duration left = this.maxDelay.minusNanos(now - earliest);
+				this.context.later((left.compareTo(BACKOFF) < 0) ? left : BACKOFF, this.trigger::wake);
+			}
 			return unwilling;
 		});
+	}
+
+	/**
+	 * Say whether all processes have to move without being asked.
+	 */
+	void overdue(boolean overdue) {
+		this.overdue = overdue;
+	}
+
+	private boolean isOverdue(String id) {
+		Refusals refusals = recentRefusals(id);
+		return this.overdue || (this.maxDelay != null && refusals != null
+				&& Duration.ofNanos(this.context.now() - refusals.first()).compareTo(this.maxDelay) >= 0);
+	}
+
+	/**
+	 * Return the refusals of a process, unless they were those of a move that is not
+	 * wanted any more: then it has not been asked for a while.
+	 */
+	private @Nullable Refusals recentRefusals(String id) {
+		Refusals refusals = this.unwilling.isEmpty() ? null : this.unwilling.get(id);
+		return (refusals != null && this.context.now() - refusals.last() < 3 * BACKOFF.toNanos()) ? refusals : null;
 	}
 
 	/**
 	 * Note that the moves of processes were given up.
 	 */
 	void giveUp(Collection<String> ids) {
-		note(ids, this.givenUp);
-	}
-
-	private void note(Collection<String> ids, Map<String, Long> since) {
 		long now = this.context.now();
-		ids.forEach((id) -> since.put(id, now));
+		ids.forEach((id) -> this.givenUp.put(id, now));
 	}
 
 	/**
-	 * Return whether a process did not want to move a moment ago.
+	 * Return whether a process did not want to move a moment ago, and may still stay.
 	 */
 	boolean isUnwilling(String id) {
-		return isRecent(this.unwilling, id);
+		Refusals refusals = recentRefusals(id);
+		return refusals != null && isRecent(refusals.last()) && !isOverdue(id);
 	}
 
 	/**
@@ -88,7 +138,8 @@ final class DeferredMoves {
 	 * Return whether the move of a process was given up a moment ago.
 	 */
 	boolean isTriedAlready(String id) {
-		return isRecent(this.givenUp, id);
+		Long time = this.givenUp.isEmpty() ? null : this.givenUp.get(id);
+		return time != null && isRecent(time);
 	}
 
 	/**
@@ -98,9 +149,8 @@ final class DeferredMoves {
 		return this.givenUp.containsKey(id);
 	}
 
-	private boolean isRecent(Map<String, Long> since, String id) {
-		Long noted = since.isEmpty() ? null : since.get(id);
-		return noted != null && this.context.now() - noted < BACKOFF.toNanos();
+	private boolean isRecent(long time) {
+		return this.context.now() - time < BACKOFF.toNanos();
 	}
 
 	void retain(Collection<String> current) {
@@ -109,6 +159,16 @@ final class DeferredMoves {
 			this.unwilling.keySet().retainAll(here);
 			this.givenUp.keySet().retainAll(here);
 		}
+	}
+
+	/**
+	 * When a process refused one move.
+	 *
+	 * @param first the first time
+	 * @param last the last time
+	 */
+	private record Refusals(long first, long last) {
+
 	}
 
 }

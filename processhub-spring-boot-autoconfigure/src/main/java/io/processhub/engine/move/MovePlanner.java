@@ -5,6 +5,7 @@
 
 package io.processhub.engine.move;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
@@ -62,7 +65,8 @@ public final class MovePlanner {
 	private final DeferredMoves deferred;
 
 	public MovePlanner(HubContext context, Registry registry, Nodes nodes, BusyIds busy, ProcessSupervisor supervisor,
-			Replicas replicas, Loads loads, StoredProcesses stored, OutageCopies copies, ReconcileTrigger trigger) {
+			Replicas replicas, Loads loads, StoredProcesses stored, OutageCopies copies, ReconcileTrigger trigger,
+			@Nullable Duration maxDelay) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
@@ -73,7 +77,7 @@ public final class MovePlanner {
 		this.stored = stored;
 		this.copies = copies;
 		this.trigger = trigger;
-		this.deferred = new DeferredMoves(context, supervisor);
+		this.deferred = new DeferredMoves(context, supervisor, trigger, maxDelay);
 	}
 
 	DeferredMoves deferred() {

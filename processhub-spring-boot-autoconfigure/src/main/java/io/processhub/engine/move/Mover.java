@@ -105,6 +105,14 @@ public final class Mover {
 	}
 
 	/**
+	 * Say whether processes are still asked before they move.
+	 * @param overdue whether the time for that is over
+	 */
+	public void overdue(boolean overdue) {
+		this.planner.deferred().overdue(overdue);
+	}
+
+	/**
 	 * Return how many processes have moved from this node.
 	 */
 	public long moved() {

@@ -10,18 +10,24 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
+import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.lifecycle.Activator;
+import io.processhub.engine.lifecycle.Successors;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.ProcessSupervisor;
@@ -36,7 +42,16 @@ import io.processhub.wire.WireReader;
  */
 public final class SpecReplacer {
 
+	/**
+	 * The node of processes for which no node has the labels.
+	 */
+	private static final String NOWHERE = "nowhere";
+
 	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final Successors successors;
 
 	private final Registry registry;
 
@@ -55,9 +70,11 @@ public final class SpecReplacer {
 	private final Activator activator;
 
 	public SpecReplacer(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			BusyIds busy, ProcessSupervisor supervisor, SharedCopies copies, MoveRollback rollback,
-			Activator activator) {
+			BusyIds busy, ProcessSupervisor supervisor, SharedCopies copies, MoveRollback rollback, Activator activator,
+			Nodes nodes, Successors successors) {
 		this.context = context;
+		this.nodes = nodes;
+		this.successors = successors;
 		this.registry = registry;
 		this.directory = directory;
 		this.synchronizer = synchronizer;
@@ -109,14 +126,23 @@ public final class SpecReplacer {
 				// What still waits there is older than nothing
 				operations.add(new SlotOperation.Settle(id, epoch));
 			}
-			operations.add(new SlotOperation.Replace(spec, epoch, this.context.node().id(), token,
-					this.copies.handover(id, state)));
+			operations.add(new SlotOperation.Replace(spec, epoch, node(spec), token, this.copies.handover(id, state)));
 		});
 		MoveRollback.Suspension back = this.rollback.new Suspension(this.context.node(), token, (id) -> id);
 		return this.directory.change(operations)
 			.handle((answers, failure) -> (failure == null) ? continueHere(suspended, answers, back)
 					: back.settle(suspended).<List<String>>thenApply((settled) -> List.of()))
 			.thenCompose((stage) -> stage);
+	}
+
+	/**
+	 * Return where a process runs with its new spec: here, unless it asks for labels that
+	 * this node lacks.
+	 */
+	private String node(StoredSpec spec) {
+		Cluster cluster = this.nodes.cluster();
+		HubNode node = cluster.fitsHere(spec) ? this.context.node() : cluster.target(spec);
+		return (node != null) ? node.id() : NOWHERE;
 	}
 
 	/**
@@ -127,19 +153,27 @@ public final class SpecReplacer {
 			Map<String, DirectoryClient.Answer> answers, MoveRollback.Suspension back) {
 		List<ProcessRecord> replaced = new ArrayList<>();
 		List<RegistryChange> dropped = new ArrayList<>();
-		Map<String, Suspended> refused = new LinkedHashMap<>(suspended);
+		Map<String, Suspended> others = new LinkedHashMap<>(suspended);
 		answers.forEach((id, answer) -> {
 			ProcessRecord current = answer.outcome().present();
 			if (answer.done() && current != null) {
-				refused.remove(id);
 				replaced.add(current.withHandover(answer.outcome().handover()));
 				this.registry.replicas(id)
 					.forEach((replica) -> dropped.add(RegistryChange.removal(replica.id(), current.revision())));
 			}
 		});
 		this.synchronizer.announce(dropped);
-		return this.activator.activateChanged(replaced)
-			.thenCombine(back.settle(refused),
+		Map<String, List<ProcessRecord>> byNode = replaced.stream()
+			.collect(Collectors.groupingBy(ProcessRecord::node, LinkedHashMap::new, Collectors.toList()));
+		List<ProcessRecord> here = Objects.requireNonNullElse(byNode.remove(this.context.node().id()), List.of());
+		here.forEach((record) -> others.remove(record.id()));
+		CompletableFuture<?>[] elsewhere = byNode.entrySet()
+			.stream()
+			.map((each) -> this.successors.runOn(each.getKey(), each.getValue()).toCompletableFuture())
+			.toArray(CompletableFuture[]::new);
+		return this.activator.activateChanged(here)
+			.thenCombine(
+					back.settle(others).thenCombine(CompletableFuture.allOf(elsewhere), (settled, running) -> null),
 					(failures, settled) -> replaced.stream().map(ProcessRecord::id).toList());
 	}
 

@@ -130,7 +130,8 @@ public final class Loads {
 	 * acceptable.
 	 */
 	public boolean isStillRight(Cluster cluster, StoredSpec spec, HubNode node) {
-		return (this.strategy != null) ? cluster.view().targets().contains(node) : node.equals(cluster.target(spec));
+		return (this.strategy != null) ? cluster.view().targets().contains(node) && cluster.mayRun(node, spec)
+				: node.equals(cluster.target(spec));
 	}
 
 	/**
@@ -141,7 +142,7 @@ public final class Loads {
 			return node.equals(this.replicas.fate(cluster, here, rebalancing).destination());
 		}
 		boolean free = !rebalancing || this.registry.on(node.id(), here.process()) == null;
-		return free && cluster.view().targets().contains(node) && cluster.knows(node, here.spec());
+		return free && cluster.view().targets().contains(node) && cluster.mayRun(node, here.spec());
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import io.processhub.ProcessState;
 import io.processhub.RestartPolicy;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
+import io.processhub.engine.view.Cluster;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.state.StateForm;
 
@@ -71,7 +73,7 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 						(bytes) -> this.lookup.payloads().decode(spec.id(), "argument", bytes))
 				: null;
 		ProcessSpec complete = new ProcessSpec(spec.id(), spec.type(), argument, restart(), shutdownTimeout(),
-				spec.tag(), spec.metadata());
+				spec.tag(), spec.metadata(), Set.copyOf(spec.labels()));
 		return (type != null) ? asGiven(complete, type) : complete;
 	}
 
@@ -104,8 +106,9 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 
 	private ProcessInstance instance(ProcessRecord replica) {
 		HubNode node = this.lookup.nodes().node(replica.node());
-		boolean waiting = replica.state() == ProcessState.RUNNING && this.lookup.nodes().cluster().isWaiting(replica);
-		return new ProcessInstance(waiting ? new HubNode(node.id(), String.join(", ", replica.spec().nodes())) : node,
+		Cluster cluster = this.lookup.nodes().cluster();
+		boolean waiting = replica.state() == ProcessState.RUNNING && cluster.isWaiting(replica);
+		return new ProcessInstance(waiting ? new HubNode(node.id(), cluster.placeOf(replica.spec())) : node,
 				this.lookup.replicas().role(replica), replica.epoch(), waiting ? ProcessState.WAITING : replica.state(),
 				replica.restarts());
 	}

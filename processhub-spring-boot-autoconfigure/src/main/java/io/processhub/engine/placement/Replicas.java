@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.engine.view.Topology;
 import io.processhub.registry.Registry;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.RedundancyStrategy;
@@ -72,10 +75,11 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether every process may run on any node that has its type.
+	 * Return whether every process of this node may run on any other that has its type.
 	 */
 	public boolean areUnbound() {
-		return !this.distribution.isGuided() && this.unopened.areNone();
+		return !this.distribution.isGuided() && this.unopened.areNone()
+				&& this.nodes.cluster().topology().of(this.context.node()).labels().isEmpty();
 	}
 
 	/**
@@ -198,13 +202,28 @@ public final class Replicas {
 	 */
 	public boolean mayGo(Cluster cluster, ProcessRecord here, HubNode node) {
 		String id = here.process();
-		if (this.pins.contains(id) || !cluster.knows(node, here.spec()) || this.unopened.isRefusedBy(node, id)) {
+		if (this.pins.contains(id) || !cluster.mayRun(node, here.spec()) || this.unopened.isRefusedBy(node, id)) {
 			return false;
 		}
 		List<ProcessRecord> replicas = this.registry.replicas(id);
 		int turn = Math.floorMod(id.hashCode(), replicas.size() + 1);
 		int number = (turn == 0) ? 0 : replicas.get(turn - 1).number();
-		return here.number() == number && this.registry.on(node.id(), id) == null;
+		return here.number() == number && this.registry.on(node.id(), id) == null && keepsZones(cluster, here, node);
+	}
+
+	/**
+	 * Return whether the instances of a process are in no fewer zones after one has
+	 * moved.
+	 */
+	private boolean keepsZones(Cluster cluster, ProcessRecord here, HubNode node) {
+		Topology topology = cluster.topology();
+		Set<String> others = Stream
+			.concat(Stream.ofNullable(this.registry.get(here.process())),
+					this.registry.replicas(here.process()).stream())
+			.filter((other) -> other.number() != here.number())
+			.map((other) -> topology.zone(other.node()))
+			.collect(Collectors.toSet());
+		return !others.contains(topology.zone(node.id())) || others.contains(topology.zone(here.node()));
 	}
 
 	public ReplicaPlan plan(Cluster cluster, ProcessRecord first, boolean rebalancing) {
@@ -221,9 +240,8 @@ public final class Replicas {
 
 	private List<HubNode> targets(Cluster cluster, List<ProcessRecord> records, boolean rebalancing) {
 		ProcessRecord first = records.get(0);
-		List<HubNode> placed = cluster.targets(first.spec());
 		if (rebalancing || !(this.distribution.isSticky() || isPinned(cluster, first))) {
-			return placed;
+			return cluster.targets(first.spec(), List.of());
 		}
 		Set<HubNode> targets = new LinkedHashSet<>();
 		for (ProcessRecord record : records) {
@@ -233,8 +251,7 @@ public final class Replicas {
 				}
 			}
 		}
-		targets.addAll(placed);
-		return targets.stream().limit(cluster.replicas()).toList();
+		return cluster.targets(first.spec(), targets);
 	}
 
 	/**

@@ -24,12 +24,17 @@ public final class Protocol {
 	/**
 	 * The version that this node speaks.
 	 */
-	public static final int NEWEST = 3;
+	public static final int NEWEST = 4;
 
 	/**
 	 * The version from which nodes give each other notice of durable messages.
 	 */
 	public static final int DURABLE_MESSAGES = 3;
+
+	/**
+	 * The version from which nodes spread the instances of a process over zones.
+	 */
+	public static final int ZONES = 4;
 
 	private Protocol() {
 	}

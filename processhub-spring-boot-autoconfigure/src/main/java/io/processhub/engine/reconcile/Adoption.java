@@ -43,6 +43,8 @@ public final class Adoption {
 
 	private final Takeover takeover;
 
+	private final WaitingLog waiting;
+
 	public Adoption(HubContext context, Registry registry, Nodes nodes, Replicas replicas, Requests requests,
 			Clearance clearance, Takeover takeover) {
 		this.context = context;
@@ -52,10 +54,12 @@ public final class Adoption {
 		this.requests = requests;
 		this.clearance = clearance;
 		this.takeover = takeover;
+		this.waiting = new WaitingLog(context.hubId());
 	}
 
 	void adopt(Cluster cluster, Map<Integer, SlotReply> replies) {
 		Map<String, List<ProcessRecord>> byTarget = new HashMap<>();
+		List<ProcessRecord> homeless = new ArrayList<>();
 		for (SlotReply reply : replies.values()) {
 			for (ProcessRecord orphan : reply.records()) {
 				// One that was never seen may not have said yet who it is
@@ -65,8 +69,12 @@ public final class Adoption {
 				if (target != null) {
 					byTarget.computeIfAbsent(target, (node) -> new ArrayList<>()).add(orphan);
 				}
+				else if (gone && orphan.number() == 0) {
+					homeless.add(orphan);
+				}
 			}
 		}
+		this.waiting.update(cluster, homeless);
 		byTarget.forEach((target, orphans) -> {
 			String member = cluster.member(target);
 			if (target.equals(this.context.node().id())) {

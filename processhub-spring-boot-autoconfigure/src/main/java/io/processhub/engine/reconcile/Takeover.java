@@ -131,9 +131,10 @@ public final class Takeover {
 		// These need not wait until the directory has replaced the member that is gone
 		Map<String, ProcessRecord> ready = new LinkedHashMap<>();
 		Map<String, ProcessRecord> others = new LinkedHashMap<>();
+		Cluster cluster = this.nodes.cluster();
 		for (ProcessRecord record : records) {
 			if (record.state() != ProcessState.FAILED && this.context.types().get(record.spec().type()) != null
-					&& this.busy.tryMark(record.id())) {
+					&& cluster.fitsHere(record.spec()) && this.busy.tryMark(record.id())) {
 				(this.directory.isReady(record.id()) ? ready : others).put(record.id(), record);
 			}
 		}

@@ -219,7 +219,7 @@ public final class CallTable {
 				this.pending.remove(correlation);
 			}
 			else if (now - call.deadline() > 0) {
-				call.fail(this.errors.timedOut(call.processId()));
+				call.fail(this.errors.timedOut(call.processId(), call.creation()));
 			}
 		});
 		this.settledBelow = oldest[0];

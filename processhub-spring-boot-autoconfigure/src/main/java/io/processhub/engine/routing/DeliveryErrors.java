@@ -5,16 +5,21 @@
 
 package io.processhub.engine.routing;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.CallTimeoutException;
 import io.processhub.MailboxFullException;
 import io.processhub.ProcessHubException;
+import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
+import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.placement.UnopenedStates;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 
@@ -41,11 +46,30 @@ public final class DeliveryErrors {
 	}
 
 	public ProcessHubException timedOut(String id) {
+		return timedOut(id, null);
+	}
+
+	/**
+	 * Return the error of a message whose time is over.
+	 * @param creation what the message starts, or {@code null} if only a process type may
+	 * say so
+	 */
+	ProcessHubException timedOut(String id, @Nullable ProcessSpec creation) {
 		ProcessRecord record = this.registry.get(id);
-		if (record != null && this.nodes.cluster().isWaiting(record)) {
+		Cluster cluster = this.nodes.cluster();
+		ProcessSpec started = (creation != null) ? creation : this.context.onDemand(id);
+		List<String> labels = (record != null) ? cluster.labels(record.spec())
+				: (started != null) ? cluster.topology().labels(started.type(), started.labels()) : List.of();
+		boolean waiting = record != null && cluster.isWaiting(record);
+		if ((waiting || record == null) && cluster.lacks(labels)) {
+			return new ProcessUnavailableException(this.context.hubId(), id,
+					"Process '%s' in hub '%s' waits for %s. Start such a node".formatted(id, this.context.hubId(),
+							Labels.describe(labels)));
+		}
+		if (record != null && waiting) {
 			return new ProcessUnavailableException(this.context.hubId(), id,
 					"Process '%s' in hub '%s' waits for node %s, which is not in the cluster. Start that node"
-						.formatted(id, this.context.hubId(), String.join(", ", record.spec().nodes())));
+						.formatted(id, this.context.hubId(), cluster.placeOf(record.spec())));
 		}
 		return new CallTimeoutException(this.context.hubId(), id,
 				"Process '%s' in hub '%s' did not answer in time".formatted(id, this.context.hubId()));

@@ -200,7 +200,7 @@ public final class Router {
 			return Attempt.DONE;
 		}
 		if (this.context.now() - parcel.deadline() > 0) {
-			parcel.fail(this.errors.timedOut(parcel.processId()));
+			parcel.fail(this.errors.timedOut(parcel.processId(), parcel.creation()));
 			return Attempt.DONE;
 		}
 		if (!this.nodes.cluster().quorum()) {

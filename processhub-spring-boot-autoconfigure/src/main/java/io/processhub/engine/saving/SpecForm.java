@@ -46,9 +46,10 @@ final class SpecForm {
 
 	byte[] write(StoredSpec spec) {
 		byte[] argument = spec.argument();
-		return codec()
-			.write(new Json(spec.type(), (argument != null) ? new String(argument, StandardCharsets.UTF_8) : null,
-					spec.restart(), spec.shutdownTimeout(), spec.tag(), spec.metadata(), spec.nodes()), Json.class);
+		return codec().write(
+				new Json(spec.type(), (argument != null) ? new String(argument, StandardCharsets.UTF_8) : null,
+						spec.restart(), spec.shutdownTimeout(), spec.tag(), spec.metadata(), spec.places()),
+				Json.class);
 	}
 
 	StoredSpec read(String id, byte[] json) {
@@ -63,6 +64,7 @@ final class SpecForm {
 	 * A spec as it is stored.
 	 *
 	 * @param argument JSON as text, so that numbers stay as they are
+	 * @param nodes the {@linkplain StoredSpec#places() places}
 	 */
 	record Json(String type, @Nullable String argument, RestartPolicy restart, long shutdownTimeout,
 			@Nullable String tag, @Nullable Map<String, String> metadata, @Nullable List<String> nodes) {

@@ -25,6 +25,7 @@ public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 		this.record.writeTo(writer);
 		this.history.writeTo(writer);
 		writer.writeInt(this.record.protocol()).writeBoolean(this.record.drained());
+		this.record.traits().writeTo(writer);
 	}
 
 	public static Announcement readFrom(WireReader reader) {
@@ -33,7 +34,7 @@ public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 		// Nodes of the first release end here
 		int protocol = (reader.remaining() > 0) ? reader.readInt() : 0;
 		return new Announcement((protocol < Protocol.OLDEST) ? record.foreign()
-				: record.speaking(protocol).withDrained(reader.readBoolean()), history);
+				: record.speaking(protocol, reader.readBoolean(), NodeTraits.readFrom(reader)), history);
 	}
 
 	/**

@@ -5,18 +5,22 @@
 
 package io.processhub.engine.view;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
+import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.strategy.DistributionStrategy.Placement;
 import io.processhub.strategy.HubView;
 
@@ -33,19 +37,20 @@ import io.processhub.strategy.HubView;
  * the hub
  * @param silent the number of nodes that are still members but have not been heard from
  * lately, so that they do not count towards the quorum
- * @param types the process types that each target knows, by node id; empty if all know
- * the same
+ * @param types the process types that each target may run, by node id; empty if all may
+ * run the same as this one knows
  * @param protocol the highest protocol version that all nodes speak
  * @param agreement the settings that are known to be the same on all nodes
+ * @param topology the zones and labels of the nodes
  * @since 0.1.0
  */
 public record Cluster(HubView view, Placement placement, int replicas, boolean quorum, Map<String, String> members,
 		Map<String, HubNode> foreign, boolean complete, int silent, Map<String, Set<String>> types, int protocol,
-		Agreement agreement) {
+		Agreement agreement, Topology topology) {
 
 	Cluster with(boolean quorum, int silent) {
 		return new Cluster(this.view, this.placement, this.replicas, quorum, this.members, this.foreign, this.complete,
-				silent, this.types, this.protocol, this.agreement);
+				silent, this.types, this.protocol, this.agreement, this.topology);
 	}
 
 	/**
@@ -55,18 +60,17 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 */
 	public Cluster with(Placement placement) {
 		return new Cluster(this.view, placement, this.replicas, this.quorum, this.members, this.foreign, this.complete,
-				this.silent, this.types, this.protocol, this.agreement);
+				this.silent, this.types, this.protocol, this.agreement, this.topology);
 	}
 
 	/**
-	 * Return the node that a process belongs on: the first that knows its type, as not
-	 * all do while a new version is rolled out.
+	 * Return the node that a process belongs on: the first that may run it.
 	 * @param spec the process
 	 * @return the node, or {@code null} if no node can run it
 	 */
 	public @Nullable HubNode target(StoredSpec spec) {
-		for (HubNode node : candidates(spec)) {
-			if (knows(node, spec)) {
+		for (HubNode node : this.placement.nodes(spec.id(), spec.nodes(), wanted(spec))) {
+			if (mayRun(node, spec)) {
 				this.placement.placed(node);
 				return node;
 			}
@@ -75,40 +79,91 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return the nodes that the instances of a process belong on, of those that know its
-	 * type.
+	 * Return the nodes that the instances of a process belong on, of those that may run
+	 * it, in as many zones as possible.
 	 * @param spec the process
+	 * @param kept nodes that are to be among them
 	 * @return as many nodes as there are to be instances, or all there are if they are
 	 * fewer, the preferred first
 	 */
-	public List<HubNode> targets(StoredSpec spec) {
-		return candidates(spec).stream().filter((node) -> knows(node, spec)).limit(this.replicas).toList();
+	public List<HubNode> targets(StoredSpec spec, Collection<HubNode> kept) {
+		int all = this.view.targets().size();
+		if (this.topology.zones() == all || this.protocol < Protocol.ZONES) {
+			return Stream.concat(kept.stream(), candidates(spec, wanted(spec)).stream())
+				.distinct()
+				.limit(this.replicas)
+				.toList();
+		}
+		// To ask for all nodes takes long in a large cluster, and a few will mostly do
+		for (int wanted = wanted(spec);; wanted *= 4) {
+			List<HubNode> targets = this.topology.spread(kept, candidates(spec, wanted), this.replicas);
+			if (wanted >= all || this.topology.countZones(targets) >= Math.min(this.replicas, this.topology.zones())) {
+				return targets;
+			}
+		}
 	}
 
 	/**
 	 * Return the node that a process belongs on, of some.
 	 * @param spec the process
 	 * @param some which nodes may have it
-	 * @return the first of those that know its type, or {@code null} if there is none
+	 * @return the first of those that may run it, or {@code null} if there is none
 	 */
 	public @Nullable HubNode target(StoredSpec spec, Predicate<HubNode> some) {
-		return this.placement.nodes(spec.id(), spec.nodes(), this.view.targets().size())
-			.stream()
-			.filter((node) -> some.test(node) && knows(node, spec))
-			.findFirst()
-			.orElse(null);
-	}
-
-	private List<HubNode> candidates(StoredSpec spec) {
-		int wanted = this.types.isEmpty() ? this.replicas : this.types.size();
-		return this.placement.nodes(spec.id(), spec.nodes(), wanted);
+		return candidates(spec, this.view.targets().size()).stream().filter(some).findFirst().orElse(null);
 	}
 
 	/**
-	 * Return whether a node has the type of a process.
+	 * Return how many nodes to ask the placement for.
 	 */
-	public boolean knows(HubNode node, StoredSpec spec) {
-		return knows(node, spec.type());
+	private int wanted(StoredSpec spec) {
+		return (this.types.isEmpty() && spec.labels().isEmpty()) ? this.replicas
+				: Math.max(1, this.view.targets().size());
+	}
+
+	private List<HubNode> candidates(StoredSpec spec, int wanted) {
+		return this.placement.nodes(spec.id(), spec.nodes(), wanted)
+			.stream()
+			.filter((node) -> mayRun(node, spec))
+			.toList();
+	}
+
+	/**
+	 * Return whether a node has the type of a process, as not all do while a new version
+	 * is rolled out, and the labels that it asks for.
+	 */
+	public boolean mayRun(HubNode node, StoredSpec spec) {
+		return knows(node, spec.type()) && (spec.places().isEmpty() || this.topology.of(node).has(spec.labels()));
+	}
+
+	/**
+	 * Return whether this node has all labels that a process asks for.
+	 */
+	public boolean fitsHere(StoredSpec spec) {
+		return this.topology.of(this.view.local()).has(labels(spec));
+	}
+
+	/**
+	 * Return the labels that a process asks for, with those of its type.
+	 */
+	public List<String> labels(StoredSpec spec) {
+		return this.topology.labels(spec.type(), spec.labels());
+	}
+
+	/**
+	 * Return whether there are labels, and no node that takes processes has them all.
+	 */
+	public boolean lacks(List<String> labels) {
+		return !labels.isEmpty()
+				&& this.view.targets().stream().noneMatch((node) -> this.topology.of(node).has(labels));
+	}
+
+	/**
+	 * Return what a process that waits is waiting for.
+	 * @return the names of its nodes, or else words for a node with its labels
+	 */
+	public String placeOf(StoredSpec spec) {
+		return spec.nodes().isEmpty() ? Labels.describe(labels(spec)) : String.join(", ", spec.nodes());
 	}
 
 	public boolean knows(HubNode node, String type) {
@@ -140,7 +195,9 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 * @return whether it waits for one of them
 	 */
 	public boolean isWaiting(ProcessRecord record) {
-		return !record.spec().nodes().isEmpty() && member(record.node()) == null && target(record.spec()) == null;
+		StoredSpec spec = record.spec();
+		return member(record.node()) == null && (!spec.places().isEmpty() || !labels(spec).isEmpty())
+				&& target(spec) == null;
 	}
 
 	/**

@@ -21,23 +21,26 @@ import io.processhub.wire.WireWriter;
  * @param status its status
  * @param version grows with each change of the status, and from one hub to the next on
  * the same member
- * @param types the names of the process types that it knows
+ * @param types the names of the process types that it knows, and has the labels for
  * @param agreement its settings that should be the same on all nodes
  * @param protocol the newest protocol version that it speaks
  * @param drained whether it takes no processes because a user wants it, and stays
+ * @param traits its zone and its labels
  * @since 0.1.0
  */
 public record NodeRecord(HubNode node, Status status, long version, Set<String> types, Agreement agreement,
-		int protocol, boolean drained) {
+		int protocol, boolean drained, NodeTraits traits) {
 
 	private static final Status[] SENT = { Status.JOINING, Status.UP, Status.LEAVING, Status.DOWN };
 
 	NodeRecord with(Status status) {
-		return new NodeRecord(this.node, status, this.version + 1, this.types, this.agreement, this.protocol, false);
+		return new NodeRecord(this.node, status, this.version + 1, this.types, this.agreement, this.protocol, false,
+				this.traits);
 	}
 
 	NodeRecord withDrained(boolean drained) {
-		return new NodeRecord(this.node, this.status, this.version, this.types, this.agreement, this.protocol, drained);
+		return new NodeRecord(this.node, this.status, this.version, this.types, this.agreement, this.protocol, drained,
+				this.traits);
 	}
 
 	/**
@@ -46,7 +49,7 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	NodeRecord foreign() {
 		Status status = (this.status == Status.DOWN) ? Status.DOWN : Status.FOREIGN;
 		return new NodeRecord(this.node, status, this.version, Set.of(), new Agreement(Map.of()), Protocol.OLDEST,
-				false);
+				false, NodeTraits.NONE);
 	}
 
 	/**
@@ -71,14 +74,16 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 		this.agreement.writeTo(writer);
 	}
 
-	NodeRecord speaking(int protocol) {
-		return new NodeRecord(this.node, this.status, this.version, this.types, this.agreement, protocol, this.drained);
+	NodeRecord speaking(int protocol, boolean drained, NodeTraits traits) {
+		return new NodeRecord(this.node, this.status, this.version, this.types, this.agreement, protocol, drained,
+				traits);
 	}
 
 	public static NodeRecord readFrom(WireReader reader) {
 		HubNode node = new HubNode(WireFields.readName(reader), WireFields.readName(reader));
 		return new NodeRecord(node, reader.readEnum(SENT), reader.readLong(),
-				Set.copyOf(reader.readAll(WireReader::readString)), Agreement.readFrom(reader), Protocol.OLDEST, false);
+				Set.copyOf(reader.readAll(WireReader::readString)), Agreement.readFrom(reader), Protocol.OLDEST, false,
+				NodeTraits.NONE);
 	}
 
 	/**
@@ -90,7 +95,7 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	static NodeRecord readForeign(WireReader reader) {
 		HubNode node = new HubNode(WireFields.readName(reader), WireFields.readName(reader));
 		return new NodeRecord(node, reader.readEnum(SENT), reader.readLong(), Set.of(), new Agreement(Map.of()),
-				Protocol.OLDEST, false)
+				Protocol.OLDEST, false, NodeTraits.NONE)
 			.foreign();
 	}
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -31,6 +32,7 @@ import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
 import io.processhub.strategy.RedundancyStrategy;
+import io.processhub.supervisor.ProcessType;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -121,26 +123,33 @@ public final class Nodes {
 
 	private volatile Map<String, HubNode> nodesById;
 
-	public Nodes(HubContext context, Set<String> types, Membership membership, Agreement agreement,
+	public Nodes(HubContext context, NodeTraits traits, Membership membership, Agreement agreement,
 			DistributionStrategy distribution, RedundancyStrategy redundancy,
 			PartitionToleranceStrategy partitionTolerance, Requests requests, Listener listener) {
 		HubNode local = context.node();
 		this.hub = context.hubId();
 		this.membership = membership;
 		this.scheduler = context.scheduler();
-		this.views = new ViewCalculator(distribution, redundancy);
+		this.views = new ViewCalculator(distribution, redundancy, context.types());
 		this.requests = requests;
 		this.listener = listener;
 		this.quorum = new Quorum(partitionTolerance);
 		this.heartbeats = new Heartbeats(this.membership, requests);
 		this.demandsQuorum = partitionTolerance.demandsQuorum();
 		this.patience = membership.maxSilence().plus(membership.heartbeatInterval());
+		Set<String> types = context.types()
+			.values()
+			.stream()
+			.filter((type) -> traits.has(type.labels()))
+			.map(ProcessType::name)
+			.collect(Collectors.toUnmodifiableSet());
 		// News of a hub that ran on this member before must be older
-		this.self = new NodeRecord(local, Status.JOINING, context.now(), types, agreement, Protocol.NEWEST, false);
+		this.self = new NodeRecord(local, Status.JOINING, context.now(), types, agreement, Protocol.NEWEST, false,
+				traits);
 		HubView view = new HubView(0, local, List.of(local), List.of());
 		this.cluster = new Cluster(view, distribution.placement(view), 1, false,
 				Map.of(local.id(), this.membership.local()), Map.of(), false, 0, Map.of(), Protocol.OLDEST,
-				Agreement.NONE);
+				Agreement.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()));
 		this.nodesById = Map.of(local.id(), local);
 	}
 

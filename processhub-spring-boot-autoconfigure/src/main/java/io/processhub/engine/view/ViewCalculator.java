@@ -11,20 +11,24 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import io.processhub.HubNode;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.RedundancyStrategy;
+import io.processhub.supervisor.ProcessType;
 
 /**
  * Calculates the view of the hub from what its members have said.
  *
  * @param distribution decides which nodes processes run on
  * @param redundancy decides how many instances a process has
+ * @param localTypes the process types of this node, whether it may run them or not
  */
-record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redundancy) {
+record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redundancy,
+		Map<String, ProcessType> localTypes) {
 
 	/**
 	 * Return the cluster as it is now, without a quorum.
@@ -41,6 +45,8 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 		Map<String, HubNode> foreign = new HashMap<>();
 		Map<String, Set<String>> types = new HashMap<>();
 		Set<Set<String>> kinds = new HashSet<>();
+		kinds.add(this.localTypes.keySet());
+		Map<String, NodeTraits> traits = new HashMap<>();
 		int protocol = Protocol.NEWEST;
 		Agreement common = self.agreement();
 		for (Map.Entry<String, NodeRecord> member : records.entrySet()) {
@@ -51,6 +57,7 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 				continue;
 			}
 			nodes.add(record.node());
+			traits.put(record.node().id(), record.traits());
 			// One that leaves may have processes that the others cannot run
 			kinds.add(record.types());
 			protocol = Math.min(protocol, record.protocol());
@@ -70,11 +77,12 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 		HubView last = before.view();
 		if (nodes.equals(last.nodes()) && targets.equals(last.targets())) {
 			return new Cluster(last, before.placement(), before.replicas(), false, memberOf, foreign, complete, 0,
-					before.types(), protocol, common);
+					before.types(), protocol, common, before.topology());
 		}
 		HubView view = new HubView(last.version() + 1, self.node(), nodes, targets);
 		return new Cluster(view, this.distribution.placement(view), this.redundancy.replicas(view), false, memberOf,
-				foreign, complete, 0, (kinds.size() > 1) ? types : Map.of(), protocol, common);
+				foreign, complete, 0, (kinds.size() > 1) ? types : Map.of(), protocol, common,
+				new Topology(traits, targets, this.localTypes));
 	}
 
 }

@@ -195,6 +195,11 @@ abstract class EndpointWebContract {
 		assertThat(reason(post("/processhub/orders/drain", "{\"node\": \"nowhere\"}", 400))).contains("'nowhere'",
 				"node-1");
 		assertThat(reason(post("/processhub/orders/drain", "{\"id\": \"a\"}", 400))).contains("Only 'move'");
+		assertThat(reason(post("/processhub/orders/drain", "{\"deadline\": \"soon\"}", 400))).contains("'30s'");
+		assertThat(reason(post("/processhub/orders/drain", "{\"deadline\": \"-1s\"}", 400))).contains("negative");
+		assertThat(reason(post("/processhub/orders/undrain", "{\"deadline\": \"1s\"}", 400))).contains("Only 'drain'");
+		post("/processhub/orders/drain", "{\"deadline\": \"20s\"}", 204);
+		assertThat(takesProcesses()).containsExactly(false, true);
 		assertThat(reason(exchange("POST", "/processhub/orders/drain?node=node-2", null, 400)))
 			.contains("application/json");
 		assertThat(reason(post("/processhub/orders/rebalance", "{\"node\": \"node-2\"}", 400))).contains("all nodes");

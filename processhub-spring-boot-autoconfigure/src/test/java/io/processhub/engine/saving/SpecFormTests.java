@@ -42,6 +42,15 @@ class SpecFormTests {
 	}
 
 	@Test
+	void labelsAreStoredWithTheNodes() {
+		String json = FIRST.replace("\"b\"", "\"@label:gpu\",\"@label:region=eu\"");
+		StoredSpec spec = this.form.read("pump-1", json.getBytes(StandardCharsets.UTF_8));
+		assertThat(spec.nodes()).containsExactly("a");
+		assertThat(spec.labels()).containsExactly("gpu", "region=eu");
+		assertThat(new String(this.form.write(spec), StandardCharsets.UTF_8).strip()).isEqualTo(json);
+	}
+
+	@Test
 	void specMayBeShort() {
 		StoredSpec spec = new StoredSpec("pump-1", "pump", null, RestartPolicy.PERMANENT, 0, null, Map.of());
 		assertThat(this.form.read("pump-1", this.form.write(spec))).isEqualTo(spec);

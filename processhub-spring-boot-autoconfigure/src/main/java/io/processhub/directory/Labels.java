@@ -1,0 +1,66 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.directory;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The labels that a process asks of its node. Each is written as {@code name=value}, or
+ * as a name alone, which any value but {@code false} fulfils.
+ *
+ * @since 0.1.0
+ */
+public final class Labels {
+
+	/**
+	 * How a label is written, for messages.
+	 */
+	public static final String FORM = "Write 'name' or 'name=value', each with up to 63 letters, digits, '-', '_', '.' or '/'";
+
+	private static final String WORD = "[\\p{L}\\p{N}._/-]{1,63}";
+
+	private static final Pattern LABEL = Pattern.compile(WORD + "(=" + WORD + ")?");
+
+	private Labels() {
+	}
+
+	public static boolean isValid(String label) {
+		return LABEL.matcher(label).matches();
+	}
+
+	/**
+	 * Return whether a node has all labels that are asked for.
+	 * @param wanted what is asked for
+	 * @param present the labels of the node, by name
+	 * @return whether it has
+	 */
+	public static boolean areAmong(Collection<String> wanted, Map<String, String> present) {
+		for (String label : wanted) {
+			int separator = label.indexOf('=');
+			String value = present.get((separator < 0) ? label : label.substring(0, separator));
+			if (value == null || ((separator < 0) ? value.equalsIgnoreCase("false")
+					: !value.equals(label.substring(separator + 1)))) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Return a node with some labels, in words.
+	 * @param labels the labels
+	 * @return a text such as "a node with the label 'gpu'"
+	 */
+	public static String describe(Collection<String> labels) {
+		return labels.stream()
+			.collect(Collectors.joining("', '",
+					(labels.size() == 1) ? "a node with the label '" : "a node with the labels '", "'"));
+	}
+
+}

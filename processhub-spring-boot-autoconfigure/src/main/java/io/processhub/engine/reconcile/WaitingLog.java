@@ -1,0 +1,52 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.reconcile;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.directory.Labels;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.view.Cluster;
+
+/**
+ * Says in the log which labels processes wait for, once for as long as they do.
+ */
+final class WaitingLog {
+
+	private static final Log logger = LogFactory.getLog(WaitingLog.class);
+
+	private final String hub;
+
+	private volatile Set<List<String>> said = Set.of();
+
+	WaitingLog(String hub) {
+		this.hub = hub;
+	}
+
+	/**
+	 * Look at the processes that no node takes over.
+	 * @param homeless all of them that this node looks after
+	 */
+	void update(Cluster cluster, List<ProcessRecord> homeless) {
+		Map<List<String>, List<ProcessRecord>> byLabels = homeless.stream()
+			.collect(Collectors.groupingBy((record) -> cluster.labels(record.spec())));
+		byLabels.keySet().removeIf((labels) -> !cluster.lacks(labels));
+		byLabels.forEach((labels, records) -> {
+			if (!this.said.contains(labels)) {
+				logger.warn("Processes of hub '%s' wait for %s, among them '%s'".formatted(this.hub,
+						Labels.describe(labels), records.get(0).id()));
+			}
+		});
+		this.said = Set.copyOf(byLabels.keySet());
+	}
+
+}

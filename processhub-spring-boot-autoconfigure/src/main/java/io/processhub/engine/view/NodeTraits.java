@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.util.Collection;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.Labels;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * Where a node is, and what it has that processes may ask for.
+ *
+ * @param zone its zone, or {@code null} if that is not known
+ * @param labels its labels, by name
+ * @since 0.1.0
+ */
+public record NodeTraits(@Nullable String zone, Map<String, String> labels) {
+
+	/**
+	 * Those of a node that says nothing.
+	 */
+	public static final NodeTraits NONE = new NodeTraits(null, Map.of());
+
+	public NodeTraits {
+		labels = Map.copyOf(labels);
+	}
+
+	boolean has(Collection<String> wanted) {
+		return Labels.areAmong(wanted, this.labels);
+	}
+
+	void writeTo(WireWriter writer) {
+		writer.writeOptionalString(this.zone).writeStrings(this.labels);
+	}
+
+	static NodeTraits readFrom(WireReader reader) {
+		return (reader.remaining() > 0) ? new NodeTraits(reader.readOptionalString(), reader.readStrings()) : NONE;
+	}
+
+}

@@ -1,0 +1,102 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.processhub.HubNode;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * The zones and labels of the nodes in a view, and what the process types of this node
+ * ask for.
+ *
+ * @since 0.1.0
+ */
+public final class Topology {
+
+	private final Map<String, NodeTraits> nodes;
+
+	private final Map<String, ProcessType> types;
+
+	private final long zones;
+
+	/**
+	 * Create a topology.
+	 * @param nodes the traits by node id
+	 * @param targets the nodes that take processes
+	 * @param types the process types of this node, by name
+	 */
+	Topology(Map<String, NodeTraits> nodes, List<HubNode> targets, Map<String, ProcessType> types) {
+		this.nodes = nodes;
+		this.types = types;
+		this.zones = countZones(targets);
+	}
+
+	public NodeTraits of(HubNode node) {
+		return of(node.id());
+	}
+
+	private NodeTraits of(String nodeId) {
+		return this.nodes.getOrDefault(nodeId, NodeTraits.NONE);
+	}
+
+	/**
+	 * Return all labels that a process asks for.
+	 * @param type the name of its type
+	 * @param own those of its spec
+	 */
+	public List<String> labels(String type, Collection<String> own) {
+		ProcessType known = this.types.get(type);
+		return (known == null || known.labels().isEmpty()) ? List.copyOf(own)
+				: Stream.concat(known.labels().stream(), own.stream()).distinct().toList();
+	}
+
+	/**
+	 * Return how many zones have nodes that take processes.
+	 */
+	long zones() {
+		return this.zones;
+	}
+
+	long countZones(Collection<HubNode> some) {
+		return some.stream().map((node) -> zone(node.id())).distinct().count();
+	}
+
+	/**
+	 * Return the zone of a node. One that names none is a zone of its own.
+	 */
+	public String zone(String nodeId) {
+		String zone = of(nodeId).zone();
+		return (zone != null) ? zone : nodeId;
+	}
+
+	/**
+	 * Add nodes to those that are chosen: first those of zones that have none yet.
+	 * @param chosen the nodes so far
+	 * @param candidates the nodes to add from, the preferred first
+	 * @param count how many nodes are wanted in all
+	 */
+	List<HubNode> spread(Collection<HubNode> chosen, List<HubNode> candidates, int count) {
+		Set<HubNode> nodes = new LinkedHashSet<>(chosen);
+		Set<String> used = new HashSet<>();
+		chosen.forEach((node) -> used.add(zone(node.id())));
+		for (HubNode candidate : candidates) {
+			if (used.add(zone(candidate.id()))) {
+				nodes.add(candidate);
+			}
+		}
+		nodes.addAll(candidates);
+		return nodes.stream().limit(count).toList();
+	}
+
+}
