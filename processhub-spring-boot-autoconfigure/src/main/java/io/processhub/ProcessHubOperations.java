@@ -342,6 +342,12 @@ public interface ProcessHubOperations {
 	 * may not be sent, it throws a {@link ProcessCallException} with the text. Other
 	 * failures are those of {@link #call(String, Object, Class, Duration)}.
 	 * <p>
+	 * A method that returns a {@code Flux} or a
+	 * {@link java.util.concurrent.Flow.Publisher} streams. It is called for each
+	 * subscriber, and again whenever the process gets another instance: see
+	 * {@link io.processhub.annotation.OnOverflow} and
+	 * {@link io.processhub.process.ProcessContext#lastItem}.
+	 * <p>
 	 * A client costs no network and no memory on other nodes; make one whenever it is
 	 * needed.
 	 * @param <T> the type of the interface

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
@@ -32,6 +33,8 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.handler.DeclaredCollections;
 import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.supervisor.handler.OnMessageHandlers;
+import io.processhub.supervisor.handler.Publishers;
+import io.processhub.work.WorkerFuture;
 
 /**
  * Turns the methods of an interface into messages to one process.
@@ -112,8 +115,9 @@ public final class ProcessProxy implements InvocationHandler {
 				return "%s cannot be called through %s: let it return a CompletableFuture, not a %s"
 					.formatted(method.getName(), type.getName(), returned.getSimpleName());
 			}
-			if (Modifier.isAbstract(method.getModifiers()) && isStream(returned)) {
-				return "%s cannot be called through %s, for a %s cannot be sent: let it return a list"
+			if (Modifier.isAbstract(method.getModifiers()) && isStream(returned) && !Publishers.isStream(returned)) {
+				return ("%s cannot be called through %s, for a %s cannot be sent: let it return a value, a "
+						+ "CompletableFuture, a Flux or a Flow.Publisher")
 					.formatted(method.getName(), type.getName(), returned.getSimpleName());
 			}
 		}
@@ -136,7 +140,7 @@ public final class ProcessProxy implements InvocationHandler {
 		}
 		Called called = CALLED.get(this.type)
 			.computeIfAbsent(method, (each) -> new Called(MethodInvocation.of(this.type, each, null),
-					ResolvableType.forMethodReturnType(each, this.type)));
+					ResolvableType.forMethodReturnType(each, this.type), Publishers.isStream(each.getReturnType())));
 		MethodInvocation message = called.invocation().with(arguments);
 		Class<?> returned = method.getReturnType();
 		if (returned == void.class && !this.client) {
@@ -145,10 +149,11 @@ public final class ProcessProxy implements InvocationHandler {
 		}
 		if (returned == CompletableFuture.class || returned == CompletionStage.class) {
 			CompletableFuture<@Nullable Object> answer = this.target.call(message, null);
-			return this.client
-					? answer.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(thrown(failure)))
-						.thenApply((value) -> DeclaredCollections.fit(value, called.returned().getGeneric(0)))
-					: answer;
+			return this.client ? asDeclared(answer, called.returned().getGeneric(0)) : answer;
+		}
+		if (this.client && called.streams()) {
+			return Publishers.as(returned,
+					new ClientStream(this.target.stream(message), called.returned().getGeneric(0), this::thrown));
 		}
 		boolean fitting = returned == void.class || DeclaredCollections.areFit(returned);
 		try {
@@ -158,6 +163,16 @@ public final class ProcessProxy implements InvocationHandler {
 		catch (CompletionException ex) {
 			throw here(allowed(thrown(ex), ex, method));
 		}
+	}
+
+	private CompletableFuture<?> asDeclared(CompletableFuture<@Nullable Object> answer, ResolvableType type) {
+		CompletableFuture<?> declared = answer
+			.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(thrown(failure)))
+			.thenApply((value) -> DeclaredCollections.fit(value, type));
+		if (declared instanceof WorkerFuture<?> future) {
+			future.standFor(answer);
+		}
+		return declared;
 	}
 
 	/**
@@ -232,8 +247,9 @@ public final class ProcessProxy implements InvocationHandler {
 	 *
 	 * @param invocation an invocation to make others from
 	 * @param returned the return type, with the type arguments of the interface
+	 * @param streams whether that is a stream
 	 */
-	private record Called(MethodInvocation invocation, ResolvableType returned) {
+	private record Called(MethodInvocation invocation, ResolvableType returned, boolean streams) {
 
 	}
 
@@ -263,6 +279,13 @@ public final class ProcessProxy implements InvocationHandler {
 		 * @param answerType the type of the answer, or {@code null} for any
 		 */
 		CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType);
+
+		/**
+		 * Return the items of a method that streams, which is called for each subscriber.
+		 */
+		default Flow.Publisher<Object> stream(MethodInvocation message) {
+			throw new UnsupportedOperationException(message + " streams: call it through a client");
+		}
 
 		/**
 		 * Send the process a message.

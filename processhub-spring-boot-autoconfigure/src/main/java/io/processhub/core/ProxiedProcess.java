@@ -7,12 +7,13 @@ package io.processhub.core;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessSpec;
-import io.processhub.engine.HubEngine;
 import io.processhub.client.ProcessProxy;
+import io.processhub.engine.HubEngine;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
@@ -41,6 +42,11 @@ record ProxiedProcess(HubEngine engine, String id, @Nullable ProcessSpec spec,
 	public CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType) {
 		return (this.spec != null) ? this.engine.call(this.spec, message, answerType, this.timeout)
 				: this.engine.call(this.id, message, answerType, this.timeout);
+	}
+
+	@Override
+	public Flow.Publisher<Object> stream(MethodInvocation message) {
+		return this.engine.stream(this.id, this.spec, message, this.timeout);
 	}
 
 	@Override

@@ -47,6 +47,11 @@ record Figures(HubParts hub) implements HubFigures {
 	}
 
 	@Override
+	public int subscribers() {
+		return this.hub.outlets.size();
+	}
+
+	@Override
 	public Duration storeLag() {
 		return this.hub.store.lag();
 	}

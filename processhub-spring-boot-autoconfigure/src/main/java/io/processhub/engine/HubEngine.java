@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -48,6 +49,8 @@ import io.processhub.StoredQuery;
 import io.processhub.engine.durable.DurableMessages;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.engine.routing.Parcel;
+import io.processhub.engine.routing.StreamRequest;
+import io.processhub.engine.streams.Inlets;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.ProcessType;
@@ -321,6 +324,32 @@ public final class HubEngine {
 		}
 		return hub.sender.call(id, Parcel.ANY_REPLICA, creation, message, answerType,
 				(timeout != null) ? timeout : this.settings.callTimeout());
+	}
+
+	/**
+	 * Return the items of a method that streams. It is called for each subscriber.
+	 * @param id the process id
+	 * @param creation what is started if there is no such process, or {@code null}
+	 * @param invocation the method and its arguments
+	 * @param timeout how long its call may take, or {@code null} for the default of the
+	 * hub
+	 * @return the items
+	 */
+	public Flow.Publisher<Object> stream(String id, @Nullable ProcessSpec creation, MethodInvocation invocation,
+			@Nullable Duration timeout) {
+		StreamRequest request = new StreamRequest(id, Parcel.ANY_REPLICA, creation, invocation,
+				this.ports.propagation().capture(), (timeout != null) ? timeout : this.settings.callTimeout());
+		return (subscriber) -> {
+			HubParts hub;
+			try {
+				hub = workingHub();
+			}
+			catch (ProcessHubException ex) {
+				Inlets.refuse(subscriber, ex);
+				return;
+			}
+			hub.inlets.subscribe(request, subscriber);
+		};
 	}
 
 	public void send(String id, Object message) {

@@ -7,6 +7,7 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -22,6 +23,8 @@ import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.Envelope;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.StateTransaction;
+import io.processhub.supervisor.StreamCall;
+import io.processhub.supervisor.StreamSource;
 import io.processhub.supervisor.SupervisorListener;
 import io.processhub.supervisor.state.Checkpoint;
 
@@ -51,6 +54,11 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.nodeCommands.clusterChanged(before, after);
 		this.hub.loads.clusterChanged(before, after);
 		this.hub.sharedCopies.clusterChanged(before, after);
+		Set<String> left = before.membersLeft(after);
+		if (!left.isEmpty()) {
+			this.hub.outlets.left(left);
+			this.hub.inlets.left(left);
+		}
 	}
 
 	@Override
@@ -111,6 +119,11 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	@Override
 	public @Nullable StateTransaction transaction(ProcessType type) {
 		return (type.form() != null) ? this.hub.outageCopies.transaction() : null;
+	}
+
+	@Override
+	public Object stream(StreamCall call, StreamSource source) {
+		return this.hub.outlets.open(call, source);
 	}
 
 	@Override

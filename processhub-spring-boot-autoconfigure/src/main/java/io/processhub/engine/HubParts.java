@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,7 @@ import io.processhub.engine.routing.Courier;
 import io.processhub.engine.routing.DeliveryErrors;
 import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.routing.Router;
+import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.routing.WaitProbes;
 import io.processhub.engine.saving.CheckpointWriter;
 import io.processhub.engine.saving.Fence;
@@ -103,6 +105,9 @@ import io.processhub.engine.saving.StoreCatalog;
 import io.processhub.engine.saving.StoreRequests;
 import io.processhub.engine.saving.StoreWriter;
 import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.streams.Inlets;
+import io.processhub.engine.streams.Outlets;
+import io.processhub.engine.streams.StreamLine;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
@@ -175,6 +180,10 @@ final class HubParts {
 	final Router router;
 
 	final MessageSender sender;
+
+	final Outlets outlets;
+
+	final Inlets inlets;
 
 	final Stopper stopper;
 
@@ -303,11 +312,15 @@ final class HubParts {
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, types, requests,
 				this.busy, this::stateLeft, this.sleeping, states);
 		this.lost = new LostProcesses(this.context, this.registry, this.directory, types, requests);
-		this.courier = new Courier(this.context, ports.membership(), ports.messaging(), payloads, this::returned);
+		this.courier = new Courier(this.context, ports.membership(), ports.messaging(), payloads, ports.continuations(),
+				this::returned);
 		this.router = new Router(this.context, this.registry, this.directory, this.nodes, this.supervisor,
 				this.replicas, ports.monitor(), this.courier, this.callTable, errors, this.lost, this::create);
 		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.courier, observer,
-				ports.propagation(), settings.callTimeout());
+				ports.propagation(), settings.callTimeout(), this::subscribe);
+		StreamLine line = new StreamLine(this.context, payloads, ports.membership(), ports.messaging(), this::streamed);
+		this.outlets = new Outlets(line, ports.workers(), ports.monitor());
+		this.inlets = new Inlets(line, this.registry, this.sender, ports.continuations());
 		this.savedStates = new SavedStates(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 		Fence fence = new Fence(this.supervisor, this.trigger, ports.monitor());
 		HubEngineDurability durability = settings.durability();
@@ -423,6 +436,21 @@ final class HubParts {
 
 	private void returned(String member, Frame frame) {
 		this.router.returned(member, frame);
+	}
+
+	private void subscribe(StreamRequest request, Flow.Subscriber<Object> subscriber) {
+		this.inlets.subscribe(request, subscriber);
+	}
+
+	/**
+	 * Take in a message of a stream, from this member or another.
+	 */
+	void streamed(String member, Frame frame) {
+		switch (frame.kind()) {
+			case ITEMS -> this.inlets.received(member, frame);
+			case DEMAND -> this.outlets.demanded(member, frame);
+			default -> this.outlets.unsubscribed(member, frame);
+		}
 	}
 
 	private CompletionStage<?> create(ProcessSpec spec) {

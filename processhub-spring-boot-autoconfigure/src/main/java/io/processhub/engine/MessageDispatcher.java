@@ -141,6 +141,8 @@ final class MessageDispatcher implements MessageReceiver {
 	private void deliver(String member, Frame frame, @Nullable Runnable replying) {
 		switch (frame.kind()) {
 			case DELIVER -> this.hub.router.delivered(member, frame, replying);
+			case CANCEL -> this.hub.router.cancelled(frame);
+			case ITEMS, DEMAND, UNSUBSCRIBE -> this.hub.streamed(member, frame);
 			case FLUSH -> this.hub.router.flush(member, frame);
 			default -> this.hub.router.returned(member, frame);
 		}

@@ -238,7 +238,7 @@ final class NodeSession {
 
 	/**
 	 * Move the processes to other nodes and take no more, as long as there are others,
-	 * but stay a node that can call and start them.
+	 * but stay a node that can call and start them. Subscribers here lose their streams.
 	 * @param patience how long to wait for the moves; those that take longer continue
 	 */
 	CompletionStage<Void> stepAside(Duration patience) {
@@ -249,7 +249,8 @@ final class NodeSession {
 		CompletionStage<Void> moved = afterTelling(() -> this.hub.nodes.stepAside())
 			.thenCompose((announced) -> this.hub.reports.flush())
 			.thenCompose((flushed) -> empty(deadline));
-		return TimeLimit.bound(this.hub.context, moved, patience, () -> null);
+		return TimeLimit.bound(this.hub.context, moved, patience, () -> null)
+			.whenComplete((done, failure) -> this.hub.inlets.leave());
 	}
 
 	/**
@@ -351,6 +352,7 @@ final class NodeSession {
 		if (this.hub.durable != null) {
 			this.hub.durable.close();
 		}
+		this.hub.inlets.close();
 		this.hub.router.close(new HubNotRunningException(this.hub.context.hubId(), null,
 				"Hub '%s' has stopped on this node".formatted(this.hub.context.hubId())));
 	}

@@ -148,6 +148,18 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages that were refused because the mailbox of their process was full"),
 
 	/**
+	 * The subscribers of streams.
+	 */
+	SUBSCRIBERS("processhub.stream.subscribers", Meter.Type.GAUGE, null,
+			"Subscribers of streams from processes of this node"),
+
+	/**
+	 * Items that subscribers have missed.
+	 */
+	DROPPED_ITEMS("processhub.stream.dropped", Meter.Type.COUNTER, null,
+			"Items from processes of this node that did not fit into the buffer of a subscriber"),
+
+	/**
 	 * States that were saved before answers.
 	 */
 	SAVES("processhub.saves", Meter.Type.TIMER, null,

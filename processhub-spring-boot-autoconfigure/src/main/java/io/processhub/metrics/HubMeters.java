@@ -55,6 +55,8 @@ final class HubMeters implements HubMonitor {
 
 	private final Counter rejections;
 
+	private final Counter droppedItems;
+
 	private final Counter synchronization;
 
 	private final Counter handledMessages;
@@ -79,6 +81,7 @@ final class HubMeters implements HubMonitor {
 		this.failedSaves = this.meters.timer(HubMeter.SAVES, "failed");
 		this.fenced = this.meters.counter(HubMeter.FENCED);
 		this.rejections = this.meters.counter(HubMeter.MAILBOX_REJECTIONS);
+		this.droppedItems = this.meters.counter(HubMeter.DROPPED_ITEMS);
 		this.synchronization = this.meters.counter(HubMeter.SYNCHRONIZATION);
 		this.handledMessages = this.meters.counter(HubMeter.DURABLE_MESSAGES, "handled");
 		this.retriedMessages = this.meters.counter(HubMeter.DURABLE_MESSAGES, "retried");
@@ -110,6 +113,7 @@ final class HubMeters implements HubMonitor {
 		this.meters.gauge(HubMeter.REGISTRY_LAG, () -> figures.registryLag().toNanos() / 1e9);
 		this.meters.gauge(HubMeter.MAILBOX_DEPTH, figures::waitingMessages);
 		this.meters.gauge(HubMeter.HELD_ANSWERS, figures::heldAnswers);
+		this.meters.gauge(HubMeter.SUBSCRIBERS, figures::subscribers);
 		this.meters.gauge(HubMeter.STORE_LAG, () -> figures.storeLag().toNanos() / 1e9);
 		this.meters.counter(HubMeter.HOOK_ERRORS, figures::hookErrors);
 	}
@@ -187,6 +191,11 @@ final class HubMeters implements HubMonitor {
 	@Override
 	public void mailboxFull() {
 		this.rejections.increment();
+	}
+
+	@Override
+	public void itemsDropped(long items) {
+		this.droppedItems.increment(items);
 	}
 
 	@Override

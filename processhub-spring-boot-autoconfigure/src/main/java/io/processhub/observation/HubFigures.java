@@ -50,6 +50,14 @@ public interface HubFigures {
 	}
 
 	/**
+	 * Return how many subscribers the processes of this node have.
+	 * @return the number
+	 */
+	default int subscribers() {
+		return 0;
+	}
+
+	/**
 	 * Return for how long the store of the processes has not answered.
 	 * @return the time since its last answer or, if that is later, since something began
 	 * to wait for one; zero if nothing does

@@ -114,6 +114,13 @@ public interface HubMonitor {
 	}
 
 	/**
+	 * Items of streams from this node did not fit into the buffers of their subscribers.
+	 * @param items how many
+	 */
+	default void itemsDropped(long items) {
+	}
+
+	/**
 	 * This node tells others of changes, or compares with them.
 	 * @param bytes how much it sends
 	 */

@@ -245,4 +245,28 @@ public interface ProcessContext {
 		return Optional.empty();
 	}
 
+	/**
+	 * Return where a subscriber was when its stream broke off. A method that streams is
+	 * called again for each subscriber after a move, a crash or a takeover, and can go on
+	 * after this item. Valid while that method runs.
+	 * @param <T> the type of the items
+	 * @param type the class of the items
+	 * @return the last item that the subscriber has got, or nothing if it has got none
+	 */
+	default <T> Optional<T> lastItem(Class<T> type) {
+		return Optional.empty();
+	}
+
+	/**
+	 * Return what tells that nobody waits any more for the answer to the call that is
+	 * being handled: its future was cancelled, or its timeout has passed. A handler can
+	 * look at it now and then, or pass it to the work that it has begun. Stages that
+	 * depend on it run beside the handler, on another thread.
+	 * @return a future, which never completes if the call is answered before, or no call
+	 * is being handled
+	 */
+	default CompletableFuture<Void> callCancelled() {
+		return new CompletableFuture<>();
+	}
+
 }

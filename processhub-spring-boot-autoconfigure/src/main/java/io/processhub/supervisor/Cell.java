@@ -524,7 +524,7 @@ final class Cell extends CellEnding {
 			return false;
 		}
 		return phase() == Phase.UP && this.turn == null && !isEnding() && next() == Work.NONE && isEmpty()
-				&& (saving() == null || saving().gate().size() == 0)
+				&& !requiredInstance().hasSubscribers() && (saving() == null || saving().gate().size() == 0)
 				&& (type().form() != null || reminders().isEmpty());
 	}
 

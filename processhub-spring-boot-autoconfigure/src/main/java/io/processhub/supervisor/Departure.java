@@ -77,6 +77,7 @@ final class Departure {
 	private void release(StopBatch batch) {
 		byte[] state;
 		if (this.instance != null) {
+			this.instance.endStreams(false);
 			Taken taken = Callbacks.takeLast(this.instance);
 			// The directory has the last copy, and the reminders with it
 			state = (taken == null && this.cell.type().isCopied()) ? null
@@ -107,6 +108,9 @@ final class Departure {
 		StopReason reason = this.cell.stopReason();
 		if (reason != null) {
 			boolean crashed = this.instance != null && this.instance.crash() != null;
+			if (this.instance != null) {
+				this.instance.endStreams(reason == StopReason.STOPPED);
+			}
 			if (!crashed || this.cell.saving() == null) {
 				leaveState(reason);
 			}

@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,14 @@ public interface Envelope {
 	 */
 	default Map<String, Object> context() {
 		return Map.of();
+	}
+
+	/**
+	 * Return what completes when the caller has cancelled the call, or its time is over.
+	 * @return the future, which never completes for a message that is no call
+	 */
+	default CompletableFuture<Void> cancellation() {
+		return new CompletableFuture<>();
 	}
 
 	/**

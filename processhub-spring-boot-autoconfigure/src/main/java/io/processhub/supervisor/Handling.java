@@ -18,6 +18,7 @@ import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.handler.MessageHandler;
+import io.processhub.supervisor.handler.Publishers;
 import io.processhub.work.WorkerFuture;
 
 /**
@@ -45,6 +46,11 @@ final class Handling {
 	private boolean readOnly;
 
 	/**
+	 * The call, if it is one of a method that streams.
+	 */
+	private @Nullable StreamCall stream;
+
+	/**
 	 * Create a new {@code Handling}.
 	 * @param turn the turn, whose current message is handled
 	 */
@@ -69,6 +75,9 @@ final class Handling {
 			delivery.giveBack();
 			return Outcome.dropped(this.envelope);
 		}
+		if (this.envelope instanceof Errand errand) {
+			return run(errand);
+		}
 		Object message;
 		MessageHandler handler;
 		try {
@@ -86,8 +95,27 @@ final class Handling {
 		return handle(message, handler);
 	}
 
+	private @Nullable Outcome run(Errand errand) {
+		if (!this.supervision.pulse.isRegular(this.supervision.scheduler.nanoTime())) {
+			this.turn.shelve();
+			return null;
+		}
+		Saving saving = this.cell.saving();
+		this.turn.collectSent(saving != null && saving.isReady());
+		errand.task().run();
+		if (!errand.readOnly()) {
+			this.cell.touch();
+		}
+		Outcome outcome = Outcome.handled(errand, null);
+		return (saving != null) ? saving.hold(this.turn, outcome, errand.readOnly()) : outcome;
+	}
+
 	private Object message() {
 		Object message = this.envelope.message();
+		if (message instanceof StreamCall call) {
+			this.stream = call;
+			return call.call().decode(this.supervision.codec);
+		}
 		if (message instanceof StateOffer offer) {
 			return offer.decode(this.cell.type(), this.supervision.codec);
 		}
@@ -148,8 +176,12 @@ final class Handling {
 			if (this.envelope instanceof DurableDelivery delivery) {
 				delivery.begin(this.cell);
 			}
-			return Outcome.handled(this.envelope,
-					handler.handle(this.instance.requiredTarget(), message, this.instance));
+			Object answer = handler.handle(this.instance.requiredTarget(), message, this.instance);
+			if (this.stream != null) {
+				answer = this.supervision.listener.stream(this.stream, new StreamSource(Publishers.from(answer),
+						handler.overflow(), this.readOnly, this.instance.streams()));
+			}
+			return Outcome.handled(this.envelope, answer);
 		}
 		catch (Throwable ex) {
 			Callbacks.keepInterrupt(ex);

@@ -70,6 +70,8 @@ final class Instance implements ProcessContext {
 
 	private @Nullable InstanceLoop loop;
 
+	private @Nullable InstanceStreams streams;
+
 	private @Nullable Throwable crash;
 
 	/**
@@ -217,7 +219,33 @@ final class Instance implements ProcessContext {
 		return this.worked;
 	}
 
+	/**
+	 * Return the streams that come from the instance.
+	 */
+	InstanceStreams streams() {
+		synchronized (this.cell) {
+			if (this.streams == null) {
+				this.streams = new InstanceStreams(this);
+			}
+			return this.streams;
+		}
+	}
+
+	/**
+	 * End the streams, if there are any. Called by the thread that has the turn.
+	 * @param forGood whether no instance follows
+	 */
+	void endStreams(boolean forGood) {
+		if (this.streams != null) {
+			this.streams.end(forGood);
+		}
+	}
+
 	// Under the monitor of the cell
+
+	boolean hasSubscribers() {
+		return this.streams != null && !this.streams.isEmpty();
+	}
 
 	/**
 	 * Let nothing begin any more: timers end, the loop is interrupted.
@@ -370,6 +398,28 @@ final class Instance implements ProcessContext {
 		synchronized (this.cell) {
 			return (this.cell.current() instanceof DurableDelivery delivery) ? Optional.of(delivery.key())
 					: Optional.empty();
+		}
+	}
+
+	@Override
+	public <T> Optional<T> lastItem(Class<T> type) {
+		Assert.notNull(type, "'type' must not be null");
+		Envelope current = current();
+		return (current != null && current.isCall() && current.message() instanceof StreamCall call
+				&& call.lastItem().length > 0)
+						? Optional.ofNullable(type.cast(this.cell.supervision.codec.decode(call.lastItem())))
+						: Optional.empty();
+	}
+
+	@Override
+	public CompletableFuture<Void> callCancelled() {
+		Envelope current = current();
+		return (current != null) ? current.cancellation() : new CompletableFuture<>();
+	}
+
+	private @Nullable Envelope current() {
+		synchronized (this.cell) {
+			return (this.cell.instance() == this) ? this.cell.current() : null;
 		}
 	}
 

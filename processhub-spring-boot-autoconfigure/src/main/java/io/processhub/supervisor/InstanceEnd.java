@@ -43,6 +43,7 @@ final class InstanceEnd {
 	 */
 	void crash() {
 		Throwable crash = this.instance.crash();
+		this.instance.endStreams(false);
 		Saving saving = this.cell.saving();
 		if (saving != null) {
 			saving.crashed(crash);
@@ -63,6 +64,7 @@ final class InstanceEnd {
 	 * then.
 	 */
 	void end() {
+		this.instance.endStreams(!isFollowed(null));
 		keepState(null);
 		Callbacks.stopping(this.instance, StopReason.STOPPED);
 		Callbacks.destroy(this.instance, this.cell.type());

@@ -131,7 +131,7 @@ final class Saving {
 		synchronized (this.cell) {
 			Instance instance = this.cell.instance();
 			boolean crashed = instance != null && instance.crash() != null;
-			if (instance == null || instance.isRunnable() || (crashed && outcome.error() != null)) {
+			if (instance == null || (crashed && (outcome.error() != null || instance.isRunnable()))) {
 				return outcome;
 			}
 			if (crashed) {
@@ -139,11 +139,13 @@ final class Saving {
 				this.gate.hold(List.of(outcome), false);
 				return Outcome.dropped(envelope);
 			}
-			if (answer != null) {
+			// A loop saves its state when it wants to, and nothing waits for that
+			boolean gated = !instance.isRunnable();
+			if (gated && answer != null) {
 				this.gate.calls().settle(id, envelope.settledBelow());
 				this.gate.calls().add(id, answer, this.gate.size());
 			}
-			if (this.gate.isHolding(readOnly)) {
+			if (gated && this.gate.isHolding(readOnly)) {
 				List<Outcome> outcomes = new ArrayList<>(sent.size() + 1);
 				sent.forEach((sending) -> outcomes.add(Outcome.sent(envelope, sending)));
 				outcomes.add(outcome);
@@ -252,8 +254,8 @@ final class Saving {
 		change(() -> {
 			List<Outcome> resting = this.gate
 				.refuse(new IllegalStateException("The state cannot be saved: " + ErrorText.message(why), why));
-			if (!resting.isEmpty() && resting.get(0).envelope() instanceof ReminderTick reminder
-					&& resting.stream().allMatch((outcome) -> outcome.envelope() == reminder)) {
+			if (!resting.isEmpty() && resting.get(0).envelope() instanceof ReminderTick reminder && resting.stream()
+				.allMatch((outcome) -> outcome.envelope() == reminder || outcome.envelope() instanceof Errand)) {
 				// It would bring the next instance to the same state
 				reminder.handled(true);
 			}

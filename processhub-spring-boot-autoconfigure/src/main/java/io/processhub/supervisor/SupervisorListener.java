@@ -93,6 +93,15 @@ public interface SupervisorListener {
 	}
 
 	/**
+	 * A method has returned a stream, which is to be subscribed to before the process
+	 * handles another message.
+	 * @return the answer to the call
+	 */
+	default Object stream(StreamCall call, StreamSource source) {
+		throw new UnsupportedOperationException("This supervisor has no streams");
+	}
+
+	/**
 	 * Messages were waiting for a process that was stopped because it runs elsewhere now,
 	 * or will.
 	 * @param messages the messages, in their order, which are the listener's from now on

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 
 import io.processhub.CallTimeoutException;
@@ -71,6 +72,14 @@ final class HubProblems {
 			case GATEWAY_TIMEOUT -> "The %s did not answer in time.".formatted(process);
 			default -> "The %s cannot be reached at the moment. Try again later.".formatted(process);
 		};
+	}
+
+	/**
+	 * Return whether a response is a stream of server-sent events. One that has begun
+	 * just ends, and the browser connects again.
+	 */
+	static boolean isEvents(@Nullable Object contentType) {
+		return String.valueOf(contentType).startsWith(MediaType.TEXT_EVENT_STREAM_VALUE);
 	}
 
 }

@@ -5,10 +5,13 @@
 
 package io.processhub.web;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ProblemDetail;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.server.ServerWebExchange;
@@ -36,7 +39,14 @@ public final class ReactiveHubExceptionHandler {
 	@ExceptionHandler({ ProcessNotFoundException.class, ProcessAlreadyStartedException.class,
 			InvalidProcessException.class, ProcessUnavailableException.class, HubPartitionedException.class,
 			HubNotRunningException.class, MailboxFullException.class, CallTimeoutException.class })
-	ProblemDetail handle(Throwable thrown, ProcessHubException failure, ServerWebExchange exchange) throws Throwable {
+	@Nullable ProblemDetail handle(Throwable thrown, ProcessHubException failure, ServerWebExchange exchange) throws Throwable {
+		ServerHttpResponse response = exchange.getResponse();
+		if (response.isCommitted()) {
+			if (HubProblems.isOwn(thrown, failure) && HubProblems.isEvents(response.getHeaders().getContentType())) {
+				return null;
+			}
+			throw thrown;
+		}
 		boolean page = HubProblems.isForPeople(exchange.getRequest().getHeaders().getFirst(HttpHeaders.ACCEPT));
 		if (page || !HubProblems.isOwn(thrown, failure)) {
 			// Others go on with it

@@ -46,6 +46,12 @@ public final class ServletHubExceptionHandler {
 			// Others go on with it
 			throw thrown;
 		}
+		if (response.isCommitted()) {
+			if (HubProblems.isEvents(response.getContentType())) {
+				return null;
+			}
+			throw thrown;
+		}
 		if (HubProblems.isForPeople(request.getHeader(HttpHeaders.ACCEPT))) {
 			// The application may have a page for it
 			response.sendError(HubProblems.status(failure).value());

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -36,6 +37,11 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	private @Nullable WorkerFuture<?> source;
 
 	/**
+	 * What is cancelled with this.
+	 */
+	private volatile @Nullable Future<?> request;
+
+	/**
 	 * Create a new {@code WorkerFuture}.
 	 * @param workers run what depends on the result
 	 */
@@ -53,6 +59,24 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	private static <U> CompletableFuture<U> ofEither(CompletableFuture<U> dependent) {
 		((WorkerFuture<U>) dependent).source = null;
 		return dependent;
+	}
+
+	/**
+	 * Let this stand for a request: to cancel this cancels that, too.
+	 * @param request the request
+	 */
+	public final void standFor(Future<?> request) {
+		this.request = request;
+	}
+
+	@Override
+	public boolean cancel(boolean mayInterrupt) {
+		boolean cancelled = super.cancel(mayInterrupt);
+		Future<?> first = this.request;
+		if (cancelled && first != null) {
+			first.cancel(mayInterrupt);
+		}
+		return cancelled;
 	}
 
 	/**

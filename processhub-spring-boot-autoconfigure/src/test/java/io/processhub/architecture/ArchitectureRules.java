@@ -55,9 +55,10 @@ final class ArchitectureRules {
 			"store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler", "supervisor.state", "engine",
 			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.saving", "engine.placement",
 			"engine.events", "engine.routing", "engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal",
-			"engine.control", "engine.durable", "core", "health", "metrics", "context", "actuate.endpoint", "dashboard",
-			"web", "autoconfigure", "autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health",
-			"autoconfigure.metrics", "autoconfigure.store", "autoconfigure.web", "test");
+			"engine.control", "engine.durable", "engine.streams", "core", "health", "metrics", "context",
+			"actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
+			"autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics", "autoconfigure.store",
+			"autoconfigure.web", "test");
 
 	/**
 	 * The rooms that run without Spring Boot, from the root through {@code core}.
@@ -77,7 +78,8 @@ final class ArchitectureRules {
 	 * package, which puts them together.
 	 */
 	private static final List<String> ENGINE_ROOMS = List.of("support", "protocol", "view", "records", "saving",
-			"placement", "events", "routing", "lifecycle", "move", "reconcile", "heal", "control", "durable");
+			"placement", "events", "routing", "lifecycle", "move", "reconcile", "heal", "control", "durable",
+			"streams");
 
 	/**
 	 * What the names of the public types of a closed room start with.

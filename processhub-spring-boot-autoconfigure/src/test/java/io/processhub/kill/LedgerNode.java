@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
+import com.hazelcast.core.HazelcastInstance;
+
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
@@ -41,7 +43,14 @@ final class LedgerNode {
 
 	public static void main(String[] args) throws IOException {
 		NodeConsole.serve(LedgerNode.class, args,
-				(context, request) -> handle(context.getBean(ProcessHubOperations.class), request));
+				(context, request) -> request[1].equals("settled")
+						? isSettled(context.getBean(HazelcastInstance.class), Integer.parseInt(request[2]))
+						: handle(context.getBean(ProcessHubOperations.class), request));
+	}
+
+	private static CompletionStage<Boolean> isSettled(HazelcastInstance member, int size) {
+		return CompletableFuture.supplyAsync(
+				() -> member.getCluster().getMembers().size() == size && member.getPartitionService().isClusterSafe());
 	}
 
 	private static CompletionStage<?> handle(ProcessHubOperations hub, String[] request) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,15 +18,15 @@ import java.util.stream.Stream;
 import io.processhub.testing.FreePorts;
 
 /**
- * A cluster of three nodes, each in a JVM of its own.
+ * A cluster of nodes, three as a rule, each in a JVM of its own.
  */
 final class Nodes implements AutoCloseable {
 
 	static final int COUNT = 3;
 
-	private final int port = FreePorts.firstOf(COUNT);
+	private final int port;
 
-	private final NodeJvm[] nodes = new NodeJvm[COUNT];
+	private final NodeJvm[] nodes;
 
 	private final SharedClasses classes;
 
@@ -35,7 +36,7 @@ final class Nodes implements AutoCloseable {
 
 	private final Consumer<NodeJvm> whenReady;
 
-	private final List<String> settings;
+	private final IntFunction<List<String>> settings;
 
 	/**
 	 * Start the nodes.
@@ -46,19 +47,30 @@ final class Nodes implements AutoCloseable {
 	 * @param settings further arguments for the application
 	 */
 	Nodes(SharedClasses classes, String database, Path directory, Consumer<NodeJvm> whenReady, String... settings) {
+		this(COUNT, classes, database, directory, whenReady, (number) -> List.of(settings));
+	}
+
+	/**
+	 * Start any number of nodes.
+	 * @param settings returns further arguments for the node with a number
+	 */
+	Nodes(int count, SharedClasses classes, String database, Path directory, Consumer<NodeJvm> whenReady,
+			IntFunction<List<String>> settings) {
+		this.port = FreePorts.firstOf(count);
+		this.nodes = new NodeJvm[count];
 		this.classes = classes;
 		this.database = database;
 		this.directory = directory;
 		this.whenReady = whenReady;
-		this.settings = List.of(settings);
-		IntStream.range(0, COUNT).forEach(this::launch);
+		this.settings = settings;
+		all().forEach(this::launch);
 	}
 
 	private void launch(int number) {
-		String members = IntStream.range(this.port, this.port + COUNT)
+		String members = IntStream.range(this.port, this.port + this.nodes.length)
 			.mapToObj((each) -> "127.0.0.1:" + each)
 			.collect(Collectors.joining(","));
-		List<String> arguments = new ArrayList<>(this.settings);
+		List<String> arguments = new ArrayList<>(this.settings.apply(number));
 		arguments
 			.addAll(List.of("--processhub.node-name=" + name(number), "--processhub.cluster.name=kill-" + this.port,
 					"--processhub.cluster.members=" + members, "--processhub.cluster.port=" + (this.port + number),
@@ -80,7 +92,7 @@ final class Nodes implements AutoCloseable {
 	 * Return any node, be it that it does not run.
 	 */
 	NodeJvm any() {
-		return this.nodes[ThreadLocalRandom.current().nextInt(COUNT)];
+		return this.nodes[ThreadLocalRandom.current().nextInt(this.nodes.length)];
 	}
 
 	/**
@@ -91,8 +103,8 @@ final class Nodes implements AutoCloseable {
 		return ready.isEmpty() ? all().toList() : ready;
 	}
 
-	private static Stream<Integer> all() {
-		return IntStream.range(0, COUNT).boxed();
+	private Stream<Integer> all() {
+		return IntStream.range(0, this.nodes.length).boxed();
 	}
 
 	boolean areReady() {

@@ -6,10 +6,12 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -21,9 +23,11 @@ import io.processhub.StopReason;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.HandoverAware;
+import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
 import io.processhub.supervisor.SupervisorFixture.Save;
 import io.processhub.supervisor.handler.MessageHandler;
+import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.state.Checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,6 +48,25 @@ class SavedAnswerTests {
 		assertThat(state(save(0))).isEqualTo("a");
 		finish(0);
 		assertThat(call.answer).isCompletedWithValue("a");
+	}
+
+	@Test
+	void whatTheHandlerOfALoopSendsIsNotLost() {
+		List<String> sent = new ArrayList<>();
+		CountDownLatch end = new CountDownLatch(1);
+		ProcessType type = this.fixture
+			.type(() -> (HubRunnable) (context) -> end.await(), MessageHandlers.forAll((instance, message, context) -> {
+				this.fixture.supervisor.callers().sendWhenSafe(() -> sent.add("sent"));
+				return "answered";
+			}))
+			.durable(Durability.CLUSTER);
+		Activation plain = this.fixture.activation("p", 1, Object.class, Object::new);
+		this.fixture.supervisor.start(List.of(new Activation(plain.spec(), type, 1, 1, null, plain.replica(), 0)),
+				true);
+		this.fixture.run();
+		assertThat(call("a").answer).isCompletedWithValue("answered");
+		assertThat(sent).containsExactly("sent");
+		end.countDown();
 	}
 
 	@Test

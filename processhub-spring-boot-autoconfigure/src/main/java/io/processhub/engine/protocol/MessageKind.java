@@ -106,7 +106,19 @@ public enum MessageKind {
 	DRAIN,
 
 	/** Durable messages wait for processes of the receiver. */
-	NOTICE;
+	NOTICE,
+
+	/** The caller does not wait for the answer to a call any more. */
+	CANCEL,
+
+	/** Items of a stream, and perhaps its end. */
+	ITEMS,
+
+	/** How many items of a stream the sender can take. */
+	DEMAND,
+
+	/** The sender wants no more items of a stream. */
+	UNSUBSCRIBE;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -36,6 +36,12 @@ public final class Protocol {
 	 */
 	public static final int ZONES = 4;
 
+	/**
+	 * The version from which nodes tell each other of cancelled calls. Streams came with
+	 * it, too, but go only between nodes that both have them.
+	 */
+	public static final int CANCELLED_CALLS = 4;
+
 	private Protocol() {
 	}
 

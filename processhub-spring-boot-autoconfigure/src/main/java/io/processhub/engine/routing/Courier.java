@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 import org.apache.commons.logging.Log;
@@ -49,6 +50,8 @@ public final class Courier {
 
 	private final RateLimitedLog warnings;
 
+	private final Cancellations cancellations;
+
 	/**
 	 * Incremented when members have left, or this node has become another member.
 	 */
@@ -61,12 +64,13 @@ public final class Courier {
 	 * @param here receives what goes back to this member
 	 */
 	public Courier(HubContext context, Membership membership, Messaging messaging, PayloadSerializer payloads,
-			BiConsumer<String, Frame> here) {
+			Executor continuations, BiConsumer<String, Frame> here) {
 		this.context = context;
 		this.membership = membership;
 		this.messaging = messaging;
 		this.payloads = payloads;
 		this.here = here;
+		this.cancellations = new Cancellations(context, continuations);
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
 
@@ -85,6 +89,10 @@ public final class Courier {
 
 	PayloadSerializer payloads() {
 		return this.payloads;
+	}
+
+	Cancellations cancellations() {
+		return this.cancellations;
 	}
 
 	String local() {
@@ -129,6 +137,21 @@ public final class Courier {
 		}
 		catch (ProcessHubException ex) {
 			parcel.fail(ex);
+		}
+		if (parcel.isCall() && this.cancellations.isCancelled(parcel.correlation())) {
+			cancel(member, parcel.processId(), parcel.correlation());
+		}
+	}
+
+	/**
+	 * Tell the member that has a call, behind that call, that it is cancelled.
+	 */
+	void cancel(String member, String processId, long correlation) {
+		try {
+			send(member, processId, Frame.begin(MessageKind.CANCEL, correlation, 0).toByteArray());
+		}
+		catch (ProcessHubException ex) {
+			logger.debug("Hub '" + hub() + "' did not cancel a call of '" + processId + "'", ex);
 		}
 	}
 

@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,11 @@ record EngineReference(MessageSender sender, String id, int replica) implements 
 		public CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType) {
 			MessageSender sender = this.reference.sender;
 			return sender.call(id(), this.reference.replica, message, answerType, sender.callTimeout());
+		}
+
+		@Override
+		public Flow.Publisher<Object> stream(MethodInvocation message) {
+			return this.reference.sender.stream(id(), this.reference.replica, message);
 		}
 
 		@Override

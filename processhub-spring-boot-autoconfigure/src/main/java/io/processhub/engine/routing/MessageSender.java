@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,8 @@ import io.processhub.propagation.Propagation;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.StreamCall;
+import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
  * Sends the messages of callers on this node.
@@ -46,8 +50,12 @@ public final class MessageSender {
 
 	private final Duration callTimeout;
 
+	private final BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions;
+
 	public MessageSender(CallContext calls, Registry registry, ProcessSupervisor supervisor, Router router,
-			Courier courier, Observer observer, Propagation propagation, Duration callTimeout) {
+			Courier courier, Observer observer, Propagation propagation, Duration callTimeout,
+			BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions) {
+		this.subscriptions = subscriptions;
 		this.calls = calls;
 		this.registry = registry;
 		this.supervisor = supervisor;
@@ -115,9 +123,30 @@ public final class MessageSender {
 	public CompletableFuture<@Nullable Object> call(String id, int replica, @Nullable ProcessSpec creation,
 			Object message, @Nullable Class<?> answerType, Duration timeout) {
 		this.supervisor.callers().sendNow();
-		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, message, context(),
-				answerType, this.courier.deadline(timeout));
-		call.observe(this.observer.message(HubActivity.CALL, id, message));
+		return route(new PendingCall(this.calls, this.router, id, replica, creation, message, context(), answerType,
+				this.courier.deadline(timeout)));
+	}
+
+	/**
+	 * Call a method that streams.
+	 * @param first whether the process is started if there is none, and the request says
+	 * how
+	 */
+	public CompletableFuture<@Nullable Object> call(StreamRequest request, StreamCall message, boolean first) {
+		this.supervisor.callers().sendNow();
+		return route(new PendingCall(this.calls, this.router, request.processId(), request.replica(),
+				first ? request.creation() : null, message, SenderContext.of(request.context()), byte[].class,
+				this.courier.deadline(request.timeout())));
+	}
+
+	Flow.Publisher<Object> stream(String id, int replica, MethodInvocation invocation) {
+		StreamRequest request = new StreamRequest(id, replica, null, invocation, this.propagation.capture(),
+				this.callTimeout);
+		return (subscriber) -> this.subscriptions.accept(request, subscriber);
+	}
+
+	private CompletableFuture<@Nullable Object> route(PendingCall call) {
+		call.observe(this.observer.message(HubActivity.CALL, call.processId(), call.message()));
 		this.router.route(call, true);
 		if (!call.isAnswered() && call.correlation() == 0) {
 			this.router.table().track(call);

@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,11 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private byte @Nullable [] payload;
 
 	private volatile boolean withdrawn;
+
+	/**
+	 * Whether a handler on this node wants to know if it is cancelled.
+	 */
+	private volatile boolean watched;
 
 	/**
 	 * Whether a member that is gone may have handled it.
@@ -236,6 +242,30 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	@Override
+	public CompletableFuture<Void> cancellation() {
+		this.watched = true;
+		this.router.table().track(this);
+		return this.router.courier().cancellations().watch(this.correlation, this.deadline);
+	}
+
+	@Override
+	public boolean cancel(boolean mayInterrupt) {
+		boolean answered = isAnswered();
+		boolean cancelled = super.cancel(mayInterrupt);
+		if (cancelled && !answered) {
+			this.router.cancel(this);
+		}
+		return cancelled;
+	}
+
+	private void ended(@Nullable ProcessHubException failure) {
+		this.router.table().ended(this, failure);
+		if (this.watched) {
+			this.router.courier().cancellations().ended(this.correlation);
+		}
+	}
+
+	@Override
 	public void reply(@Nullable Object answer) {
 		try {
 			check(answer);
@@ -244,7 +274,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 			fail(ex);
 			return;
 		}
-		this.router.table().ended(this, null);
+		ended(null);
 		succeed(answer);
 	}
 
@@ -318,7 +348,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 			return;
 		}
 		ProcessHubException failure = FailureCode.typed(this.router.hub(), this.processId, error);
-		this.router.table().ended(this, failure);
+		ended(failure);
 		end(failure);
 	}
 

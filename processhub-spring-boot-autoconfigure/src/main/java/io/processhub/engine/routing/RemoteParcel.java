@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ final class RemoteParcel extends PassedParcel {
 	private @Nullable ProcessSpec creation;
 
 	private SenderContext context = SenderContext.NONE;
+
+	/**
+	 * Whether its handler wants to know if it is cancelled.
+	 */
+	private volatile boolean watched;
 
 	RemoteParcel(Courier courier, String processId, int replica, byte[] payload, Map<String, String> trace,
 			long correlation, String origin, long deadline, int hops) {
@@ -207,7 +213,23 @@ final class RemoteParcel extends PassedParcel {
 	}
 
 	@Override
+	public CompletableFuture<Void> cancellation() {
+		if (!isCall()) {
+			return new CompletableFuture<>();
+		}
+		this.watched = true;
+		return this.courier.cancellations().watch(this.correlation, deadline());
+	}
+
+	private void ended() {
+		if (this.watched) {
+			this.courier.cancellations().ended(this.correlation);
+		}
+	}
+
+	@Override
 	public void reply(@Nullable Object answer) {
+		ended();
 		byte[] bytes;
 		try {
 			bytes = this.courier.payloads().encode(processId(), "answer", answer);
@@ -224,6 +246,7 @@ final class RemoteParcel extends PassedParcel {
 
 	@Override
 	public void fail(Throwable error) {
+		ended();
 		ProcessHubException failure = FailureCode.typed(this.courier.hub(), processId(), error);
 		if (!isCall()) {
 			this.courier.dropped("Message to process '%s' of hub '%s' was dropped: %s".formatted(processId(),

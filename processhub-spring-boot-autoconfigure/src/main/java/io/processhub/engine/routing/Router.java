@@ -19,6 +19,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.Frame;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.saving.LostProcesses;
 import io.processhub.engine.support.HubContext;
@@ -333,6 +334,27 @@ public final class Router {
 		if (!this.courier.isMember(member)) {
 			redeliver(call, member);
 		}
+		if (call.isCancelled()) {
+			cancel(call);
+		}
+	}
+
+	/**
+	 * Tell the handler of a call from this node that it is cancelled.
+	 */
+	void cancel(PendingCall call) {
+		this.courier.cancellations().cancel(call.correlation());
+		String member = call.member();
+		if (member != null && this.nodes.cluster().protocol() >= Protocol.CANCELLED_CALLS) {
+			this.courier.cancel(member, call.processId(), call.correlation());
+		}
+	}
+
+	/**
+	 * Tell the handler of a call from another node that it is cancelled.
+	 */
+	public void cancelled(Frame frame) {
+		this.courier.cancellations().cancel(frame.correlation());
 	}
 
 	public void delivered(String member, Frame frame, @Nullable Runnable replying) {

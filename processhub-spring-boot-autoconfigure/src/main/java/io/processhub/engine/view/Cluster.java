@@ -7,6 +7,7 @@ package io.processhub.engine.view;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -217,6 +218,19 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 */
 	public @Nullable String member(String nodeId) {
 		return this.members.get(nodeId);
+	}
+
+	/**
+	 * Return the members whose nodes are not in a later snapshot, or on other members.
+	 */
+	public Set<String> membersLeft(Cluster later) {
+		Set<String> left = new HashSet<>();
+		this.members.forEach((node, member) -> {
+			if (!member.equals(later.member(node))) {
+				left.add(member);
+			}
+		});
+		return left;
 	}
 
 	/**

@@ -14,9 +14,13 @@ import java.util.concurrent.ConcurrentMap;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
+import io.processhub.annotation.OnOverflow;
 import io.processhub.process.ProcessLifecycle;
 
 /**
@@ -39,6 +43,19 @@ final class InterfaceMethods {
 		this.userClass = userClass;
 		this.receivers = receivers;
 		ClassUtils.getAllInterfacesForClassAsSet(userClass).forEach(this::add);
+		MethodIntrospector
+			.selectMethods(userClass,
+					(MethodIntrospector.MetadataLookup<OnOverflow>) (method) -> AnnotatedElementUtils
+						.findMergedAnnotation(method, OnOverflow.class))
+			.forEach(this::check);
+	}
+
+	private void check(Method method, OnOverflow overflow) {
+		String name = "@OnOverflow method %s of %s".formatted(method.getName(), this.userClass.getName());
+		Method declared = ClassUtils.getInterfaceMethodIfPossible(method, this.userClass);
+		Assert.state(isOne(method, this.userClass) && Publishers.isStream(declared.getReturnType()),
+				() -> name + " must be a method of an interface that returns a Flux or a Flow.Publisher");
+		Assert.state(overflow.buffer() > 0, () -> name + " must have a buffer of 1 or more");
 	}
 
 	private void add(Class<?> type) {
@@ -94,11 +111,13 @@ final class InterfaceMethods {
 		if (method == null) {
 			return null;
 		}
-		boolean readOnly = OnMessageHandlers.isReadOnly(ClassUtils.getMostSpecificMethod(method, this.userClass));
+		Method implementation = ClassUtils.getMostSpecificMethod(method, this.userClass);
 		ResolvableType[] declared = new ResolvableType[method.getParameterCount()];
 		Arrays.setAll(declared, (i) -> ResolvableType.forMethodParameter(method, i, this.userClass));
 		return new Target(
-				new MessageHandler(this.receivers.reach(method, MethodInvokers.forInvocation(method)), readOnly),
+				new MessageHandler(this.receivers.reach(method, MethodInvokers.forInvocation(method)),
+						OnMessageHandlers.isReadOnly(implementation),
+						AnnotatedElementUtils.findMergedAnnotation(implementation, OnOverflow.class)),
 				method.getParameterTypes(), declared);
 	}
 

@@ -7,6 +7,7 @@ package io.processhub.supervisor.handler;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.annotation.OnOverflow;
 import io.processhub.process.ProcessContext;
 
 /**
@@ -36,6 +37,8 @@ public final class MessageHandler {
 
 	private final boolean readOnly;
 
+	private final @Nullable OnOverflow overflow;
+
 	// An average that leans to the latest; racy updates only blur it
 	private volatile long recentNanos = UNKNOWN;
 
@@ -55,6 +58,11 @@ public final class MessageHandler {
 	 * @param readOnly whether that leaves the state of the process as it is
 	 */
 	public MessageHandler(Invoker invoker, boolean readOnly) {
+		this(invoker, readOnly, null);
+	}
+
+	MessageHandler(Invoker invoker, boolean readOnly, @Nullable OnOverflow overflow) {
+		this.overflow = overflow;
 		this.invoker = invoker;
 		this.readOnly = readOnly;
 	}
@@ -63,11 +71,18 @@ public final class MessageHandler {
 	 * Return the same handler, which does not know how long it takes.
 	 */
 	MessageHandler copy() {
-		return new MessageHandler(this.invoker, this.readOnly);
+		return new MessageHandler(this.invoker, this.readOnly, this.overflow);
 	}
 
 	public boolean isReadOnly() {
 		return this.readOnly;
+	}
+
+	/**
+	 * Return what a method that streams says about slow subscribers, if anything.
+	 */
+	public @Nullable OnOverflow overflow() {
+		return this.overflow;
 	}
 
 	public @Nullable Object handle(Object instance, Object message, ProcessContext context) throws Throwable {

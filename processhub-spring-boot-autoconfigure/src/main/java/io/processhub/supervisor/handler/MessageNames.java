@@ -24,9 +24,22 @@ public final class MessageNames {
 	 */
 	public static String of(Object message) {
 		if (message instanceof MethodInvocation call) {
-			return ClassUtils.getShortName(call.interfaceName()) + "." + call.method();
+			return of(call.interfaceName(), call.method());
 		}
-		return ClassUtils.getShortName(message.getClass());
+		return (message instanceof Named named) ? named.messageName() : ClassUtils.getShortName(message.getClass());
+	}
+
+	public static String of(String interfaceName, String method) {
+		return ClassUtils.getShortName(interfaceName) + "." + method;
+	}
+
+	/**
+	 * A message that is not named after its class.
+	 */
+	public interface Named {
+
+		String messageName();
+
 	}
 
 }

@@ -12,12 +12,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -26,6 +29,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,6 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 import io.processhub.CallTimeoutException;
+import io.processhub.HubNotRunningException;
 import io.processhub.HubPartitionedException;
 import io.processhub.MailboxFullException;
 import io.processhub.ProcessHubException;
@@ -93,6 +98,13 @@ abstract class WebContract {
 			.hasValueSatisfying((type) -> assertThat(type).startsWith("text/html"));
 	}
 
+	@Test
+	void streamOfAProcessIsServerSentEventsThatJustEndWhenTheHubStops() {
+		HttpResponse<String> response = exchange("GET", "/events/clock", "text/event-stream");
+		assertThat(response.body().lines().filter((line) -> !line.isEmpty())).containsExactly("data:tick", "data:tock");
+		assertThat(exchange("GET", "/events/nobody", "text/event-stream").statusCode()).isEqualTo(404);
+	}
+
 	private HttpResponse<String> exchange(String method, String path, String accept) {
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + this.port + path))
 			.method(method, BodyPublishers.noBody())
@@ -108,13 +120,29 @@ abstract class WebContract {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ Plain.class, Controller.class, Advice.class })
+	@Import({ Plain.class, ClockProcess.class, Controller.class, Advice.class })
 	static class Application {
 
 	}
 
 	@HubProcess("plain")
 	static class Plain {
+
+	}
+
+	interface Clock {
+
+		Flux<String> sounds();
+
+	}
+
+	@HubProcess(value = "clock", onDemand = "clock")
+	static class ClockProcess implements Clock {
+
+		@Override
+		public Flux<String> sounds() {
+			return Flux.just("tick", "tock");
+		}
 
 	}
 
@@ -135,6 +163,14 @@ abstract class WebContract {
 		@GetMapping("/answers/{id}")
 		CompletableFuture<String> answer(@PathVariable String id) {
 			return this.hub.call(id, "question");
+		}
+
+		@GetMapping(path = "/events/{id}", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+		Flux<String> events(@PathVariable String id) {
+			return this.hub.client(Clock.class, id)
+				.sounds()
+				.concatWith(Mono.delay(Duration.ofMillis(200))
+					.then(Mono.error(new HubNotRunningException("default", null, "Stops on node-1"))));
 		}
 
 		@PostMapping("/processes/{id}")

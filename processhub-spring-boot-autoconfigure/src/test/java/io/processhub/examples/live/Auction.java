@@ -21,16 +21,7 @@ class Auction {
 		this.price = bid.amount();
 	}
 
-	@OnMessage(readOnly = true)
-	int price(GetPrice query) {
-		return this.price;
-	}
-
 	record Bid(int amount) {
-
-	}
-
-	record GetPrice() {
 
 	}
 

@@ -1,0 +1,28 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub;
+
+/**
+ * Ends a stream whose subscriber has fallen behind by more than its buffer.
+ *
+ * @since 0.1.0
+ * @see io.processhub.annotation.OnOverflow
+ */
+public class StreamOverflowException extends ProcessHubException {
+
+	private static final long serialVersionUID = 1L;
+
+	/**
+	 * Create a new {@code StreamOverflowException}.
+	 * @param hub the hub id
+	 * @param processId the id of the process that the items came from
+	 * @param message what happened and what to do
+	 */
+	public StreamOverflowException(String hub, String processId, String message) {
+		super(hub, processId, message);
+	}
+
+}

@@ -1,0 +1,54 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.client;
+
+import java.util.Objects;
+import java.util.concurrent.Flow;
+import java.util.function.UnaryOperator;
+
+import org.springframework.core.ResolvableType;
+
+import io.processhub.supervisor.handler.DeclaredCollections;
+
+/**
+ * A stream from a process as a client shows it.
+ *
+ * @param items the items as they come
+ * @param type the type of the items that the method declares
+ * @param thrown turns a failure into what the process has thrown
+ */
+record ClientStream(Flow.Publisher<Object> items, ResolvableType type,
+		UnaryOperator<Throwable> thrown) implements Flow.Publisher<Object> {
+
+	@Override
+	public void subscribe(Flow.Subscriber<? super Object> subscriber) {
+		Objects.requireNonNull(subscriber, "'subscriber' must not be null");
+		this.items.subscribe(new Flow.Subscriber<>() {
+
+			@Override
+			public void onSubscribe(Flow.Subscription subscription) {
+				subscriber.onSubscribe(subscription);
+			}
+
+			@Override
+			public void onNext(Object item) {
+				subscriber.onNext(Objects.requireNonNull(DeclaredCollections.fit(item, type())));
+			}
+
+			@Override
+			public void onError(Throwable failure) {
+				subscriber.onError(thrown().apply(failure));
+			}
+
+			@Override
+			public void onComplete() {
+				subscriber.onComplete();
+			}
+
+		});
+	}
+
+}

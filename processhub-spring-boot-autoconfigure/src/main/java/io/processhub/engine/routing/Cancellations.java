@@ -1,0 +1,96 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.routing;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import io.processhub.engine.support.HubContext;
+import io.processhub.time.HubScheduler.Cancellable;
+
+/**
+ * Tells handlers that ask for it when nobody waits for their answers any more. Calls are
+ * known by their correlations, which differ from node to node.
+ */
+final class Cancellations {
+
+	/**
+	 * How many cancelled calls are remembered, for handlers that have not asked yet.
+	 */
+	private static final int MAX_CANCELLED = 10_000;
+
+	private final HubContext context;
+
+	private final Executor continuations;
+
+	private final Map<Long, Watch> watched = new HashMap<>();
+
+	private final Set<Long> cancelled = new LinkedHashSet<>();
+
+	Cancellations(HubContext context, Executor continuations) {
+		this.context = context;
+		this.continuations = continuations;
+	}
+
+	/**
+	 * Return what completes when a call is cancelled, or its time is over.
+	 * @param deadline the reading of the clock at which the caller gives up
+	 */
+	synchronized CompletableFuture<Void> watch(long call, long deadline) {
+		long left = deadline - this.context.now();
+		if (left <= 0 || this.cancelled.contains(call)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.watched
+			.computeIfAbsent(call,
+					(key) -> new Watch(new CompletableFuture<>(), deadline,
+							this.context.scheduler().schedule(Duration.ofNanos(left), () -> end(call, true))))
+			.future();
+	}
+
+	void cancel(long call) {
+		synchronized (this) {
+			if (this.cancelled.add(call) && this.cancelled.size() > MAX_CANCELLED) {
+				this.cancelled.remove(this.cancelled.iterator().next());
+			}
+		}
+		end(call, true);
+	}
+
+	synchronized boolean isCancelled(long call) {
+		return this.cancelled.contains(call);
+	}
+
+	/**
+	 * Forget a call that was watched and has ended.
+	 */
+	void ended(long call) {
+		end(call, false);
+	}
+
+	private void end(long call, boolean cancelled) {
+		Watch watch;
+		synchronized (this) {
+			watch = this.watched.remove(call);
+		}
+		if (watch != null) {
+			watch.timer().cancel();
+			if (cancelled || this.context.now() - watch.deadline() >= 0) {
+				watch.future().completeAsync(() -> null, this.continuations);
+			}
+		}
+	}
+
+	private record Watch(CompletableFuture<Void> future, long deadline, Cancellable timer) {
+
+	}
+
+}

@@ -1,0 +1,226 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.streams;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.function.Supplier;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.logging.SafeLog;
+
+/**
+ * Gives a subscriber on this node its items as it asks for them, one signal at a time and
+ * on threads that may run user code.
+ */
+final class Delivery implements Flow.Subscription {
+
+	private static final Log logger = LogFactory.getLog(Delivery.class);
+
+	/**
+	 * How many items a subscriber gets before others have their turn.
+	 */
+	private static final int SLICE = 64;
+
+	private final Flow.Subscriber<Object> subscriber;
+
+	private final Source source;
+
+	private final Executor executor;
+
+	// Guarded by the monitor
+
+	private final Queue<byte[]> queue = new ArrayDeque<>();
+
+	private long requested;
+
+	/**
+	 * Makes the error that comes after the queue, or {@code null} for a normal end.
+	 */
+	private @Nullable Supplier<@Nullable Throwable> end;
+
+	/**
+	 * Whether a thread is signalling, or the subscriber has not been told of its
+	 * subscription yet.
+	 */
+	private boolean signalling = true;
+
+	private boolean over;
+
+	Delivery(Flow.Subscriber<Object> subscriber, Source source, Executor executor) {
+		this.subscriber = subscriber;
+		this.source = source;
+		this.executor = executor;
+	}
+
+	/**
+	 * Tell the subscriber of its subscription, on the calling thread.
+	 */
+	void begin() {
+		this.subscriber.onSubscribe(this);
+		goOn();
+	}
+
+	synchronized int waiting() {
+		return this.queue.size();
+	}
+
+	/**
+	 * Put items in. To be followed by {@link #signalSoon()}, without a lock.
+	 */
+	synchronized void add(List<byte[]> items) {
+		if (!this.over && this.end == null) {
+			this.queue.addAll(items);
+		}
+	}
+
+	/**
+	 * End the stream after the items that wait.
+	 * @param error makes the error, or {@code null} for a normal end
+	 */
+	void end(Supplier<@Nullable Throwable> error) {
+		synchronized (this) {
+			this.end = (this.end != null) ? this.end : error;
+		}
+		signalSoon();
+	}
+
+	/**
+	 * End the stream without the items that wait.
+	 */
+	void abort(Throwable error) {
+		synchronized (this) {
+			this.queue.clear();
+			this.end = () -> error;
+		}
+		this.source.close();
+		signalSoon();
+	}
+
+	@Override
+	public void request(long count) {
+		if (count <= 0) {
+			abort(new IllegalArgumentException("A subscriber must ask for 1 item or more, not " + count));
+			return;
+		}
+		synchronized (this) {
+			this.requested += Math.min(count, Long.MAX_VALUE - this.requested);
+		}
+		signalSoon();
+	}
+
+	@Override
+	public void cancel() {
+		synchronized (this) {
+			this.over = true;
+			this.queue.clear();
+		}
+		this.source.close();
+	}
+
+	void signalSoon() {
+		synchronized (this) {
+			boolean due = this.queue.isEmpty() ? this.end != null : this.requested > 0;
+			if (this.signalling || this.over || !due) {
+				return;
+			}
+			this.signalling = true;
+		}
+		StreamLine.execute(this.executor, this::signal);
+	}
+
+	private void signal() {
+		try {
+			for (int i = 0; i < SLICE && signalNext(); i++) {
+				this.source.taken();
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			cancel();
+			SafeLog.warn(logger, "A subscriber has thrown an exception, so its subscription to %s is cancelled"
+				.formatted(this.source), ex);
+		}
+		goOn();
+	}
+
+	private void goOn() {
+		synchronized (this) {
+			this.signalling = false;
+		}
+		signalSoon();
+	}
+
+	/**
+	 * Give the subscriber an item or the end, if one is due.
+	 * @return whether it was an item
+	 */
+	private boolean signalNext() {
+		byte[] bytes;
+		Supplier<@Nullable Throwable> last;
+		synchronized (this) {
+			last = (this.queue.isEmpty() && !this.over) ? this.end : null;
+			this.over |= last != null;
+			bytes = (this.requested > 0) ? this.queue.poll() : null;
+			this.requested -= (bytes != null) ? 1 : 0;
+		}
+		if (last != null) {
+			signalEnd(last.get());
+		}
+		Object item = (bytes != null) ? read(bytes) : null;
+		if (item != null) {
+			this.subscriber.onNext(item);
+		}
+		return item != null;
+	}
+
+	private @Nullable Object read(byte[] bytes) {
+		try {
+			return this.source.read(bytes);
+		}
+		catch (RuntimeException ex) {
+			abort(ex);
+			return null;
+		}
+	}
+
+	private void signalEnd(@Nullable Throwable error) {
+		if (error != null) {
+			this.subscriber.onError(error);
+		}
+		else {
+			this.subscriber.onComplete();
+		}
+	}
+
+	/**
+	 * Where the items come from. Called without a lock.
+	 */
+	interface Source {
+
+		/**
+		 * Deserialize an item.
+		 */
+		Object read(byte[] item);
+
+		/**
+		 * The subscriber has taken an item.
+		 */
+		void taken();
+
+		/**
+		 * No more items are wanted.
+		 */
+		void close();
+
+	}
+
+}

@@ -1,0 +1,202 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.streams;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.processhub.CallTimeoutException;
+import io.processhub.HubNotRunningException;
+import io.processhub.MailboxFullException;
+import io.processhub.ProcessState;
+import io.processhub.ProcessUnavailableException;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.protocol.Frame;
+import io.processhub.engine.routing.MessageSender;
+import io.processhub.engine.routing.StreamRequest;
+import io.processhub.registry.Registry;
+import io.processhub.supervisor.MethodCall;
+import io.processhub.supervisor.StreamCall;
+
+/**
+ * The subscriptions of subscribers on this node.
+ *
+ * @since 0.1.0
+ */
+public final class Inlets {
+
+	/**
+	 * How long a stream may go on while the application ends. One without an end would
+	 * hold up the graceful shutdown of a web server.
+	 */
+	private static final Duration GRACE = Duration.ofSeconds(2);
+
+	private final StreamLine line;
+
+	private final Registry registry;
+
+	private final MessageSender sender;
+
+	private final Executor continuations;
+
+	private final Map<Long, Inlet> inlets = new ConcurrentHashMap<>();
+
+	private final AtomicLong numbers;
+
+	private final Heartbeat heartbeat;
+
+	private volatile boolean leaving;
+
+	private volatile boolean closed;
+
+	public Inlets(StreamLine line, Registry registry, MessageSender sender, Executor continuations) {
+		this.line = line;
+		this.registry = registry;
+		this.sender = sender;
+		this.continuations = continuations;
+		// Items for a hub that ran on this member before must not fit
+		this.numbers = new AtomicLong(line.context().now());
+		this.heartbeat = new Heartbeat(line.context(), this.inlets.values(), this::beat);
+	}
+
+	/**
+	 * Call a method that streams, and give its items to a subscriber.
+	 */
+	public void subscribe(StreamRequest request, Flow.Subscriber<Object> subscriber) {
+		Inlet inlet = new Inlet(this, this.line, request, subscriber, this.continuations);
+		inlet.delivery().begin();
+		if (!this.closed) {
+			inlet.connect();
+		}
+		if (this.closed) {
+			inlet.fail(stopped());
+		}
+		else if (this.leaving) {
+			failLater(inlet);
+		}
+	}
+
+	/**
+	 * Tell a subscriber that there is no stream.
+	 * @param why the reason
+	 */
+	public static void refuse(Flow.Subscriber<?> subscriber, Throwable why) {
+		subscriber.onSubscribe(new Flow.Subscription() {
+
+			@Override
+			public void request(long count) {
+			}
+
+			@Override
+			public void cancel() {
+			}
+
+		});
+		subscriber.onError(why);
+	}
+
+	/**
+	 * Give a subscription the number of its next call.
+	 * @param before the number that it has had
+	 */
+	long renumber(Inlet inlet, long before) {
+		long number = this.numbers.incrementAndGet();
+		this.inlets.put(number, inlet);
+		this.inlets.remove(before, inlet);
+		this.heartbeat.start();
+		return number;
+	}
+
+	void remove(long number) {
+		this.inlets.remove(number);
+	}
+
+	CompletableFuture<Offer> call(StreamRequest request, long number, byte[] lastItem, boolean first) {
+		try {
+			MethodCall method = MethodCall.of(request.invocation(), this.line.payloads().codec());
+			return this.sender
+				.call(request, new StreamCall(method, this.line.membership().local(), number, lastItem), first)
+				.thenApply(Offer::of);
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	/**
+	 * Return whether a later call may succeed, because the process is only out of reach.
+	 */
+	boolean mayPass(StreamRequest request, Throwable failure) {
+		boolean unreachable = failure instanceof CallTimeoutException || failure instanceof MailboxFullException
+				|| failure instanceof ProcessUnavailableException || failure instanceof HubNotRunningException;
+		ProcessRecord record = this.registry.get(request.processId());
+		return unreachable && (record == null || record.state() != ProcessState.FAILED);
+	}
+
+	void execute(Runnable task) {
+		StreamLine.execute(this.continuations, task);
+	}
+
+	/**
+	 * Take in items. If nobody wants them, their sender is told so.
+	 */
+	public void received(String member, Frame frame) {
+		Items items = Items.read(frame.body());
+		Inlet inlet = this.inlets.get(frame.correlation());
+		boolean wanted = inlet != null && inlet.receive(member, frame.correlation(), items);
+		if (!wanted && items.end() == null && items.first() >= 0) {
+			this.line.unsubscribe(member, frame.correlation());
+		}
+	}
+
+	private void beat() {
+		Set<String> members = Set.copyOf(this.line.membership().members());
+		for (Inlet inlet : this.inlets.values()) {
+			inlet.left((member) -> !members.contains(member));
+			inlet.demand(true);
+		}
+	}
+
+	/**
+	 * Subscribe again to what came from members that the hub has left.
+	 */
+	public void left(Set<String> members) {
+		this.inlets.values().forEach((inlet) -> inlet.left(members::contains));
+	}
+
+	/**
+	 * End all streams soon, those to come included, because the application ends.
+	 */
+	public void leave() {
+		this.leaving = true;
+		this.inlets.values().forEach(this::failLater);
+	}
+
+	private void failLater(Inlet inlet) {
+		this.line.context().later(GRACE, () -> inlet.fail(stopped()));
+	}
+
+	/**
+	 * End all streams, because the hub has stopped.
+	 */
+	public void close() {
+		this.closed = true;
+		this.inlets.values().forEach((inlet) -> inlet.fail(stopped()));
+	}
+
+	private HubNotRunningException stopped() {
+		return new HubNotRunningException(this.line.hub(), null,
+				"Hub '%s' stops on this node, which ends its streams. Subscribe on another node"
+					.formatted(this.line.hub()));
+	}
+
+}

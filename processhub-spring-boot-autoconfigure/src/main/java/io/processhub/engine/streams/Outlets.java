@@ -1,0 +1,136 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.streams;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+
+import io.processhub.engine.protocol.Frame;
+import io.processhub.observation.HubMonitor;
+import io.processhub.supervisor.StreamCall;
+import io.processhub.supervisor.StreamSource;
+
+/**
+ * The subscriptions to the processes of this node.
+ *
+ * @since 0.1.0
+ */
+public final class Outlets {
+
+	/**
+	 * How long a subscriber may be silent before it counts as gone.
+	 */
+	private static final Duration LEASE = StreamLine.HEARTBEAT.multipliedBy(6);
+
+	private final StreamLine line;
+
+	private final Executor workers;
+
+	private final HubMonitor monitor;
+
+	private final Map<Key, Outlet> outlets = new ConcurrentHashMap<>();
+
+	private final Heartbeat heartbeat;
+
+	public Outlets(StreamLine line, Executor workers, HubMonitor monitor) {
+		this.line = line;
+		this.workers = workers;
+		this.monitor = monitor;
+		this.heartbeat = new Heartbeat(line.context(), this.outlets.values(),
+				() -> this.outlets.values().forEach((outlet) -> outlet.check(LEASE)));
+	}
+
+	/**
+	 * Subscribe to what a method has returned. Nothing is sent until the subscriber has
+	 * the answer and asks for items, so a call that was repeated does no harm.
+	 * @return the answer to the call
+	 */
+	public Object open(StreamCall call, StreamSource source) {
+		Key key = new Key(call.member(), call.subscription());
+		Outlet outlet = new Outlet(this, this.line, key, source);
+		Outlet before = this.outlets.put(key, outlet);
+		if (before != null) {
+			before.close();
+		}
+		this.heartbeat.start();
+		source.instance().add(outlet);
+		try {
+			source.publisher().subscribe(outlet);
+		}
+		catch (RuntimeException | Error ex) {
+			outlet.close();
+			throw ex;
+		}
+		return new Offer(this.line.membership().local(), outlet.window()).toBytes();
+	}
+
+	/**
+	 * Take in how many items a subscriber can take. If it is not known here, it is to
+	 * subscribe again.
+	 */
+	public void demanded(String member, Frame frame) {
+		long limit = frame.body().readLong();
+		boolean asking = frame.body().readBoolean();
+		Outlet outlet = this.outlets.get(new Key(member, frame.correlation()));
+		if (outlet != null) {
+			outlet.demand(limit, asking);
+		}
+		else if (asking) {
+			this.line.send(member, frame.correlation(), new Items(-1, List.of(), null).write(frame.correlation()));
+		}
+	}
+
+	public void unsubscribed(String member, Frame frame) {
+		Outlet outlet = this.outlets.get(new Key(member, frame.correlation()));
+		if (outlet != null) {
+			outlet.close();
+		}
+	}
+
+	/**
+	 * End the subscriptions of members that the hub has left.
+	 */
+	public void left(Set<String> members) {
+		this.outlets.forEach((key, outlet) -> {
+			if (members.contains(key.member())) {
+				outlet.close();
+			}
+		});
+	}
+
+	public int size() {
+		return this.outlets.size();
+	}
+
+	void remove(Key key, Outlet outlet) {
+		this.outlets.remove(key, outlet);
+	}
+
+	void execute(Runnable task) {
+		StreamLine.execute(this.workers, task);
+	}
+
+	void dropped(long items) {
+		if (items > 0) {
+			this.monitor.itemsDropped(items);
+		}
+	}
+
+	/**
+	 * What a subscription is known by.
+	 *
+	 * @param member the member of the subscriber
+	 * @param subscription its number there
+	 */
+	record Key(String member, long subscription) {
+
+	}
+
+}

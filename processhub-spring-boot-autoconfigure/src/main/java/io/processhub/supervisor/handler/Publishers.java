@@ -1,0 +1,92 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.handler;
+
+import java.util.concurrent.Flow;
+
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.FlowAdapters;
+
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Converts between the types of streams that methods declare and {@link Flow.Publisher}.
+ * Besides that one, these are the types of many values that Spring has an adapter for.
+ *
+ * @since 0.1.0
+ */
+public final class Publishers {
+
+	private static final boolean REACTIVE_STREAMS = ClassUtils.isPresent("org.reactivestreams.FlowAdapters",
+			Publishers.class.getClassLoader());
+
+	private static final ClassValue<Boolean> STREAMS = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return type == Flow.Publisher.class || (REACTIVE_STREAMS && type.getTypeParameters().length == 1
+					&& !type.getName().startsWith("java.") && Adapters.isStream(type));
+		}
+
+	};
+
+	private Publishers() {
+	}
+
+	/**
+	 * Return whether a method with a return type streams.
+	 */
+	public static boolean isStream(Class<?> type) {
+		return STREAMS.get(type);
+	}
+
+	/**
+	 * Return what a method that streams has returned as a publisher.
+	 * @throws IllegalStateException if it is none
+	 */
+	public static Flow.Publisher<?> from(@Nullable Object returned) {
+		Assert.state(returned != null, "A method that streams must not return null");
+		return (returned instanceof Flow.Publisher<?> publisher) ? publisher : Adapters.from(returned);
+	}
+
+	/**
+	 * Return a publisher as the type that a method declares.
+	 * @param type a type that {@linkplain #isStream streams}
+	 */
+	public static Object as(Class<?> type, Flow.Publisher<?> publisher) {
+		return (type == Flow.Publisher.class) ? publisher : Adapters.as(type, publisher);
+	}
+
+	/**
+	 * What needs Reactive Streams on the class path.
+	 */
+	private static final class Adapters {
+
+		static boolean isStream(Class<?> type) {
+			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
+			return adapter != null && adapter.isMultiValue() && adapter.getReactiveType() == type;
+		}
+
+		static Flow.Publisher<?> from(Object returned) {
+			return FlowAdapters.toFlowPublisher(adapter(returned.getClass()).toPublisher(returned));
+		}
+
+		static Object as(Class<?> type, Flow.Publisher<?> publisher) {
+			return adapter(type).fromPublisher(FlowAdapters.toPublisher(publisher));
+		}
+
+		private static ReactiveAdapter adapter(Class<?> type) {
+			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
+			Assert.state(adapter != null, () -> "A " + type.getName() + " is no stream");
+			return adapter;
+		}
+
+	}
+
+}
