@@ -35,11 +35,12 @@ final class KubernetesFailures {
 		return """
 				Add a Role and a RoleBinding for the service account of the pod:
 
-				    kubectl create role processhub --namespace=%1$s --verb=get,list \\
-				        --resource=pods,endpoints,endpointslices.discovery.k8s.io
+				    kubectl create role processhub --namespace=%1$s --verb=list \\
+				        --resource=endpointslices.discovery.k8s.io
 				    kubectl create rolebinding processhub --namespace=%1$s --role=processhub \\
 				        --serviceaccount=%2$s
 
+				Without 'processhub.cluster.kubernetes.service-name', the resource is 'pods'.
 				Or %3$s""".formatted(failure.getNamespace(), failure.getServiceAccount(), DNS);
 	}
 

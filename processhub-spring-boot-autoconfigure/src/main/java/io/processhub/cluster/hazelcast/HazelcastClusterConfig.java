@@ -15,7 +15,6 @@ import com.hazelcast.config.DiscoveryStrategyConfig;
 import com.hazelcast.config.EndpointConfig;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
-import com.hazelcast.config.KubernetesConfig;
 import com.hazelcast.config.PartitionGroupConfig.MemberGroupType;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.instance.EndpointQualifier;
@@ -27,7 +26,6 @@ import org.springframework.util.ClassUtils;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Detection;
 import io.processhub.cluster.ClusterSettings.Discovery;
-import io.processhub.cluster.ClusterSettings.Kubernetes;
 
 /**
  * Makes the configuration of a member, when the application has none of its own.
@@ -99,6 +97,7 @@ public final class HazelcastClusterConfig {
 	 */
 	public static void check(Config config) {
 		MemberPort.check(config);
+		OpenPortDiscovery.of(config).forEach(OpenPortDiscovery::check);
 		KubernetesAccess.check(config);
 	}
 
@@ -158,7 +157,7 @@ public final class HazelcastClusterConfig {
 					settings.members().isEmpty() ? null : "processhub.cluster.members"));
 		}
 		else if (settings.discovery() == Discovery.KUBERNETES) {
-			kubernetes(config, settings);
+			discover(config, KubernetesDiscovery.create(config, settings));
 		}
 		config.setProperty("hazelcast.wait.seconds.before.join", "0");
 		config.setProperty("hazelcast.graceful.shutdown.max.wait", "30");
@@ -181,32 +180,6 @@ public final class HazelcastClusterConfig {
 			.getDiscoveryConfig()
 			.addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(discovery));
 		config.setProperty("hazelcast.discovery.enabled", "true");
-	}
-
-	/**
-	 * Look for pods at the port of this one. Hazelcast would take the first port that a
-	 * pod exposes, which may be that of a web server.
-	 */
-	private static void kubernetes(Config config, ClusterSettings settings) {
-		Kubernetes kubernetes = settings.kubernetes();
-		if (kubernetes.serviceDns() != null) {
-			discover(config, new OpenPortDiscovery(List.of(kubernetes.serviceDns()), settings.port(), 1,
-					"processhub.cluster.kubernetes.service-dns"));
-			return;
-		}
-		KubernetesConfig api = config.getAdvancedNetworkConfig()
-			.getJoin()
-			.getKubernetesConfig()
-			.setEnabled(true)
-			.setProperty("service-port", String.valueOf(settings.port()))
-			// Addresses for clients, of which there are none
-			.setProperty("expose-externally", "false");
-		if (kubernetes.serviceName() != null) {
-			api.setProperty("service-name", kubernetes.serviceName());
-		}
-		if (kubernetes.namespace() != null) {
-			api.setProperty("namespace", kubernetes.namespace());
-		}
 	}
 
 	private static @Nullable String networkInterface(ClusterSettings settings) {

@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.hazelcast.config.AdvancedNetworkConfig;
@@ -27,15 +30,20 @@ import org.springframework.util.StringUtils;
 import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException.Reason;
 
 /**
- * Looks before the start of a member whether the API of Kubernetes tells who the others
- * are. Hazelcast takes a refusal for an empty answer, so that each node would be alone
- * and run everything. Asks for what Hazelcast will ask for, with its settings.
+ * Asks the API of Kubernetes for the pods of the cluster, as the settings of Hazelcast's
+ * own discovery say. The files of the service account are read each time, for Kubernetes
+ * renews them.
  */
 final class KubernetesAccess {
 
 	private static final Log logger = LogFactory.getLog(KubernetesAccess.class);
 
 	private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
+	/**
+	 * How often the API may say at the start that it has too much to do.
+	 */
+	private static final int MAX_PAUSES = 10;
 
 	private final Map<String, String> properties;
 
@@ -56,7 +64,17 @@ final class KubernetesAccess {
 	}
 
 	/**
-	 * Check that the API tells who the members are, if it will be asked.
+	 * Create the access of this pod.
+	 * @param discovery the settings, which may still be changed
+	 */
+	KubernetesAccess(KubernetesConfig discovery) {
+		this(discovery.getProperties(), SERVICE_ACCOUNT, KubernetesAccess::sleep);
+	}
+
+	/**
+	 * Check that the API tells who the members are, if the application has turned on
+	 * Hazelcast's own discovery. That takes a refusal for an empty answer, so that each
+	 * node would be alone and run everything.
 	 * @param config the configuration of the member
 	 * @throws HazelcastClusterKubernetesException if it does not
 	 */
@@ -64,7 +82,7 @@ final class KubernetesAccess {
 		AdvancedNetworkConfig network = config.getAdvancedNetworkConfig();
 		KubernetesConfig discovery = network.getJoin().getKubernetesConfig();
 		if (network.isEnabled() && discovery.isEnabled()) {
-			new KubernetesAccess(discovery.getProperties(), SERVICE_ACCOUNT, KubernetesAccess::sleep).check();
+			new KubernetesAccess(discovery).check();
 		}
 	}
 
@@ -77,31 +95,59 @@ final class KubernetesAccess {
 		}
 	}
 
-	void check() {
-		if (value("service-dns") != null) {
-			return;
+	/**
+	 * Ask before the start of a member, and again if the API is away or busy.
+	 * @return the pods
+	 * @throws HazelcastClusterKubernetesException if the API does not tell
+	 */
+	List<KubernetesApi.Pod> check() {
+		String retries = value("kubernetes-api-retries");
+		List<KubernetesApi.Pod> pods = ask((retries != null) ? Integer.parseInt(retries) : 3, MAX_PAUSES);
+		String service = value("service-name");
+		if (service != null && pods.isEmpty()) {
+			logger.warn(("Kubernetes knows no pod of the service '%s' in the namespace '%s', not even this one. Nodes "
+					+ "find each other only if the service exists and selects their pods")
+				.formatted(service, namespace()));
+		}
+		return pods;
+	}
+
+	/**
+	 * Ask without a second attempt.
+	 * @return the pods
+	 * @throws HazelcastClusterKubernetesException if the API does not tell
+	 */
+	List<KubernetesApi.Pod> askOnce() {
+		return ask(0, 0);
+	}
+
+	private List<KubernetesApi.Pod> ask(int retries, int pauses) {
+		String name = value("service-dns");
+		if (name != null) {
+			return List.of(new KubernetesApi.Pod(name, null));
 		}
 		String master = value("kubernetes-master");
-		String retries = value("kubernetes-api-retries");
 		KubernetesApi api = new KubernetesApi(
 				new KubernetesHttp((master != null) ? master : "https://kubernetes.default.svc",
 						valueOrFile("api-token", "token"), valueOrFile("ca-certificate", "ca.crt")),
-				namespace(), (retries != null) ? Integer.parseInt(retries) : 3, this.pause);
+				namespace(), retries, pauses, this.pause);
 		String service = value("service-name");
 		if (service != null) {
-			if (!api.knowsPodsOf(service)) {
-				logger.warn(
-						("Kubernetes knows no pod of the service '%s' in the namespace '%s', not even this one. Nodes "
-								+ "find each other only if the service exists and selects their pods")
-							.formatted(service, api.namespace()));
-			}
+			return api.ofService(service);
 		}
-		else if (value("service-label-name") != null) {
-			api.checkEndpoints();
-		}
-		else {
-			api.checkPods();
-		}
+		String serviceLabels = selector("service-label");
+		return serviceLabels.isEmpty() ? api.pods(selector("pod-label")) : api.ofServices(serviceLabels);
+	}
+
+	/**
+	 * Return a label selector of two settings, which list names and their values.
+	 */
+	private String selector(String prefix) {
+		String[] names = StringUtils.commaDelimitedListToStringArray(value(prefix + "-name"));
+		String[] values = StringUtils.commaDelimitedListToStringArray(value(prefix + "-value"));
+		return IntStream.range(0, names.length)
+			.mapToObj((i) -> (i < values.length) ? names[i] + "=" + values[i] : names[i])
+			.collect(Collectors.joining(","));
 	}
 
 	private String namespace() {

@@ -7,15 +7,20 @@ package io.processhub.cluster.hazelcast;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import com.hazelcast.internal.json.Json;
 import com.hazelcast.internal.json.JsonValue;
+import com.hazelcast.internal.json.ParseException;
 import com.hazelcast.spi.utils.RetryUtils;
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException.Reason;
 import io.processhub.cluster.hazelcast.KubernetesHttp.Answer;
@@ -26,16 +31,12 @@ import io.processhub.cluster.hazelcast.KubernetesHttp.Answer;
  * @param http asks the API
  * @param namespace the namespace
  * @param retries how often to ask again when it does not answer
+ * @param pauses how often to ask again when it has too much to do
  * @param pause waits before it is asked again because it had too much to do
  */
-record KubernetesApi(KubernetesHttp http, String namespace, int retries, Consumer<Duration> pause) {
+record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pauses, Consumer<Duration> pause) {
 
 	private static final Pattern ACCOUNT = Pattern.compile("system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)");
-
-	/**
-	 * How often it may say that it has too much to do.
-	 */
-	private static final int MAX_PAUSES = 10;
 
 	private static final int OK = 200;
 
@@ -50,51 +51,52 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, Consume
 	private static final int SERVER_ERROR = 500;
 
 	/**
-	 * Return whether there are pods behind a service, be they ready or not.
+	 * Return the pods behind a service.
 	 * @param service the name of the service
 	 * @throws HazelcastClusterKubernetesException if the API does not tell, or says that
 	 * there is no such service
 	 */
-	boolean knowsPodsOf(String service) {
+	List<Pod> ofService(String service) {
 		Answer slices = get(slices() + "?labelSelector=kubernetes.io/service-name=" + service);
-		if (slices.status() == OK) {
-			return list(Json.parse(slices.body()), "items").stream()
-				.anyMatch((slice) -> !list(slice, "endpoints").isEmpty());
+		if (!isRefused(slices)) {
+			return read(slices, KubernetesJson::ofSlices);
 		}
-		// Older, and so may be the role
 		Answer endpoints = get(core("endpoints/" + service));
 		if (endpoints.status() == NOT_FOUND) {
 			throw new HazelcastClusterKubernetesException(Reason.NO_SERVICE,
 					"There is no service '%s' in the namespace '%s'.".formatted(service, this.namespace),
 					this.namespace, "", null);
 		}
-		check(endpoints);
-		return !list(Json.parse(endpoints.body()), "subsets").isEmpty();
+		return read(endpoints, KubernetesJson::ofEndpoints);
 	}
 
 	/**
-	 * Return a list of an object, which the API leaves out or calls {@code null} if it is
-	 * empty.
+	 * Return the pods behind the services that have some labels.
+	 * @param labels a label selector
 	 */
-	private static List<JsonValue> list(JsonValue object, String name) {
-		JsonValue list = object.asObject().get(name);
-		return (list == null || list.isNull()) ? List.of() : list.asArray().values();
+	List<Pod> ofServices(String labels) {
+		Answer slices = get(slices() + query(labels));
+		return isRefused(slices) ? read(get(core("endpoints") + query(labels)), KubernetesJson::ofEndpoints)
+				: read(slices, KubernetesJson::ofSlices);
 	}
 
 	/**
-	 * Check that the API tells the pods behind all services.
+	 * Return the pods that have some labels.
+	 * @param labels a label selector, which is empty for all pods
 	 */
-	void checkEndpoints() {
-		if (get(slices()).status() != OK) {
-			check(get(core("endpoints")));
-		}
+	List<Pod> pods(String labels) {
+		return read(get(core("pods") + query(labels)), KubernetesJson::ofPods);
 	}
 
 	/**
-	 * Check that the API tells all pods.
+	 * Return whether to ask for endpoints: the API or the role may be older than slices.
 	 */
-	void checkPods() {
-		check(get(core("pods")));
+	private static boolean isRefused(Answer slices) {
+		return slices.status() == FORBIDDEN || slices.status() == NOT_FOUND;
+	}
+
+	private static String query(String labels) {
+		return labels.isEmpty() ? "" : "?labelSelector=" + URLEncoder.encode(labels, StandardCharsets.UTF_8);
 	}
 
 	private String slices() {
@@ -103,6 +105,19 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, Consume
 
 	private String core(String what) {
 		return "/api/v1/namespaces/" + this.namespace + "/" + what;
+	}
+
+	private List<Pod> read(Answer answer, Function<JsonValue, List<Pod>> reader) {
+		check(answer);
+		try {
+			return reader.apply(Json.parse(answer.body()));
+		}
+		catch (ParseException | UnsupportedOperationException ex) {
+			throw new HazelcastClusterKubernetesException(Reason.UNREACHABLE,
+					"The answer of the Kubernetes API at %s cannot be read: %s.".formatted(this.http.url(),
+							ex.getMessage()),
+					this.namespace, "", ex);
+		}
 	}
 
 	private void check(Answer answer) {
@@ -121,7 +136,7 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, Consume
 	private Answer get(String path) {
 		try {
 			Answer answer = RetryUtils.retry(() -> ask(path), this.retries);
-			for (int i = 0; i < MAX_PAUSES && answer.status() == TOO_MANY_REQUESTS; i++) {
+			for (int i = 0; i < this.pauses && answer.status() == TOO_MANY_REQUESTS; i++) {
 				this.pause.accept(answer.retryAfter());
 				answer = RetryUtils.retry(() -> ask(path), this.retries);
 			}
@@ -140,6 +155,16 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, Consume
 			throw new UncheckedIOException(new IOException("HTTP status " + answer.status()));
 		}
 		return answer;
+	}
+
+	/**
+	 * Where a pod is.
+	 *
+	 * @param host one of its addresses, or a name
+	 * @param zone the zone of its machine, or {@code null} if that is not told
+	 */
+	record Pod(String host, @Nullable String zone) {
+
 	}
 
 }

@@ -7,12 +7,10 @@ package io.processhub.cluster.hazelcast;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -20,8 +18,11 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+
+import org.springframework.util.StreamUtils;
 
 /**
  * Asks the API of Kubernetes as a pod does. Hazelcast's own client does not tell when the
@@ -33,7 +34,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 record KubernetesHttp(String url, String token, String certificate) {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+	private static final int TIMEOUT_MILLIS = 10_000;
 
 	/**
 	 * The longest pause that the API may ask for.
@@ -48,24 +49,34 @@ record KubernetesHttp(String url, String token, String certificate) {
 	 */
 	Answer get(String path) {
 		try {
-			HttpResponse<String> response = HttpClient.newBuilder()
-				.connectTimeout(TIMEOUT)
-				.sslContext(trust())
-				.build()
-				.send(HttpRequest.newBuilder(URI.create(this.url + path))
-					.timeout(TIMEOUT)
-					.header("Authorization", "Bearer " + this.token)
-					.build(), BodyHandlers.ofString());
-			return new Answer(response.statusCode(), response.body(),
-					pause(response.headers().firstValue("Retry-After").orElse("")));
+			// Unlike an HttpClient, this has no threads, and limits the wait for the body
+			HttpURLConnection connection = (HttpURLConnection) URI.create(this.url + path).toURL().openConnection();
+			try {
+				return ask(connection);
+			}
+			finally {
+				connection.disconnect();
+			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new UncheckedIOException(new IOException("Interrupted", ex));
+	}
+
+	private Answer ask(HttpURLConnection connection) throws IOException {
+		if (connection instanceof HttpsURLConnection secure) {
+			secure.setSSLSocketFactory(trust().getSocketFactory());
 		}
+		connection.setConnectTimeout(TIMEOUT_MILLIS);
+		connection.setReadTimeout(TIMEOUT_MILLIS);
+		connection.setInstanceFollowRedirects(false);
+		connection.setRequestProperty("Accept", "application/json");
+		connection.setRequestProperty("Authorization", "Bearer " + this.token);
+		int status = connection.getResponseCode();
+		InputStream body = (status < HttpURLConnection.HTTP_BAD_REQUEST) ? connection.getInputStream()
+				: connection.getErrorStream();
+		return new Answer(status, StreamUtils.copyToString(body, StandardCharsets.UTF_8),
+				pause(String.valueOf(connection.getHeaderField("Retry-After"))));
 	}
 
 	private static Duration pause(String retryAfter) {

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import com.hazelcast.cluster.Address;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hosts on which members are looked for. One whose name cannot be resolved just now
@@ -75,6 +76,10 @@ final class MemberHosts {
 		return candidates;
 	}
 
+	NameService names() {
+		return this.names;
+	}
+
 	/**
 	 * Return the names that have been looked up, but had no address yet.
 	 */
@@ -119,6 +124,22 @@ final class MemberHosts {
 		 * @throws UnknownHostException if the name is not known
 		 */
 		InetAddress[] resolve(String name) throws UnknownHostException;
+
+		/**
+		 * Check before the start of a member that addresses will be told.
+		 */
+		default void check() {
+		}
+
+		/**
+		 * Return the zone of a host.
+		 * @param address its address
+		 * @return the zone, or {@code null} if it is not known
+		 * @throws UnknownHostException if a name is not known
+		 */
+		default @Nullable String zoneOf(InetAddress address) throws UnknownHostException {
+			return null;
+		}
 
 	}
 

@@ -6,6 +6,7 @@
 package io.processhub.cluster.hazelcast;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +28,7 @@ import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.DiscoveryStrategy;
 import com.hazelcast.spi.discovery.DiscoveryStrategyFactory;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
+import com.hazelcast.spi.partitiongroup.PartitionGroupMetaData;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +101,13 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		this.cluster = cluster;
 	}
 
+	/**
+	 * Check before the start of a member that it will be told where others are.
+	 */
+	void check() {
+		this.hosts.names().check();
+	}
+
 	private static boolean mayBeOf(String cluster, Address address) {
 		PortLabel.Owner owner = PortLabel.read(address.getPort());
 		return owner == null || owner.cluster().equals(cluster);
@@ -133,7 +142,7 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		if (!strategy.openSince.isEmpty()) {
 			log.warn(("This node is alone in the cluster '%s', although something listens at %s of '%s': if that is a "
 					+ "node, it may have another 'processhub.cluster.name', or other certificates or settings under "
-					+ "'processhub.cluster.ssl'")
+					+ "'processhub.cluster.ssl'. One that is starting too joins in a moment")
 				.formatted(clusterName, strategy.openSince.keySet(), this.property));
 		}
 		else if (!this.hosts.unknown().isEmpty()) {
@@ -174,6 +183,19 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		Strategy(@Nullable Address local, ILogger logger, Map<String, Comparable> properties) {
 			super(logger, properties);
 			this.local = local;
+		}
+
+		@Override
+		public Map<String, String> discoverLocalMetadata() {
+			try {
+				String zone = (this.local != null)
+						? OpenPortDiscovery.this.hosts.names().zoneOf(this.local.getInetAddress()) : null;
+				return (zone != null) ? Map.of(PartitionGroupMetaData.PARTITION_GROUP_ZONE, zone) : Map.of();
+			}
+			catch (UnknownHostException ex) {
+				log.debug("The zone of this node is not known", ex);
+				return Map.of();
+			}
 		}
 
 		@Override

@@ -128,20 +128,12 @@ class HazelcastClusterConfigTests {
 	}
 
 	@Test
-	void podsAreLookedForAtThePortOfTheHub() {
-		KubernetesConfig all = kubernetes(new Kubernetes(null, null, null)).getAdvancedNetworkConfig()
-			.getJoin()
-			.getKubernetesConfig();
-		assertThat(all.isEnabled()).isTrue();
-		assertThat(all.getProperties()).containsEntry("service-port", "5800")
-			.doesNotContainKeys("service-dns", "service-name", "namespace");
-		KubernetesConfig service = kubernetes(new Kubernetes(null, "hub", "shop")).getAdvancedNetworkConfig()
-			.getJoin()
-			.getKubernetesConfig();
-		assertThat(service.isEnabled()).isTrue();
-		assertThat(service.getProperties()).containsEntry("service-port", "5800")
-			.containsEntry("service-name", "hub")
-			.containsEntry("namespace", "shop");
+	void kubernetesIsNotLeftToHazelcast() {
+		Config config = kubernetes(new Kubernetes(null, "hub", "shop"));
+		assertThat(OpenPortDiscovery.of(config)).hasSize(1);
+		KubernetesConfig service = config.getAdvancedNetworkConfig().getJoin().getKubernetesConfig();
+		assertThat(service.isEnabled()).isFalse();
+		assertThat(service.getProperties()).containsEntry("service-name", "hub").containsEntry("namespace", "shop");
 	}
 
 	@Test

@@ -6,6 +6,8 @@
 package io.processhub.cluster.hazelcast;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,6 +123,21 @@ class KubernetesAccessTests {
 		assertThatExceptionOfType(HazelcastClusterKubernetesException.class)
 			.isThrownBy(() -> access("namespace", "shop").check())
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.UNREACHABLE));
+	}
+
+	@Test
+	void podsAreThoseThatWereToldLastWhileTheApiTellsNone(CapturedOutput output) throws UnknownHostException {
+		KubernetesPods pods = new KubernetesPods(access("service-name", "hub"));
+		pods.check();
+		this.api.withPods("127.0.0.3").busyFor(2);
+		assertThat(pods.resolve("pods")).containsExactly(InetAddress.getByName("127.0.0.2"));
+		assertThat(pods.resolve("pods")).containsExactly(InetAddress.getByName("127.0.0.2"));
+		assertThat(output).containsOnlyOnce("HTTP status 429");
+		assertThat(pods.resolve("pods")).containsExactly(InetAddress.getByName("127.0.0.3"));
+		this.api.close();
+		assertThat(pods.resolve("pods")).containsExactly(InetAddress.getByName("127.0.0.3"));
+		assertThat(output).contains("does not answer");
+		assertThat(this.pauses).isEmpty();
 	}
 
 	private KubernetesAccess access(String property, String value) {
