@@ -139,6 +139,14 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-failsafe-plugin</artifactId>
+				<configuration>
+					<systemPropertyVariables>
+						<!-- With which the released version is built -->
+						<maven.home>${maven.home}</maven.home>
+						<sample.base-image>${sample.base-image}</sample.base-image>
+						<sample.jar>${project.build.directory}/${project.build.finalName}.jar</sample.jar>
+					</systemPropertyVariables>
+				</configuration>
 				<executions>
 					<execution>
 						<goals>
@@ -146,16 +154,55 @@
 							<goal>verify</goal>
 						</goals>
 						<configuration>
-							<systemPropertyVariables>
-								<!-- With which the released version is built -->
-								<maven.home>${maven.home}</maven.home>
-								<sample.base-image>${sample.base-image}</sample.base-image>
-								<sample.jar>${project.build.directory}/${project.build.finalName}.jar</sample.jar>
-							</systemPropertyVariables>
+							<excludes>
+								<exclude>**/RealKubernetes*</exclude>
+								<exclude>**/*$*</exclude>
+							</excludes>
 						</configuration>
 					</execution>
 				</executions>
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<!-- The tests with Kubernetes run in a JVM that has a network of its own. -->
+			<id>kubernetes</id>
+			<activation>
+				<file>
+					<exists>/proc/self/ns/net</exists>
+				</file>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-failsafe-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>kubernetes</id>
+								<goals>
+									<goal>integration-test</goal>
+								</goals>
+								<configuration>
+									<jvm>${project.basedir}/src/test/isolated/bin/java</jvm>
+									<environmentVariables>
+										<JAVA_HOME>${java.home}</JAVA_HOME>
+									</environmentVariables>
+									<forkCount>1</forkCount>
+									<includes>
+										<include>**/RealKubernetes*E2eTests.java</include>
+									</includes>
+									<!-- Keeps other tests out that "it.test" names -->
+									<groups>kubernetes</groups>
+									<failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+	</profiles>
 </project>

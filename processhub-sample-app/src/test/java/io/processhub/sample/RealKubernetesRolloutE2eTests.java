@@ -1,0 +1,109 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.sample;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.http.HttpStatus;
+
+import io.processhub.sample.kubernetes.Family;
+import io.processhub.sample.kubernetes.KubernetesCluster;
+import io.processhub.sample.kubernetes.Manual;
+import io.processhub.sample.kubernetes.Pod;
+import io.processhub.sample.kubernetes.Request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the manifests of the manual, while Kubernetes replaces all pods under load.
+ */
+@Tag("kubernetes")
+@Tag("slow")
+class RealKubernetesRolloutE2eTests {
+
+	private static final int RATE = 2000;
+
+	private static final int SIZE = InnerLoad.DEVICES + ServiceLoad.WEB_DEVICES;
+
+	@RegisterExtension
+	static final KubernetesCluster cluster = new KubernetesCluster("--feature-gates=PodTopologyLabelsAdmission=true",
+			Family.IPV4);
+
+	private final Orders orders = new Orders(cluster);
+
+	@Test
+	void statefulSetIsReplacedWithoutAFailedCall() {
+		this.orders.useDns(RollingRestart.PATIENCE);
+		cluster.apply(Manual.statefulSet() + "---\n" + Orders.SERVICE);
+		awaitThreeNodes();
+		PodNode node = this.orders.nodes().get(0);
+		assertThat(node.zones()).containsExactlyInAnyOrder("a", "b", "c");
+		assertThat(node.post("/actuator/processhub/default/drain").status()).isEqualTo(404);
+		assertThat(node.pod().exec("curl -s %s || echo $?".formatted(node.pod().uri(8081)))).as("refused")
+			.isEqualTo("7\n");
+		Orders.await()
+			.untilAsserted(() -> assertThat(
+					cluster.get("policy/v1", "poddisruptionbudgets/orders").at("/status/disruptionsAllowed").asInt())
+				.isOne());
+		replace("statefulset");
+		assertThat(cluster.requests()).isEmpty();
+	}
+
+	@Test
+	void deploymentWithAnExtraPodIsReplacedWithoutAFailedCall() {
+		this.orders.useApi(RollingRestart.PATIENCE);
+		cluster.apply(Manual.deployment("{rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}"));
+		awaitThreeNodes();
+		replace("deployment");
+		assertThat(cluster.requests()).extracting(Request::right).containsOnly("list endpointslices");
+	}
+
+	private void awaitThreeNodes() {
+		this.orders.awaitReady(3);
+		this.orders.awaitSeeing(3, 3);
+		Orders.await()
+			.untilAsserted(() -> assertThat(cluster.endpoints("orders")).hasSize(3)
+				.allMatch((endpoint) -> endpoint.at("/conditions/ready").asBoolean()));
+	}
+
+	private void replace(String kind) {
+		List<Pod> old = cluster.pods();
+		start(InnerLoad.PREFIX, InnerLoad.DEVICES);
+		start(ServiceLoad.WEB_PREFIX, ServiceLoad.WEB_DEVICES);
+		awaitSettled();
+		try (ServiceLoad load = new ServiceLoad(cluster, this.orders, RATE)) {
+			cluster.kubectl("set image %s/orders orders=%s:1.1".formatted(kind, Orders.IMAGE));
+			Orders.await()
+				.atMost(Duration.ofMinutes(5))
+				.untilAsserted(() -> assertThat(cluster.pods()).hasSize(3)
+					.doesNotContainAnyElementsOf(old)
+					.allMatch(Pod::isReady));
+			Orders.await().until(load::usesAllPods);
+			awaitSettled();
+			load.assertNoneFailed("Kubernetes " + kind);
+		}
+		assertThat(cluster.allPods()).hasSize(6).allMatch((pod) -> pod.restarts() == 0);
+		assertThat(old).as("drained before SIGTERM")
+			.allSatisfy((pod) -> assertThat(pod.log()).contains("processes: 0 moved to other nodes, 0 stopped"));
+	}
+
+	private void start(String prefix, int count) {
+		this.orders.nodes()
+			.get(0)
+			.post("/api/devices?count=%d&prefix=%s".formatted(count, prefix))
+			.expect(HttpStatus.CREATED);
+	}
+
+	private void awaitSettled() {
+		Orders.await().untilAsserted(() -> new Side(this.orders.nodes()).assertSettled(SIZE));
+	}
+
+}
