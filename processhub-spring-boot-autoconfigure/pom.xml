@@ -344,6 +344,16 @@
 								<configuration>
 									<doclint>all,-missing</doclint>
 									<quiet>true</quiet>
+									<doctitle>ProcessHub for Spring Boot</doctitle>
+									<bottom>Apache License 2.0</bottom>
+									<!-- As a module, the first page would not have the group -->
+									<legacyMode>true</legacyMode>
+									<groups>
+										<group>
+											<title>API</title>
+											<packages>io.processhub:io.processhub.annotation:io.processhub.process:io.processhub.strategy*:io.processhub.hook:io.processhub.observation:io.processhub.core:io.processhub.test</packages>
+										</group>
+									</groups>
 								</configuration>
 							</execution>
 						</executions>

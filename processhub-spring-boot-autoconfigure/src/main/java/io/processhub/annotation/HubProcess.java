@@ -129,8 +129,7 @@ public @interface HubProcess {
 
 	/**
 	 * What happens to the state of a process of this type when its node is lost. By
-	 * default the next instance continues with a copy that is about a second old, if the
-	 * class is {@link io.processhub.process.HandoverAware}.
+	 * default the next instance continues with a copy that is about a second old.
 	 * @return how durable the state is
 	 */
 	Durability durable() default Durability.AUTO;

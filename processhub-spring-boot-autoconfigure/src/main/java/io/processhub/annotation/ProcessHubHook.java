@@ -24,6 +24,13 @@ import io.processhub.hook.HookKey;
  * <p>
  * Like a {@link HookHandler}, it is called on a worker thread, for one event after the
  * other, and may take one second. An exception is logged, and stops nothing.
+ * <ul>
+ * <li>After one second, the hub goes on without the handler, and does not call it again
+ * until it has returned.</li>
+ * <li>A start, move or stop waits at most two seconds for its handlers. Alterers have a
+ * second for each process, and may be called by several starts at the same time.</li>
+ * <li>If 100,000 events wait, further ones are dropped.</li>
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -7,6 +7,27 @@ package io.processhub.hook;
 
 /**
  * What happens in a hub and can be hooked.
+ * <p>
+ * Each node calls the handlers of a hub one at a time, in the order of events on this
+ * node:
+ * <ul>
+ * <li>start: caller: {@code CHILD_DATA_ALTER}; node: {@code PRE_CHILDREN_START},
+ * {@code REGISTRY_INSERTED}, {@code POST_CHILDREN_START}, {@code PROCESS_STARTUPS}</li>
+ * <li>move: old node: {@code PRE_CHILDREN_REDISTRIBUTION}; new node:
+ * {@code PRE_CHILDREN_START}, {@code POST_CHILDREN_START}, {@code PROCESS_STARTUPS}; old
+ * node: {@code CHILDREN_MIGRATED}</li>
+ * <li>join: others: {@code PRE_CLUSTER_JOIN}, {@code POST_CLUSTER_JOIN},
+ * {@code PRE_NODES_REDISTRIBUTION}, {@code LOCK_STATE_UPDATED}, moves,
+ * {@code POST_NODES_REDISTRIBUTION}, {@code LOCK_STATE_UPDATED}</li>
+ * <li>shutdown: node: {@code COORDINATOR_SHUTDOWN}, moves; others:
+ * {@code PRE_CLUSTER_LEAVE}, {@code PRE_NODES_REDISTRIBUTION},
+ * {@code POST_NODES_REDISTRIBUTION}, {@code POST_CLUSTER_LEAVE}</li>
+ * <li>killed node: others: {@code PRE_CLUSTER_LEAVE}, {@code POST_CLUSTER_LEAVE},
+ * {@code PRE_NODES_REDISTRIBUTION}, {@code LOCK_STATE_UPDATED},
+ * {@code PRE_CHILDREN_START}, {@code POST_NODES_REDISTRIBUTION},
+ * {@code LOCK_STATE_UPDATED}; {@code POST_CHILDREN_START} and {@code PROCESS_STARTUPS}
+ * when the instances are up</li>
+ * </ul>
  *
  * @since 0.1.0
  */

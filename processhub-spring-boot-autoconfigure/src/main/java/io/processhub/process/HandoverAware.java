@@ -21,8 +21,8 @@ public interface HandoverAware<S> {
 	 * what it has returned: it may be serialized later.
 	 * <p>
 	 * If the state is durable, this is also called between two messages of a process that
-	 * goes on, at most once a second, and what it returns is serialized at once. So it
-	 * must not end anything.
+	 * goes on, with {@code CLUSTER} and {@code STORE} after each change, and what it
+	 * returns is serialized at once. So it must not end anything.
 	 * @return the state, or {@code null} for none
 	 */
 	@Nullable S handoverState();

@@ -111,7 +111,7 @@ public interface SupervisorListener {
 	/**
 	 * An instance was stopped that another has taken the place of, and its state can be
 	 * united with that one's. It is among the states that are left.
-	 * @see ProcessSupervisor#leftStates()
+	 * @see ProcessStates#leftStates()
 	 */
 	void leftState(String id);
 

@@ -16,6 +16,24 @@
  * {@code Mailbox} and {@code CellPhase} to {@code Cell}; what it has only at times are
  * objects of their own: {@code NextStart}, {@code Turn}, {@code Reminding} and
  * {@code Ending}.
+ * <p>
+ * A request changes the cell under its lock, and takes a turn if nobody has one. No user
+ * code runs under the lock, and methods that need it assert it.
+ * <ul>
+ * <li>{@code Cell}, with the layers {@code Mailbox}, {@code CellPhase},
+ * {@code CellProcess} and {@code CellEnding} knows the messages, the phase, the
+ * assignment, who waits for a move or the end. It exists always.</li>
+ * <li>{@code NextStart} knows what the next instance begins with. It exists until that is
+ * up.</li>
+ * <li>{@code Turn} knows the thread, the message at work, what its handler has sent. It
+ * exists during work.</li>
+ * <li>{@code Saving} with its {@code Gate} knows the answers that wait for a save. It
+ * exists with {@code CLUSTER} and {@code STORE}.</li>
+ * <li>{@code Reminding} knows the reminders and their timer. It exists if the process has
+ * any.</li>
+ * <li>{@code Ending} knows why the process stops, and who takes its place. It exists once
+ * it stops.</li>
+ * </ul>
  */
 @NullMarked
 package io.processhub.supervisor;

@@ -32,6 +32,10 @@ import io.processhub.time.HubScheduler;
  * <p>
  * While the hubs of an application start and stop, it runs by itself, as fast as the time
  * of the system.
+ * <p>
+ * It also does so while the test waits for an answer that needs time. If a handler hangs,
+ * time begins to run after ten seconds. If a reminder is due whose process sleeps,
+ * {@code advance} goes on until it is awake, for about a second at most.
  *
  * @since 0.1.0
  */

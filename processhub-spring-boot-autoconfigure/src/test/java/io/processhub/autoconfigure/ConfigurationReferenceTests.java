@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 
 import com.jayway.jsonpath.JsonPath;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.core.io.ClassPathResource;
@@ -37,8 +38,7 @@ class ConfigurationReferenceTests {
 		String reference = """
 				# Configuration properties
 
-				All properties with their defaults. [Configuration](configuration.md) has examples. Durations are written as `500ms`,
-				`10s`, `2m` or `PT10S`.
+				Other values than the default are in parentheses. [Configuration](configuration.md) has examples.
 
 				## Application
 
@@ -52,9 +52,8 @@ class ConfigurationReferenceTests {
 
 				Each under `processhub.hubs.<id>.processes[<index>].`
 
-				%s"""
-			.formatted(table("META-INF/spring-configuration-metadata.json"), table(HUB + ".json"),
-					table(HUB + "$StaticProcess.json"));
+				%s""".formatted(table("META-INF/spring-configuration-metadata.json"), table(HUB + ".json"),
+				table(HUB + "$StaticProcess.json"));
 		if (Boolean.getBoolean("docs.update")) {
 			Files.writeString(REFERENCE, reference);
 		}
@@ -64,46 +63,37 @@ class ConfigurationReferenceTests {
 	private static String table(String resource) throws IOException {
 		String metadata = new ClassPathResource(resource).getContentAsString(StandardCharsets.UTF_8);
 		List<Map<String, Object>> properties = JsonPath.parse(metadata).read("$.properties");
-		StringBuilder table = new StringBuilder("| property | default | takes | |\n|---|---|---|---|\n");
+		StringBuilder table = new StringBuilder("| property | default | |\n|---|---|---|\n");
 		for (Map<String, Object> property : properties) {
 			String name = (String) property.get("name");
 			Object value = property.get("defaultValue");
-			table.append("| `%s` | %s | %s | %s |\n".formatted(name, (value != null) ? "`" + value + "`" : "",
-					takes((String) property.get("type"), choices(metadata, name)),
+			table.append("| `%s` | %s | %s |\n".formatted(name, values(value, choices(metadata, property)),
 					((String) property.get("description")).replace("*", "\\*").replace("|", "\\|")));
 		}
 		return table.toString();
 	}
 
-	private static List<Object> choices(String metadata, String name) {
-		return name.endsWith(".strategy")
-				? JsonPath.parse(metadata).read("$.hints[?(@.name == '" + name + "')].values[*].value") : List.of();
+	private static List<Object> choices(String metadata, Map<String, Object> property) {
+		String name = (String) property.get("name");
+		if (name.endsWith(".strategy")) {
+			return JsonPath.parse(metadata).read("$.hints[?(@.name == '" + name + "')].values[*].value");
+		}
+		String type = ((String) property.get("type")).replaceFirst("<.*", "");
+		Object[] constants = ClassUtils.resolveClassName(type, null).getEnumConstants();
+		return (constants == null) ? List.of()
+				: Arrays.stream(constants)
+					.<Object>map((constant) -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-'))
+					.toList();
 	}
 
-	private static String takes(String type, List<Object> choices) {
-		if (!choices.isEmpty()) {
-			return String.join(", ", choices.stream().map((choice) -> "`" + choice + "`").toList()) + ", or a bean";
-		}
-		if (type.startsWith("java.util.Map")) {
-			return "map";
-		}
-		if (type.startsWith("java.util.List")) {
-			return "list";
-		}
-		Class<?> resolved = ClassUtils.resolveClassName(type, null);
-		if (resolved.isEnum()) {
-			return String.join(", ", Arrays.stream(resolved.getEnumConstants())
-				.map((constant) -> "`" + ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-') + "`")
-				.toList());
-		}
-		return switch (resolved.getSimpleName()) {
-			case "Boolean" -> "`true`, `false`";
-			case "Integer" -> "whole number";
-			case "Double" -> "number";
-			case "String" -> "text";
-			case "RawArgument" -> "text, list or map";
-			default -> resolved.getSimpleName().toLowerCase(Locale.ROOT);
-		};
+	private static String values(@Nullable Object byDefault, List<Object> choices) {
+		List<String> others = choices.stream()
+			.filter((choice) -> !choice.equals(byDefault))
+			.map((choice) -> "`" + choice + "`")
+			.toList();
+		return (((byDefault != null) ? "`" + byDefault + "`" : "")
+				+ (others.isEmpty() ? "" : " (" + String.join(", ", others) + ")"))
+			.strip();
 	}
 
 }

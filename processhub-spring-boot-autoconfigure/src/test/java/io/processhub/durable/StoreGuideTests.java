@@ -54,6 +54,8 @@ import static org.awaitility.Awaitility.await;
 /**
  * Runs what the guides say about the tables: the query for states, and the commands for
  * backup and restore.
+ * <p>
+ * MySQL is tested with the client programs of MariaDB.
  */
 @Timeout(180)
 class StoreGuideTests {
@@ -122,7 +124,7 @@ class StoreGuideTests {
 		hub.client(Journal.class, "stored-1").note("Zoë 世界");
 		hub.client(Journal.class, "stored-2").note("stopped");
 		hub.stop("stored-2").join().orThrow();
-		String query = documented("processes.md", "(SELECT PROCESS_ID[^`]+)").replace(asText("PostgreSQL"),
+		String query = documented("state.md", "(SELECT PROCESS_ID[^`]+)").replace(asText("PostgreSQL"),
 				asText(product));
 		List<String> rows = new JdbcTemplate(context.getBean(DataSource.class)).query(query,
 				(row, number) -> row.getString("PROCESS_ID") + " " + row.getString("STATE_JSON").strip());
@@ -130,7 +132,7 @@ class StoreGuideTests {
 	}
 
 	private static String asText(String product) throws IOException {
-		return documented("processes.md", product + ".* \\| `(.*STATE.*)`");
+		return documented("state.md", product + ".* \\| `(.*STATE.*)`");
 	}
 
 	private void runDocumented(DatabaseServer server, String product, String redirect) throws Exception {

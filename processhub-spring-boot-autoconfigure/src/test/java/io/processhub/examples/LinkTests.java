@@ -21,12 +21,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * What the README and the guides link to is there: files, and headings of other pages.
+ * What a build makes is left to {@code .ci/run}.
  */
 class LinkTests {
 
 	private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
 
-	private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)#?([^)]*)\\)");
+	private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:|[^)]*/target/)([^)#]*)#?([^)]*)\\)");
 
 	private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 

@@ -25,6 +25,34 @@ import io.processhub.testing.DatabaseServer;
 /**
  * No change that was answered is lost, and none counts twice, whatever is killed and
  * whatever handlers throw.
+ * <p>
+ * The test starts three nodes in JVMs of their own and a PostgreSQL or MariaDB server.
+ * While every node changes processes all the time, it
+ * <ul>
+ * <li>kills nodes, all nodes at once, and the database, ends nodes in order, and stops
+ * them for longer than the failure detector allows;</li>
+ * <li>has the network before the database go silent, reset connections, slow down or
+ * refuse new ones, for some seconds each;</li>
+ * <li>has the handlers of calls, other messages, timers and reminders throw exceptions,
+ * and {@code roleChanged}, too.</li>
+ * </ul>
+ * <p>
+ * Each change has a number, and each process keeps the numbers in its state: those that
+ * were answered must be there, and none may have come twice. All processes must answer
+ * within 40 seconds after a fault. With MariaDB, they also fall asleep after a second
+ * without a call.
+ * <p>
+ * With {@code -Pall}, the build does this for a few seconds on each database that is
+ * installed. It also checks
+ * <ul>
+ * <li>that processes with another {@code durable} lose nothing as long as no node is
+ * killed, and that losses are found when one is;</li>
+ * <li>that an exception in each kind of handler, followed by the loss of the node, takes
+ * no more than each {@code durable} allows.</li>
+ * </ul>
+ * <p>
+ * The seed determines the faults, but not what is under way when they happen. The faults
+ * are printed; the logs of the nodes are in {@code target/kill}.
  */
 @Tag("database")
 @Tag("slow")

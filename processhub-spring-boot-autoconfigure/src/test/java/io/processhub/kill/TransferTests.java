@@ -16,6 +16,14 @@ import io.processhub.testing.DatabaseServer;
 /**
  * Invariant D7 with real nodes and a real database: money that moves by durable messages
  * is neither lost nor doubled, whatever is killed.
+ * <p>
+ * Two applications of three nodes each share a database server. In each, {@code STORE}
+ * accounts, of which some sleep, pass money on in three steps. A transaction orders each
+ * transfer, and every seventh rolls back. Some messages are delayed, or sent twice with a
+ * key; some handlers are {@code @Transactional}, and all throw at times. While messages
+ * wait, the test kills the database, or one, two or all nodes of an application. About
+ * every 50 kills and at the end, no message may be left, and the accounts and the rows of
+ * their handlers must count each committed transfer once, and no other.
  */
 @Tag("database")
 @Tag("slow")

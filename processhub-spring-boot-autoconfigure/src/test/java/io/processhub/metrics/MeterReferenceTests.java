@@ -55,6 +55,7 @@ class MeterReferenceTests {
 				meter.getType().name().toLowerCase(Locale.ROOT),
 				Arrays.stream(meter.getKeyNames())
 					.map(KeyName::asString)
+					.filter((tag) -> !tag.equals("hub"))
 					.map((tag) -> "`" + tag + "`")
 					.collect(Collectors.joining(", ")),
 				meter.description());

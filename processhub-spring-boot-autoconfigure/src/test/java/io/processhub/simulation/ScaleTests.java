@@ -23,6 +23,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
  * Large clusters converge, and what goes over the network grows as it should.
  * {@code -Dsimulation.scale=50x10000,100x50000} runs clusters of other sizes, nodes by
  * processes.
+ * <p>
+ * Messages and bytes of an idle minute grow with the nodes. Those of starts grow with the
+ * processes, by about 75 bytes each. Those of a join grow with the processes that move,
+ * and for the new node with its processes times the nodes; those of a crash with the
+ * processes that the node had.
  */
 @Tag("simulation")
 @Tag("slow")

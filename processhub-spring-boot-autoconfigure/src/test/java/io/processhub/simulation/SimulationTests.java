@@ -27,6 +27,51 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Random courses of events over a simulated cluster, for some {@link Seeds}.
+ * <p>
+ * Within 60 virtual seconds, 20 faults hit five nodes with 200 processes: lost and
+ * delayed messages, splits, crashes, pauses, lost directory slots. A run that fails is
+ * shrunk to the actions that it takes. {@code StrategySimulationTests} does the same with
+ * other strategies and takes the same options. {@code OrderTests} checks the order of
+ * messages ({@code -Dsimulation.order=1000} seeds).
+ * <p>
+ * The invariants:
+ * <ul>
+ * <li>I1: No two nodes handle messages of a process under the same epoch</li>
+ * <li>I2: Acknowledged starts, stops and declared sets have taken effect. Calls fail only
+ * if a fault excuses it</li>
+ * <li>I3: When all is quiet, every process runs exactly where the directory says, under
+ * its epoch, with the right instances and roles, and every registry equals the
+ * directory</li>
+ * <li>I4: An instance starts with the state that the previous one handed over or crashed
+ * with, and the previous one handles nothing afterwards. An answered call was handled
+ * once</li>
+ * <li>I5: Handlers of an instance do not overlap</li>
+ * <li>I6: No node handles messages without a quorum, if one is required</li>
+ * <li>I7: No request hangs</li>
+ * <li>D1: A process that is in the database or copied knows every answered call, whether
+ * it was killed, has moved or has slept</li>
+ * <li>D3: Reminders come, whatever has happened to the process</li>
+ * <li>D4: No call is counted twice</li>
+ * <li>D7: A durable message changes the state of its process once, and in order, although
+ * commits fail or land late. None is left</li>
+ * </ul>
+ * <p>
+ * Excused, because no implementation could do better:
+ * <ul>
+ * <li>a call is handled again because the node that handled it first died, or was taken
+ * for dead;</li>
+ * <li>state is lost with its node, or because it was changed under a lower epoch after a
+ * split;</li>
+ * <li>with {@code when-store-fails: cluster}, the copy of one side of a split replaces
+ * what the other side has stored;</li>
+ * <li>a record is lost with all copies of its slot, or with all nodes that knew it;</li>
+ * <li>a process is started or stopped on both sides of a split, which simulated users
+ * avoid.</li>
+ * </ul>
+ * <p>
+ * <b>Not simulated</b> are threads (see {@code SupervisorConcurrencyTests}), Hazelcast
+ * itself (see the integration tests), and networks in which, for a long time, each node
+ * reaches different others.
  */
 @Tag("simulation")
 class SimulationTests {

@@ -43,7 +43,7 @@ import io.processhub.wire.WireReader;
 public final class Loads {
 
 	/**
-	 * Named as documented for users of the first release.
+	 * Named as {@code LoadBalanced} documents it.
 	 */
 	private static final Log logger = LogFactory.getLog("io.processhub.engine.Loads");
 

@@ -5,6 +5,36 @@
 
 /**
  * The messages between nodes, and requests that wait for an answer.
+ * <p>
+ * All nodes use the highest version of the {@code Protocol} that every node of the hub
+ * speaks. The release {@code c2f0cb6} speaks {@code 2}, and older ones are left alone;
+ * {@code 3} adds notices of durable messages, and {@code 4} zones and cancelled calls.
+ * How to change what nodes tell each other:
+ * <ul>
+ * <li>a new field in a message: Write it last, and read it only if {@code remaining() >
+ * 0}</li>
+ * <li>a new field in the records of a list: Put the values into a list of their own at
+ * the end of the message</li>
+ * <li>a new kind of message, or another meaning: Raise {@code Protocol.NEWEST}, and use
+ * it only once {@code Cluster.protocol()} has reached it</li>
+ * <li>a command of the directory, or what a slot stores: Add fields at the end, and
+ * expect them to get lost: a node of the previous release may join and hold the slot</li>
+ * <li>an enum that is sent ({@code MessageKind}, {@code FailureCode}, {@code ValueKind},
+ * …): Add constants at the end, with a new version of the protocol</li>
+ * <li>a class that Hazelcast sends ({@code SlotProcessor}, {@code SlotQuestion},
+ * {@code SlotHolder}, {@code SlotMergePolicy}, {@code BatchTask}): Keep its name and
+ * package</li>
+ * </ul>
+ * <p>
+ * {@code UpgradeE2eTests} replaces the nodes of the last release one by one under load,
+ * and then goes back.
+ * <p>
+ * A new message format ({@code Frame.VERSION}) is the last resort: nodes with different
+ * formats leave each other's processes alone, and calls between them fail at once. The
+ * beginning of an announcement must stay the same in all formats.
+ * <p>
+ * Input from the network is checked completely before any of it takes effect, but that
+ * stops no attacker.
  */
 @NullMarked
 package io.processhub.engine.protocol;

@@ -4,7 +4,9 @@
  */
 
 /**
- * Streams of items from processes to subscribers on any node.
+ * Streams of items from processes to subscribers on any node. The subscriber
+ * ({@code Inlet}) grants credit to the process ({@code Outlet}), and subscribes again
+ * after a gap.
  */
 @NullMarked
 package io.processhub.engine.streams;

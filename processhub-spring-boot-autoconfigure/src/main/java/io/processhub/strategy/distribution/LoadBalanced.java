@@ -27,6 +27,21 @@ import io.processhub.strategy.NodeLoad;
  * a node compared to its capacity. The capacity decreases with the use of processors and
  * heap, and with the number of messages that wait. Processes that run stay where they are
  * until their node goes or the hub is told to rebalance.
+ * <p>
+ * Every {@code push-interval}, all nodes report their load to the oldest one, which
+ * computes the <em>capacity</em> of each. The last {@code max-history-size} reports
+ * count, each {@code weight-decay-factor} times as much as the next. Three factors are
+ * multiplied:
+ * <ul>
+ * <li>processors: 95 % at 22 % use, 75 % at 50 %, 19 % at 90 %</li>
+ * <li>heap: all up to 75 % use, then falling evenly to nothing at 100 %</li>
+ * <li>messages in mailboxes: half at 1,000, a quarter at 3,000</li>
+ * </ul>
+ * <p>
+ * A new process goes to the node with the fewest processes for its capacity, which is at
+ * least 1 %. A joining node gets new processes only, and {@code rebalance()} moves no
+ * more than needed. The oldest node logs the capacities at level {@code DEBUG} of
+ * {@code io.processhub.engine.Loads}.
  *
  * @since 0.1.0
  */

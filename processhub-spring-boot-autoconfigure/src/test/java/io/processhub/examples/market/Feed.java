@@ -13,7 +13,7 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 
 /**
- * Reads the prices of one endpoint every ten seconds.
+ * Reads the prices of one endpoint every ten seconds, and less often while it is away.
  */
 @HubProcess("feed")
 class Feed implements ProcessLifecycle {
@@ -22,18 +22,27 @@ class Feed implements ProcessLifecycle {
 
 	private String prices = "";
 
+	private int seconds = 10;
+
 	Feed(FeedClient client) {
 		this.client = client;
 	}
 
 	@Override
 	public void started(ProcessContext context) {
-		context.scheduleWithFixedDelay(Duration.ZERO, Duration.ofSeconds(10), new Poll());
+		context.scheduleOnce(Duration.ZERO, new Poll());
 	}
 
 	@OnMessage
 	void poll(Poll tick, ProcessContext context) {
-		this.prices = this.client.read(context.argument(String.class));
+		try {
+			this.prices = this.client.read(context.argument(String.class));
+			this.seconds = 10;
+		}
+		catch (RuntimeException ex) {
+			this.seconds = Math.min(2 * this.seconds, 600);
+		}
+		context.scheduleOnce(Duration.ofSeconds(this.seconds), tick);
 	}
 
 	@OnMessage

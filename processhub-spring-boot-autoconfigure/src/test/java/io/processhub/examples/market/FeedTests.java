@@ -23,7 +23,9 @@ import io.processhub.test.ProcessHubTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.times;
 
 /**
  * Tests of {@link Feed}, which must outlive the loss of its endpoint.
@@ -38,10 +40,12 @@ class FeedTests {
 	private FeedClient client;
 
 	@Test
-	void goesOnWhenItsEndpointIsBack(@Autowired ProcessHubOperations hub) {
+	void backsOffUntilItsEndpointIsBack(@Autowired ProcessHubOperations hub) {
 		given(this.client.read(anyString())).willThrow(new IllegalStateException("The endpoint is away"));
 		hub.start(ProcessSpec.of("feed-eu", "feed", "https://example.org/eu")).join().orThrow();
-		this.time.advance(Duration.ofMinutes(1));
+		this.time.advance(Duration.ofSeconds(130));
+		then(this.client).should(times(3)).read(anyString());
+		assertThat(hub.<String>call("feed-eu", new Feed.GetPrices()).join()).isEmpty();
 		willReturn("tea 3").given(this.client).read("https://example.org/eu");
 		this.time.advance(Duration.ofSeconds(11));
 		assertThat(hub.<String>call("feed-eu", new Feed.GetPrices()).join()).isEqualTo("tea 3");

@@ -4,7 +4,7 @@
  */
 
 /**
- * The application of docs/processes.md, docs/messages.md and docs/web.md.
+ * The application of docs/recipes.md, docs/state.md, docs/messages.md and docs/web.md.
  */
 @NullMarked
 package io.processhub.examples.market;

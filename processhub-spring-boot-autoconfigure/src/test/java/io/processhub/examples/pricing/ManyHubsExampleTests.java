@@ -5,10 +5,16 @@
 
 package io.processhub.examples.pricing;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import io.processhub.HubNotFoundException;
 import io.processhub.HubPartitionedException;
@@ -47,6 +53,24 @@ class ManyHubsExampleTests {
 		assertThat(this.checkout.add("o-1", "tea")).isEqualTo(3);
 		assertThat(this.checkout.add("o-1", "coffee")).isEqualTo(9);
 		assertThat(this.hubs.get("caches").nodes()).hasSize(1);
+	}
+
+	@Test
+	void beansOfEveryNodeAreTold(@Autowired ConfigurableApplicationContext context) {
+		Set<String> told = ConcurrentHashMap.newKeySet();
+		AtomicInteger events = new AtomicInteger();
+		context.addApplicationListener(ApplicationListener.forPayload((payload) -> {
+			if (payload instanceof Relay.PriceChanged change) {
+				told.add(change.article());
+				events.incrementAndGet();
+			}
+		}));
+		this.tester.startNode("caches", "second");
+		this.tester.startNode("caches", "third");
+		this.hubs.get("caches").broadcast("relay", new Relay.PriceChanged("tea"));
+		this.tester.awaitQuiet();
+		assertThat(told).containsExactly("tea");
+		assertThat(events).hasValue(3);
 	}
 
 	@Test

@@ -10,7 +10,7 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.transaction.annotation.Transactional;
 
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
@@ -23,22 +23,18 @@ class Inbox implements HandoverAware<Long> {
 
 	private final JdbcTemplate jdbc;
 
-	private final TransactionTemplate transaction;
-
 	private long orders;
 
-	Inbox(JdbcTemplate jdbc, TransactionTemplate transaction) {
+	Inbox(JdbcTemplate jdbc) {
 		this.jdbc = jdbc;
-		this.transaction = transaction;
 	}
 
 	@OnMessage
+	@Transactional
 	long order(Order order, ProcessContext context) {
-		this.transaction.executeWithoutResult((status) -> {
-			this.jdbc.update("INSERT INTO ORDERS (ITEM) VALUES (?)", order.item());
-			this.orders++;
-			context.checkpoint();
-		});
+		this.jdbc.update("INSERT INTO ORDERS (ITEM) VALUES (?)", order.item());
+		this.orders++;
+		context.checkpoint();
 		return this.orders;
 	}
 
