@@ -96,6 +96,7 @@ public final class HazelcastClusterConfig {
 	 * port is free
 	 */
 	public static void check(Config config) {
+		KubernetesDiscovery.keepAlone(config);
 		MemberPort.check(config);
 		OpenPortDiscovery.of(config).forEach(OpenPortDiscovery::check);
 		KubernetesAccess.check(config);

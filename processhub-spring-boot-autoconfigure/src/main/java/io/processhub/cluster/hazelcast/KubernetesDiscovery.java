@@ -48,4 +48,14 @@ final class KubernetesDiscovery {
 				(kubernetes.serviceName() != null) ? PREFIX + "service-name" : null);
 	}
 
+	/**
+	 * Turn Hazelcast's discovery off again if a customizer has turned it on with its
+	 * settings. These count all the same, and a member refuses to start with both.
+	 */
+	static void keepAlone(Config config) {
+		if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::asksKubernetes)) {
+			config.getAdvancedNetworkConfig().getJoin().getKubernetesConfig().setEnabled(false);
+		}
+	}
+
 }

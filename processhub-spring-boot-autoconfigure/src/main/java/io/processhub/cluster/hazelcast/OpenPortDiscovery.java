@@ -108,6 +108,10 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		this.hosts.names().check();
 	}
 
+	boolean asksKubernetes() {
+		return this.hosts.names() instanceof KubernetesPods;
+	}
+
 	private static boolean mayBeOf(String cluster, Address address) {
 		PortLabel.Owner owner = PortLabel.read(address.getPort());
 		return owner == null || owner.cluster().equals(cluster);

@@ -23,10 +23,10 @@ import com.hazelcast.config.InterfacesConfig;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.KubernetesConfig;
 import com.hazelcast.config.MapConfig;
-import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.EndpointQualifier;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -43,6 +43,7 @@ import io.processhub.cluster.ClusterSettings.Threads;
 import io.processhub.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -125,6 +126,16 @@ class HazelcastClusterConfigTests {
 					() -> HazelcastClusterConfig.create(settings(5701, null, List.of("10.3.0.7"), Discovery.TCP_IP)))
 			.withMessageContaining("10.3.0.7")
 			.withMessageContaining("interface");
+	}
+
+	@Test
+	void customizerMayTurnOnHazelcastsKubernetes() {
+		Config config = kubernetes(new Kubernetes(null, "hub", "shop"));
+		JoinConfig join = config.getAdvancedNetworkConfig().getJoin();
+		join.getKubernetesConfig().setEnabled(true);
+		assertThatException().isThrownBy(join::verify).withMessageContaining("Only one discovery method");
+		KubernetesDiscovery.keepAlone(config);
+		join.verify();
 	}
 
 	@Test
