@@ -5,6 +5,7 @@
 
 package io.processhub.kill;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+
+import org.awaitility.Awaitility;
 
 /**
  * Changes processes from every node all the time, has them throw exceptions now and then,
@@ -55,6 +58,8 @@ final class Changes {
 	private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
 
 	private volatile boolean ended;
+
+	private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
 
 	/**
 	 * Create what changes processes.
@@ -108,12 +113,26 @@ final class Changes {
 		change.whenComplete((answer, failure) -> {
 			String result = (failure == null) ? "answered" : "unknown, " + failure.getMessage();
 			count((thrower != null) ? "exception, " + thrower : result);
-			Account.pause().thenRun(() -> change(node));
+			Account.pause().thenCompose((paused) -> this.resumed).thenRun(() -> change(node));
 		});
 	}
 
 	private void count(String result) {
 		this.counts.computeIfAbsent(result, (key) -> new LongAdder()).increment();
+	}
+
+	/**
+	 * Change nothing while a task runs that needs the processors. Return when changes are
+	 * answered again.
+	 */
+	void restDuring(Runnable task, Duration patience) {
+		CompletableFuture<Void> rest = new CompletableFuture<>();
+		this.resumed = rest;
+		task.run();
+		LongAdder answered = this.counts.computeIfAbsent("answered", (key) -> new LongAdder());
+		long enough = answered.sum() + (long) FEW * this.accounts.size();
+		rest.complete(null);
+		Awaitility.await().atMost(patience).until(() -> answered.sum() > enough);
 	}
 
 	/**

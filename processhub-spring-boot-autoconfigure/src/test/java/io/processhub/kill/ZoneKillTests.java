@@ -60,8 +60,10 @@ class ZoneKillTests {
 				victims.forEach(NodeJvm::awaitExit);
 				changes.check(nodes::any, System.nanoTime() + PATIENCE.toNanos()).join();
 				System.out.printf("Zone %d was killed, kill %d: %s%n", zone, kill + 1, changes);
-				nodes.relaunch();
-				awaitSettled(nodes);
+				changes.restDuring(() -> {
+					nodes.relaunch();
+					awaitSettled(nodes);
+				}, PATIENCE);
 			}
 		}
 		finally {
