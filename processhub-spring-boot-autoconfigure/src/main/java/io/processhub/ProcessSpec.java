@@ -51,8 +51,8 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	public ProcessSpec {
 		Assert.notNull(metadata, "'metadata' must not be null");
 		metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
-		Assert.notNull(labels, "'labels' must not be null");
-		labels = Set.copyOf(labels);
+		// They are missing in a spec that an earlier release has stored or sent
+		labels = (labels != null) ? Set.copyOf(labels) : Set.of();
 	}
 
 	/**

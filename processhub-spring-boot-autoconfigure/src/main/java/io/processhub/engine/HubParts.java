@@ -107,6 +107,7 @@ import io.processhub.engine.saving.StoreWriter;
 import io.processhub.engine.saving.StoredProcesses;
 import io.processhub.engine.streams.Inlets;
 import io.processhub.engine.streams.Outlets;
+import io.processhub.engine.streams.StreamCalls;
 import io.processhub.engine.streams.StreamLine;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.Clearance;
@@ -320,7 +321,9 @@ final class HubParts {
 				ports.propagation(), settings.callTimeout(), this::subscribe);
 		StreamLine line = new StreamLine(this.context, payloads, ports.membership(), ports.messaging(), this::streamed);
 		this.outlets = new Outlets(line, ports.workers(), ports.monitor());
-		this.inlets = new Inlets(line, this.registry, this.sender, ports.continuations());
+		this.inlets = new Inlets(line, this.registry,
+				new StreamCalls(this.context, this.sender, this.synchronizer, this.sleeping, ports.continuations()),
+				ports.continuations());
 		this.savedStates = new SavedStates(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 		Fence fence = new Fence(this.supervisor, this.trigger, ports.monitor());
 		HubEngineDurability durability = settings.durability();

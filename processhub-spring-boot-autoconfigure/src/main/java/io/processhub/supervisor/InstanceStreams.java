@@ -79,6 +79,15 @@ public final class InstanceStreams {
 		}
 	}
 
+	/**
+	 * Return whether the instance is a loop that was told to end.
+	 */
+	public boolean isLoopEnding() {
+		synchronized (this.cell) {
+			return this.instance.isRunnable() && this.instance.isClosed();
+		}
+	}
+
 	private boolean isPresent() {
 		return this.cell.instance() == this.instance && this.cell.phase() != Phase.GONE;
 	}

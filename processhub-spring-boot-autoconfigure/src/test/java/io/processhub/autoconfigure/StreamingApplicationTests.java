@@ -43,6 +43,7 @@ import io.processhub.annotation.OnOverflow;
 import io.processhub.annotation.Overflow;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,7 +71,7 @@ class StreamingApplicationTests {
 		IntStream.range(0, 2)
 			.forEach((index) -> this.nodes.add(cluster.start(index,
 					List.of("processhub.messages.propagate=tenant", "processhub.hubs.default.call-timeout=20s"),
-					ProcessStoreAutoConfiguration.class, MarketProcess.class)));
+					ProcessStoreAutoConfiguration.class, MarketProcess.class, Beacon.class)));
 	}
 
 	@AfterAll
@@ -153,7 +154,7 @@ class StreamingApplicationTests {
 		};
 		JdkFlowAdapter.flowPublisherToFlux(market.live()).subscribe(stalled);
 		Awaitility.await().atMost(TIMEOUT).until(() -> market.publish(0) == 1);
-		market.publish(5000);
+		market.publish(20_000);
 		Awaitility.await().atMost(TIMEOUT).until(() -> market.publish(0) == 0);
 		stalled.requestUnbounded();
 		assertThat(error).succeedsWithin(TIMEOUT).isInstanceOf(StreamOverflowException.class);
@@ -169,6 +170,19 @@ class StreamingApplicationTests {
 	}
 
 	@Test
+	void subscriberFollowsALoopThatClosesItsPublisher() {
+		hub(0).start(ProcessSpec.of("beacon", "beacon")).join().orThrow();
+		hub(0).move("beacon", hub(0).localNode()).join();
+		Flux<String> signals = JdkFlowAdapter.flowPublisherToFlux(hub(0).client(Signals.class, "beacon").nodes());
+		List<String> nodes = signals.distinctUntilChanged()
+			.doOnNext((node) -> hub(0).move("beacon", hub(1).localNode()))
+			.take(2)
+			.collectList()
+			.block(TIMEOUT);
+		assertThat(nodes).containsExactly(hub(0).localNode().name(), hub(1).localNode().name());
+	}
+
+	@Test
 	void annotationWithoutAStreamIsRefused() {
 		new LoopbackCluster().application(0)
 			.withUserConfiguration(Mistaken.class)
@@ -177,6 +191,34 @@ class StreamingApplicationTests {
 	}
 
 	record Price(int number, String tenant) {
+	}
+
+	interface Signals {
+
+		Flow.Publisher<String> nodes();
+
+	}
+
+	@HubProcess("beacon")
+	static class Beacon implements Signals, HubRunnable {
+
+		private final SubmissionPublisher<String> signals = new SubmissionPublisher<>(Runnable::run, 16);
+
+		@Override
+		public Flow.Publisher<String> nodes() {
+			return this.signals;
+		}
+
+		@Override
+		public void run(ProcessContext context) throws InterruptedException {
+			try (this.signals) {
+				while (true) {
+					this.signals.submit(context.node().name());
+					Thread.sleep(10);
+				}
+			}
+		}
+
 	}
 
 	interface Market {

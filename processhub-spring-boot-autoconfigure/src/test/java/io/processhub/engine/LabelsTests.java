@@ -20,12 +20,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.InvalidProcessException;
 import io.processhub.ProcessError.Reason;
+import io.processhub.ProcessInfo;
 import io.processhub.ProcessInstance;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
@@ -39,6 +41,7 @@ import io.processhub.strategy.distribution.ConsistentHashing;
 import io.processhub.strategy.distribution.LoadBalanced;
 import io.processhub.strategy.distribution.Sticky;
 import io.processhub.strategy.redundancy.Replication;
+import io.processhub.supervisor.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -183,6 +186,41 @@ class LabelsTests {
 		assertThat(labelled.parts().supervisor().ids()).containsExactlyInAnyOrder("p", "q");
 		assertThat(this.cluster.<Object>await(plain.hub.call("p", "get"))).isEqualTo(1L);
 		assertThat(this.cluster.<Object>await(plain.hub.call("q", "get"))).isEqualTo(1L);
+	}
+
+	@Test
+	void processThatAnEarlierReleaseHasPutOnTheWrongNodeDoesNotStickThere() {
+		ask(Asker.SPEC);
+		this.cluster.distribution = () -> new Sticky(64);
+		Member plain = this.cluster.join("m1");
+		Member labelled = this.cluster.join("gpu1");
+		this.cluster.<Object>await(plain.hub.call(spec("p"), "add"));
+		this.cluster.await(labelled.parts().hub().mover.move("p", plain.hub.localNode()).toCompletableFuture());
+		this.cluster.advance(Duration.ofSeconds(60));
+		assertThat(plain.parts().supervisor().ids()).isEmpty();
+		assertThat(this.cluster.<Object>await(plain.hub.call("p", "get"))).isEqualTo(1L);
+	}
+
+	@Test
+	void sleeperWithoutANodeDoesNotHoldUpTheRemindersOfOthers() {
+		this.cluster.durability = Durability.STORE;
+		this.cluster.onDemand = new OnDemand("room-*", Duration.ofSeconds(2));
+		Member plain = this.cluster.join("m1");
+		Member labelled = this.cluster.join("gpu1");
+		this.cluster
+			.<Object>await(plain.hub.call(spec("room-1").withLabels("gpu"), Map.of("r", Duration.ofSeconds(60))));
+		this.cluster.<Object>await(plain.hub.call("room-2", Map.of("r", Duration.ofSeconds(63))));
+		this.cluster.advance(Duration.ofSeconds(30));
+		this.cluster.leave(labelled);
+		assertThat(plain.hub.processes()).isEmpty();
+		this.cluster.advance(Duration.ofMillis(34_500));
+		assertThat(plain.hub.processes()).extracting(ProcessInfo::id).containsExactly("room-2");
+	}
+
+	@Test
+	void specOfAnEarlierReleaseHasNoLabels() {
+		String json = "{\"id\":\"p\",\"type\":\"t\",\"metadata\":{}}";
+		assertThat(JsonMapper.shared().readValue(json, ProcessSpec.class)).isEqualTo(ProcessSpec.of("p", "t"));
 	}
 
 	@Test

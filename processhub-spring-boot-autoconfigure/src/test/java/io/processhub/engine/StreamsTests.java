@@ -179,6 +179,45 @@ class StreamsTests {
 		assertThat(this.here.hub.contains("room-1")).isFalse();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void subscriberThatComesBackWakesItsProcessButDoesNotUndoAStop(boolean stopped) {
+		this.cluster.onDemand = new OnDemand("room-*", Duration.ofSeconds(5));
+		start(Durability.STORE);
+		this.id = "room-1";
+		tick(1);
+		this.cluster.await(this.here.hub.move(this.id, this.there.hub.localNode()));
+		Watcher slow = Watcher.slow(ticker(this.here).latest());
+		this.cluster.advance(Duration.ofSeconds(1));
+		tick(20);
+		// It calls again only when it has taken what the old instance has left
+		this.cluster.await(this.here.hub.move(this.id, this.here.hub.localNode()));
+		if (stopped) {
+			this.cluster.await(this.here.hub.stop(this.id));
+		}
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(this.here.hub.contains(this.id)).isFalse();
+		slow.requestUnbounded();
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(slow.error).isNull();
+		assertThat(slow.complete).isEqualTo(stopped);
+		assertThat(this.here.hub.contains(this.id)).isEqualTo(!stopped);
+	}
+
+	@Test
+	void slowSaveIsNotTheFaultOfAQuickSubscriber() {
+		start(Durability.STORE);
+		Watcher quick = Watcher.of(ticker(this.here).strict());
+		this.cluster.advance(Duration.ofSeconds(1));
+		this.cluster.storeAway = true;
+		IntStream.range(0, 100).forEach((call) -> ticker(this.here).tick(1));
+		this.cluster.advance(Duration.ofSeconds(2));
+		this.cluster.storeAway = false;
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(quick.error).isNull();
+		assertThat(quick.items).isEqualTo(range(1, 100));
+	}
+
 	@Test
 	void subscriberHearsWhyThereIsNoStream() {
 		start(Durability.NONE);

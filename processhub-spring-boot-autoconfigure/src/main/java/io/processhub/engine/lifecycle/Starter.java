@@ -130,10 +130,12 @@ public final class Starter {
 
 	/**
 	 * Return whether a start waits for a node with its labels. What is to run for good is
-	 * tried again anyway, and must not hold up the start of the application.
+	 * tried again anyway, and must not hold up the start of the application. Nor must a
+	 * process that sleeps hold up the reminders of others.
 	 */
 	private boolean mayWait(StartOrder order, long deadline) {
-		return !order.forGood() && TimeLimit.left(this.context, deadline).compareTo(LAST_ATTEMPT) > 0;
+		return !order.forGood() && !order.waking()
+				&& TimeLimit.left(this.context, deadline).compareTo(LAST_ATTEMPT) > 0;
 	}
 
 	/**

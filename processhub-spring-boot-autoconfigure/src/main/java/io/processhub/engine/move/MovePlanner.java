@@ -114,7 +114,7 @@ public final class MovePlanner {
 				!cluster.takesHere(), cluster.takesHere() || this.nodes.isDrained());
 		boolean single = this.replicas.areNone(cluster);
 		boolean sticky = this.replicas.mayStay(cluster);
-		if (single && sticky && !rebalancing) {
+		if (single && sticky && !rebalancing && allFit(cluster)) {
 			return plan;
 		}
 		Map<HubNode, Integer> shares = sticky ? this.loads.surplus() : null;
@@ -125,6 +125,18 @@ public final class MovePlanner {
 			place(single ? this.loads.batch() : this.loads.takeover(), plan);
 		}
 		return plan;
+	}
+
+	/**
+	 * Return whether this node has the labels of all its processes. A node of a release
+	 * without labels hands them to any other.
+	 */
+	private boolean allFit(Cluster cluster) {
+		String local = this.context.node().id();
+		return this.supervisor.ids()
+			.stream()
+			.map((id) -> this.registry.on(local, id))
+			.allMatch((record) -> record == null || cluster.fitsHere(record.spec()));
 	}
 
 	/**

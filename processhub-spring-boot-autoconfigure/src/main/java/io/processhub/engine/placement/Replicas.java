@@ -132,8 +132,8 @@ public final class Replicas {
 	public Fate fate(Cluster cluster, ProcessRecord here, boolean rebalancing) {
 		if (areNone(cluster)) {
 			HubNode target = able(cluster, here, cluster.target(here.spec()));
-			boolean stays = target == null || cluster.isHere(target) || (mayStay(cluster) && !rebalancing)
-					|| isPinned(cluster, here);
+			boolean kept = (mayStay(cluster) && !rebalancing) || isPinned(cluster, here);
+			boolean stays = target == null || cluster.isHere(target) || (kept && cluster.fitsHere(here.spec()));
 			return stays ? Fate.STAYS : new Fate(target, false);
 		}
 		ProcessRecord first = this.registry.get(here.process());
@@ -246,7 +246,7 @@ public final class Replicas {
 		Set<HubNode> targets = new LinkedHashSet<>();
 		for (ProcessRecord record : records) {
 			for (HubNode node : cluster.view().targets()) {
-				if (node.id().equals(record.node())) {
+				if (node.id().equals(record.node()) && cluster.mayRun(node, first.spec())) {
 					targets.add(node);
 				}
 			}

@@ -129,14 +129,14 @@ public final class MessageSender {
 
 	/**
 	 * Call a method that streams.
-	 * @param first whether the process is started if there is none, and the request says
-	 * how
+	 * @param starting whether the process is started or woken if it does not run
 	 */
-	public CompletableFuture<@Nullable Object> call(StreamRequest request, StreamCall message, boolean first) {
+	public CompletableFuture<@Nullable Object> call(StreamRequest request, StreamCall message, boolean starting) {
 		this.supervisor.callers().sendNow();
 		return route(new PendingCall(this.calls, this.router, request.processId(), request.replica(),
-				first ? request.creation() : null, message, SenderContext.of(request.context()), byte[].class,
-				this.courier.deadline(request.timeout())));
+				starting ? request.creation() : null, message, SenderContext.of(request.context()), byte[].class,
+				this.courier.deadline(request.timeout()))
+			.demanding(starting));
 	}
 
 	Flow.Publisher<Object> stream(String id, int replica, MethodInvocation invocation) {

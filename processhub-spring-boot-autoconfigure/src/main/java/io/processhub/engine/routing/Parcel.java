@@ -72,6 +72,13 @@ public interface Parcel extends Envelope {
 	}
 
 	/**
+	 * Return whether the message starts a process that is on demand and missing.
+	 */
+	default boolean isDemand() {
+		return true;
+	}
+
+	/**
 	 * Return whether this is a flush, which ends where the process is.
 	 */
 	default boolean isFlush() {

@@ -52,6 +52,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
 	private volatile boolean withdrawn;
 
+	private volatile boolean demand = true;
+
 	/**
 	 * Whether a handler on this node wants to know if it is cancelled.
 	 */
@@ -93,6 +95,16 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	@Override
 	public @Nullable ProcessSpec creation() {
 		return this.creation;
+	}
+
+	PendingCall demanding(boolean demand) {
+		this.demand = demand;
+		return this;
+	}
+
+	@Override
+	public boolean isDemand() {
+		return this.demand;
 	}
 
 	@Override
@@ -325,7 +337,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	 * Return whether the process is started again if it has ended when the call comes.
 	 */
 	private boolean isCreating() {
-		return this.creation != null || this.router.isOnDemand(this.processId);
+		return this.creation != null || (this.demand && this.router.isOnDemand(this.processId));
 	}
 
 	@Override

@@ -316,7 +316,9 @@ final class WaitingRoom {
 	private boolean create(String id) {
 		Queue queue = this.queues.get(id);
 		ProcessSpec wanted = (queue != null) ? queue.creation() : null;
-		ProcessSpec onDemand = (wanted == null && !ReplicaId.isFurther(id)) ? this.context.onDemand(id) : null;
+		boolean demanded = queue != null && queue.hasDemand();
+		ProcessSpec onDemand = (wanted == null && demanded && !ReplicaId.isFurther(id)) ? this.context.onDemand(id)
+				: null;
 		ProcessSpec spec = (wanted != null) ? wanted : onDemand;
 		if (queue == null || spec == null) {
 			return false;
@@ -396,6 +398,10 @@ final class WaitingRoom {
 				.filter(Objects::nonNull)
 				.findFirst()
 				.orElse(null);
+		}
+
+		synchronized boolean hasDemand() {
+			return this.parcels.isEmpty() || this.parcels.stream().anyMatch(Parcel::isDemand);
 		}
 
 		synchronized @Nullable Parcel poll() {

@@ -127,6 +127,10 @@ final class Inlet implements Delivery.Source {
 		if (!first && this.inlets.mayPass(this.request, failure)) {
 			connectLater();
 		}
+		else if (!first && StreamCalls.isGone(this.request, failure)) {
+			close();
+			this.delivery.end(() -> StreamEnd.COMPLETE.error(this.line, this.request.processId()));
+		}
 		else {
 			fail(failure);
 		}

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -21,7 +22,6 @@ import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.Frame;
-import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.MethodCall;
@@ -44,7 +44,7 @@ public final class Inlets {
 
 	private final Registry registry;
 
-	private final MessageSender sender;
+	private final StreamCalls calls;
 
 	private final Executor continuations;
 
@@ -58,10 +58,10 @@ public final class Inlets {
 
 	private volatile boolean closed;
 
-	public Inlets(StreamLine line, Registry registry, MessageSender sender, Executor continuations) {
+	public Inlets(StreamLine line, Registry registry, StreamCalls calls, Executor continuations) {
 		this.line = line;
 		this.registry = registry;
-		this.sender = sender;
+		this.calls = calls;
 		this.continuations = continuations;
 		// Items for a hub that ran on this member before must not fit
 		this.numbers = new AtomicLong(line.context().now());
@@ -120,12 +120,11 @@ public final class Inlets {
 		this.inlets.remove(number);
 	}
 
-	CompletableFuture<Offer> call(StreamRequest request, long number, byte[] lastItem, boolean first) {
+	CompletionStage<Offer> call(StreamRequest request, long number, byte[] lastItem, boolean first) {
 		try {
 			MethodCall method = MethodCall.of(request.invocation(), this.line.payloads().codec());
-			return this.sender
-				.call(request, new StreamCall(method, this.line.membership().local(), number, lastItem), first)
-				.thenApply(Offer::of);
+			StreamCall call = new StreamCall(method, this.line.membership().local(), number, lastItem);
+			return first ? this.calls.first(request, call) : this.calls.again(request, call);
 		}
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ItemBuffer {
 
+	/**
+	 * How many more items may wait for a slow save, which is not the subscriber's fault.
+	 */
+	private static final int MAX_UNSAVED = 10_000;
+
 	private final int capacity;
 
 	private final boolean latest;
@@ -35,6 +40,12 @@ final class ItemBuffer {
 	private long marked;
 
 	private long dropped;
+
+	/**
+	 * How many items may be ready beyond the capacity, because they have waited for a
+	 * save.
+	 */
+	private int burst;
 
 	/**
 	 * Whether the end is among the items that are held or ready, or was taken.
@@ -69,7 +80,8 @@ final class ItemBuffer {
 			offer(item);
 			return;
 		}
-		boolean full = this.held.size() >= this.capacity && !(item instanceof StreamEnd);
+		boolean full = this.held.size() - (this.latest ? 0 : MAX_UNSAVED) >= this.capacity
+				&& !(item instanceof StreamEnd);
 		if (full && this.latest && this.heldEver > this.marked) {
 			// Not the oldest: if states are saved slowly, none would live to be released
 			this.held.removeLast();
@@ -86,7 +98,7 @@ final class ItemBuffer {
 		if (this.sealed) {
 			return;
 		}
-		boolean full = this.ready.size() >= this.capacity && !(item instanceof StreamEnd);
+		boolean full = this.ready.size() - this.burst >= this.capacity && !(item instanceof StreamEnd);
 		if (full && this.latest) {
 			this.ready.remove();
 			this.dropped++;
@@ -111,6 +123,9 @@ final class ItemBuffer {
 	}
 
 	void release(long mark) {
+		if (!this.latest) {
+			this.burst = Math.max(this.ready.isEmpty() ? 0 : this.burst, this.held.size() - 1);
+		}
 		while (!this.held.isEmpty() && this.heldEver - this.held.size() < mark) {
 			offer(this.held.remove());
 		}

@@ -134,12 +134,19 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
 	@Override
 	public void onError(Throwable error) {
-		add(StreamEnd.failed(this.line, this.instance.processId(), error));
+		sourceEnds(StreamEnd.failed(this.line, this.instance.processId(), error));
 	}
 
 	@Override
 	public void onComplete() {
-		add(StreamEnd.COMPLETE);
+		sourceEnds(StreamEnd.COMPLETE);
+	}
+
+	private void sourceEnds(StreamEnd end) {
+		// A loop that tidies up does not know whether the process goes on elsewhere
+		if (!this.instance.isLoopEnding()) {
+			add(end);
+		}
 	}
 
 	/**

@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.streams;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+import io.processhub.ProcessNotFoundException;
+import io.processhub.ProcessUnavailableException;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.routing.MessageSender;
+import io.processhub.engine.routing.StreamRequest;
+import io.processhub.engine.saving.SleepingProcesses;
+import io.processhub.engine.support.HubContext;
+import io.processhub.supervisor.StreamCall;
+
+/**
+ * Calls methods that stream. The first call of a subscription starts a process as any
+ * other call does. A later one wakes a process that sleeps, but must not bring back one
+ * that was stopped.
+ *
+ * @since 0.1.0
+ */
+public final class StreamCalls {
+
+	private final HubContext context;
+
+	private final MessageSender sender;
+
+	private final Synchronizer synchronizer;
+
+	private final SleepingProcesses sleeping;
+
+	private final Executor executor;
+
+	public StreamCalls(HubContext context, MessageSender sender, Synchronizer synchronizer, SleepingProcesses sleeping,
+			Executor executor) {
+		this.context = context;
+		this.sender = sender;
+		this.synchronizer = synchronizer;
+		this.sleeping = sleeping;
+		this.executor = executor;
+	}
+
+	CompletionStage<Offer> first(StreamRequest request, StreamCall call) {
+		return this.sender.call(request, call, true).thenApply(Offer::of);
+	}
+
+	/**
+	 * Call the method again.
+	 * @return fails with an exception that {@link #isGone} knows if the process was
+	 * stopped
+	 */
+	CompletionStage<Offer> again(StreamRequest request, StreamCall call) {
+		if (this.context.onDemand(request.processId()) == null) {
+			return ifRunning(request, call);
+		}
+		// By a stale registry it would go to the last node, which would start the process
+		return isAwake(request).thenComposeAsync((awake) -> ifRunning(request, call), this.executor)
+			.exceptionallyCompose((failure) -> isGone(request, FailureCode.unwrap(failure))
+					? ifAsleep(request, call, failure) : CompletableFuture.failedStage(failure));
+	}
+
+	private CompletionStage<Offer> ifRunning(StreamRequest request, StreamCall call) {
+		return this.sender.call(request, call, false).thenApply(Offer::of);
+	}
+
+	private CompletionStage<Offer> ifAsleep(StreamRequest request, StreamCall call, Throwable missing) {
+		return this.sleeping.find(List.of(request.processId()))
+			// Somebody else may have woken it just now
+			.thenCompose((asleep) -> asleep.isEmpty() ? isAwake(request) : CompletableFuture.completedStage(true))
+			.thenComposeAsync((there) -> there ? first(request, call) : CompletableFuture.failedStage(missing),
+					this.executor);
+	}
+
+	/**
+	 * Ask the directory, and bring the registry up to date.
+	 */
+	private CompletionStage<Boolean> isAwake(StreamRequest request) {
+		return this.synchronizer.learn(List.of(request.processId())).handle((records, failure) -> {
+			if (failure != null) {
+				throw new ProcessUnavailableException(this.context.hubId(), request.processId(),
+						"The directory of hub '%s' does not answer".formatted(this.context.hubId()));
+			}
+			return !records.isEmpty();
+		});
+	}
+
+	static boolean isGone(StreamRequest request, Throwable failure) {
+		return failure instanceof ProcessNotFoundException missing
+				&& request.processId().equals(missing.getProcessId());
+	}
+
+}
