@@ -7,6 +7,9 @@ package io.processhub.engine.protocol;
 
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.CallTimeoutException;
 import io.processhub.HubNotRunningException;
@@ -18,6 +21,7 @@ import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessUnavailableException;
+import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.ErrorText;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
@@ -109,6 +113,39 @@ public enum FailureCode {
 		}
 		// An older node ignores the process, and takes it for the one that was called
 		writer.writeByte(kind.ordinal()).writeString(text).writeOptionalString(failure.getProcessId());
+	}
+
+	/**
+	 * Write a failure, and after it the exception of the handler, if there is one that
+	 * can be sent.
+	 * @param failure the failure
+	 * @param sending prepares the exception, or returns {@code null} if other nodes could
+	 * not read it
+	 * @param writer writes them
+	 */
+	public static void write(ProcessHubException failure, Function<Throwable, @Nullable SentException> sending,
+			WireWriter writer) {
+		write(failure, writer);
+		Throwable thrown = (failure instanceof ProcessCallException) ? failure.getCause() : null;
+		SentException sent = (thrown != null) ? sending.apply(thrown) : null;
+		if (sent != null) {
+			writer.writeBytes(sent.toBytes());
+		}
+	}
+
+	/**
+	 * Return a failure that was read, with the exception that was written after it. May
+	 * run code of its class.
+	 * @param known what is known without the exception
+	 * @param called the id of the process that was called
+	 * @param thrown what was sent
+	 * @param codec deserializes it
+	 * @return the failure with its cause, if this node can read that
+	 */
+	public static ProcessCallException withCause(ProcessCallException known, String called, byte[] thrown,
+			PayloadCodec codec) {
+		return new ProcessCallException(known.getHub(), called, known.getExceptionType(), ErrorText.message(known),
+				SentException.read(thrown, codec, called));
 	}
 
 	/**

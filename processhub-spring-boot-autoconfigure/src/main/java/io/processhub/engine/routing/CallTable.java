@@ -19,9 +19,7 @@ import io.processhub.ProcessHubException;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.PayloadSerializer;
-import io.processhub.engine.protocol.SentException;
 import io.processhub.engine.support.HubContext;
-import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubMonitor;
 import io.processhub.work.Lookout;
 
@@ -143,9 +141,7 @@ public final class CallTable {
 	 * @return the failure of the call
 	 */
 	ProcessCallException read(PendingCall call, ProcessCallException known, byte[] thrown) {
-		Throwable cause = SentException.read(thrown, this.payloads.codec(), call.processId());
-		ProcessCallException failure = new ProcessCallException(this.context.hubId(), call.processId(),
-				known.getExceptionType(), ErrorText.message(known), cause);
+		ProcessCallException failure = FailureCode.withCause(known, call.processId(), thrown, this.payloads.codec());
 		report(call, failure);
 		return failure;
 	}

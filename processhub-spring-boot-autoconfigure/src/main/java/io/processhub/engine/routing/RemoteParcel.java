@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageHandlerException;
-import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessSpec;
 import io.processhub.directory.ReplicaId;
@@ -21,7 +20,6 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.PayloadSerializer;
-import io.processhub.engine.protocol.SentException;
 import io.processhub.engine.protocol.TraceFields;
 import io.processhub.logging.ErrorText;
 import io.processhub.wire.WireException;
@@ -254,12 +252,7 @@ final class RemoteParcel extends PassedParcel {
 			return;
 		}
 		WireWriter writer = Frame.begin(MessageKind.REPLY, this.correlation, 256).writeBoolean(false);
-		FailureCode.write(failure, writer);
-		Throwable thrown = (failure instanceof ProcessCallException) ? failure.getCause() : null;
-		SentException sent = (thrown != null) ? this.courier.sent(thrown) : null;
-		if (sent != null) {
-			writer.writeBytes(sent.toBytes());
-		}
+		FailureCode.write(failure, this.courier::sent, writer);
 		this.courier.reply(this.origin, writer);
 	}
 

@@ -129,7 +129,7 @@ final class Inlet implements Delivery.Source {
 		}
 		else if (!first && StreamCalls.isGone(this.request, failure)) {
 			close();
-			this.delivery.end(() -> StreamEnd.COMPLETE.error(this.line, this.request.processId()));
+			this.delivery.end(() -> null);
 		}
 		else {
 			fail(failure);

@@ -12,7 +12,6 @@ import io.processhub.ProcessHubException;
 import io.processhub.StreamOverflowException;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.SentException;
-import io.processhub.logging.ErrorText;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -36,13 +35,8 @@ record StreamEnd(Kind kind, byte[] failure) {
 	static StreamEnd failed(StreamLine line, String processId, Throwable error) {
 		ProcessHubException failure = FailureCode.typed(line.hub(), processId, error);
 		WireWriter writer = new WireWriter(256);
-		FailureCode.write(failure, writer);
-		Throwable thrown = (failure instanceof ProcessCallException) ? failure.getCause() : null;
-		SentException sent = (thrown != null)
-				? SentException.of(thrown, line.payloads().codec(), line.context().node().name()) : null;
-		if (sent != null) {
-			writer.writeBytes(sent.toBytes());
-		}
+		FailureCode.write(failure,
+				(thrown) -> SentException.of(thrown, line.payloads().codec(), line.context().node().name()), writer);
 		return new StreamEnd(Kind.FAILED, writer.toByteArray());
 	}
 
@@ -63,9 +57,7 @@ record StreamEnd(Kind kind, byte[] failure) {
 		WireReader reader = new WireReader(this.failure);
 		ProcessHubException failure = FailureCode.read(line.hub(), processId, reader);
 		return (failure instanceof ProcessCallException call && reader.remaining() > 0)
-				? new ProcessCallException(line.hub(), processId, call.getExceptionType(), ErrorText.message(call),
-						SentException.read(reader.readBytes(), line.payloads().codec(), processId))
-				: failure;
+				? FailureCode.withCause(call, processId, reader.readBytes(), line.payloads().codec()) : failure;
 	}
 
 	/**
