@@ -13,6 +13,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
+import org.springframework.context.annotation.Profile;
+
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
@@ -25,6 +27,7 @@ import io.processhub.process.ProcessLifecycle;
  * they go on where they were when its node is killed.
  */
 @HubProcess(value = "exchange", onDemand = ExchangeProcess.ID, durable = Durability.CLUSTER)
+@Profile("!memory")
 class ExchangeProcess implements Exchange, ProcessLifecycle {
 
 	static final String ID = "exchange";

@@ -26,7 +26,8 @@ class PricesE2eTests {
 
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("512m", "--processhub.node-name={name}",
-			"--sample.replay.enabled=false");
+			"--sample.replay.enabled=false")
+		.withDatabase();
 
 	@Test
 	void pricesGoOnUntilTheNodeOfThePageLeaves() {
