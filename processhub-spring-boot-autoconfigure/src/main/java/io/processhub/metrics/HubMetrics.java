@@ -124,6 +124,11 @@ public final class HubMetrics implements HubMonitorFactory {
 		}
 
 		@Override
+		public void itemsDropped(long items) {
+			meters().itemsDropped(items);
+		}
+
+		@Override
 		public void durableMessageHandled() {
 			meters().durableMessageHandled();
 		}
