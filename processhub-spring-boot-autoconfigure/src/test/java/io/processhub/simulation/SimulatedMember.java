@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -289,6 +290,13 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 		else if (this.minoritySince < 0) {
 			this.minoritySince = this.world.millis();
 		}
+		// News of a member is a sign of life. Here it even gets through a split that
+		// nobody has noticed yet
+		members.stream()
+			.filter((uuid) -> !this.seenNames.contains(uuid))
+			.map(this.cluster::member)
+			.filter(Objects::nonNull)
+			.forEach((other) -> this.heard.put(other, this.world.millis()));
 		this.seen = members;
 		this.seenNames = Set.copyOf(members);
 	}

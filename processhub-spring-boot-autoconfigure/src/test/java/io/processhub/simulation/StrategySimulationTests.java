@@ -198,6 +198,11 @@ class StrategySimulationTests {
 		assertThat(failures(plan, FEW_SEEDS)).isEmpty();
 	}
 
+	@Test
+	void memberThatHasJustJoinedCountsUntilItIsSilentForTooLong() {
+		assertThat(SimulationRun.of(Course.standard(1798241768L), plan(HASHING, PUBSUB, MAJORITY)).failure()).isNull();
+	}
+
 	private static List<String> failures(StrategiesPlan plan, int byDefault) {
 		return Seeds.of(byDefault)
 			.parallel()
