@@ -135,6 +135,17 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	}
 
 	/**
+	 * Return whether nothing of what was done in a test is left, not even a process that
+	 * sleeps or a message that waits.
+	 */
+	boolean isUntouched() {
+		return this.hubs.values()
+			.stream()
+			.allMatch((hub) -> hub.isUntouched()
+					&& (!(this.store instanceof InMemoryProcessStore inMemory) || inMemory.isEmpty(hub.id())));
+	}
+
+	/**
 	 * Return whether reminders are due whose processes sleep.
 	 */
 	boolean isAnyLate() {

@@ -103,7 +103,7 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Return whether nothing of what was done in a test is left.
+	 * Return whether the nodes have nothing left of what was done in a test.
 	 */
 	boolean isUntouched() {
 		HubEngine engine = first().engine();

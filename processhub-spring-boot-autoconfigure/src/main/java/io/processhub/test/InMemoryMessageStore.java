@@ -52,6 +52,10 @@ final class InMemoryMessageStore implements MessageStore {
 		this.hubs.remove(hub);
 	}
 
+	synchronized boolean isEmpty(String hub) {
+		return entries(hub).isEmpty();
+	}
+
 	@Override
 	public synchronized void add(String hub, List<NewMessage> messages) {
 		for (NewMessage message : messages) {

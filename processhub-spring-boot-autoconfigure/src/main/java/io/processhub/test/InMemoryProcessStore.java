@@ -53,6 +53,13 @@ public class InMemoryProcessStore implements ProcessStore {
 		messageStore().clear(hub);
 	}
 
+	/**
+	 * Return whether there is neither a process nor a message of a hub.
+	 */
+	synchronized boolean isEmpty(String hub) {
+		return entries(hub).isEmpty() && messageStore().isEmpty(hub);
+	}
+
 	private Map<String, Entry> entries(String hub) {
 		return this.hubs.computeIfAbsent(hub, (key) -> new TreeMap<>());
 	}

@@ -259,7 +259,7 @@ public final class ProcessHubTester {
 	 */
 	public void reset() {
 		this.hooks.forEach(Runnable::run);
-		if (this.engines.hubs().stream().allMatch(InMemoryHub::isUntouched)) {
+		if (this.engines.isUntouched()) {
 			return;
 		}
 		if (this.time != null) {

@@ -5,6 +5,8 @@
 
 package io.processhub.test;
 
+import java.time.Duration;
+
 import org.junit.jupiter.api.RepeatedTest;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -27,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ProcessHubTest
 @ContextConfiguration(classes = SliceApplication.class)
-@Import(StoredProcessesInTestsTests.Total.class)
+@Import({ StoredProcessesInTestsTests.Total.class, StoredProcessesInTestsTests.Sleeper.class })
 @TestPropertySource(properties = "processhub.store.type=jdbc")
 class StoredProcessesInTestsTests {
 
@@ -48,6 +50,18 @@ class StoredProcessesInTestsTests {
 		for (int i = 0; i < 20; i++) {
 			assertThat(this.hub.<Long>call("total-" + i, 1L).join()).isEqualTo(6);
 		}
+	}
+
+	@RepeatedTest(2)
+	void stateOfAProcessThatSleepsDoesNotSurviveTheTest(@Autowired ManualTime time) {
+		assertThat(this.hub.<Long>call("sleeper-1", 5L).join()).isEqualTo(5);
+		time.advance(Duration.ofSeconds(10));
+		assertThat(this.hub.size()).isZero();
+	}
+
+	@HubProcess(value = "sleeper", durable = Durability.STORE, onDemand = "sleeper-*", idle = "1s")
+	static class Sleeper extends Total {
+
 	}
 
 	@HubProcess(value = "total", durable = Durability.STORE)
