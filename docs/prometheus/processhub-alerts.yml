@@ -109,7 +109,7 @@ groups:
           summary: Messages are refused on {{ $labels.instance }} in hub {{ $labels.hub }}
           description: >-
             The mailbox of a process is full: callers get a MailboxFullException, and messages that nobody waits for are
-            lost. The log names the process. It hangs, or gets more than it can handle.
+            lost. The log or the exception names the process. It hangs, or gets more than it can handle.
 
       - alert: ProcessHubCallsFail
         expr: >-

@@ -57,7 +57,8 @@ public @interface HubProcess {
 	 * class that has only one, otherwise through setters. Like any argument, it must be
 	 * serializable. A process that is declared without an argument, in the configuration
 	 * or by {@link #id()}, gets one with the defaults of a class that has properties. An
-	 * argument that is passed to a start at run time is not checked against it.
+	 * argument that is passed to a start at run time is checked against it only with
+	 * {@link Durability#STORE}.
 	 * <p>
 	 * By default an argument is taken as it is written: text, numbers included, as a
 	 * {@code String}, and the rest as a {@code List} and a {@code Map} of these.

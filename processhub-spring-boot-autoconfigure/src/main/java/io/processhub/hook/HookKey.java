@@ -8,8 +8,8 @@ package io.processhub.hook;
 /**
  * What happens in a hub and can be hooked.
  * <p>
- * Each node calls the handlers of a hub one at a time, in the order of events on this
- * node:
+ * Each node calls the handlers of a hub, except alterers, one at a time, in the order of
+ * events on this node:
  * <ul>
  * <li>start: caller: {@code CHILD_DATA_ALTER}; node: {@code PRE_CHILDREN_START},
  * {@code REGISTRY_INSERTED}, {@code POST_CHILDREN_START}, {@code PROCESS_STARTUPS}</li>

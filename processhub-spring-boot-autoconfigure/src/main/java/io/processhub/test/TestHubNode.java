@@ -66,10 +66,10 @@ public final class TestHubNode {
 	}
 
 	/**
-	 * Kill the node: the other nodes notice it at once, and take over its processes,
-	 * whose states are lost. Returns when they have. Manual time goes on by a second or a
-	 * little more. The instances on the node are told to stop after the others have
-	 * noticed.
+	 * Kill the node: the other nodes notice it at once, and take over its processes, with
+	 * the last copies of their states. Returns when they have. Manual time goes on by a
+	 * second or a little more. The instances on the node are told to stop after the
+	 * others have noticed.
 	 */
 	public void kill() {
 		this.tester.kill(this.hub, this.node);
