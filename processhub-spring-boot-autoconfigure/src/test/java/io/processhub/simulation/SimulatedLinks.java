@@ -170,8 +170,20 @@ final class SimulatedLinks implements Links, HubLinks, Contacts, FallbackMessagi
 
 	@Override
 	public boolean isIdle(String name, Lane lane) {
-		boolean lost = this.world.now() - this.sent.getOrDefault(name + lane, 0L) > LOSS_NANOS;
-		return lost || this.underWay.getOrDefault(name + lane, 0) == 0;
+		return isIdle(name + lane, LOSS_NANOS);
+	}
+
+	/**
+	 * Return whether the detour may be closed: like the real one, it waits a moment for
+	 * what is on its way.
+	 */
+	boolean isDrained() {
+		return this.underWay.keySet().stream().allMatch((way) -> isIdle(way, PATIENCE_NANOS));
+	}
+
+	private boolean isIdle(String way, long patienceNanos) {
+		boolean lost = this.world.now() - this.sent.getOrDefault(way, 0L) > patienceNanos;
+		return lost || this.underWay.getOrDefault(way, 0) == 0;
 	}
 
 	@Override

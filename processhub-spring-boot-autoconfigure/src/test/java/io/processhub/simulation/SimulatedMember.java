@@ -181,7 +181,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	 * Return whether all that this member has sent has arrived.
 	 */
 	boolean isHeard() {
-		return this.messaging == null || this.messaging.isIdle();
+		return (this.messaging == null || this.messaging.isIdle()) && this.links.isDrained();
 	}
 
 	SimulatedSide side() {
@@ -456,8 +456,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	@Override
 	public void send(String member, Lane lane, int key, byte[] message) {
-		send(member, lane, key, message, () -> {
-		});
+		this.links.send(member, lane, key, message);
 	}
 
 	void send(String member, Lane lane, int key, byte[] message, Runnable arrived) {
