@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class MoveBatchesTests {
 		startProcesses();
 		Set<String> ids = Set.copyOf(this.first.parts().supervisor().ids());
 		ids.forEach((id) -> this.cluster.await(this.first.hub.call(id, "add")));
-		this.cluster.commands = this::loseTheSlotOfTheFirst;
+		this.cluster.commands = (command) -> atTheFirstAssignment(command, this.cluster.slots::remove);
 		this.cluster.join("m2");
 		assertThat(this.refused).isNotEmpty();
 		this.cluster.advance(Duration.ofSeconds(20));
@@ -92,7 +93,22 @@ class MoveBatchesTests {
 		assertThat(this.cluster.<Object>await(this.first.hub.call(this.refused, "get"))).isEqualTo(1L);
 	}
 
-	private void loseTheSlotOfTheFirst(SlotCommand command) {
+	@Test
+	void processWhoseSlotGoesBackToAnEarlierAssignmentDuringItsMoveGoesOnWithItsState() {
+		startProcesses();
+		Set<String> ids = Set.copyOf(this.first.parts().supervisor().ids());
+		Map<Integer, Slot> earlier = this.cluster.copyOfSlots();
+		this.cluster.leave(this.cluster.join("m2"));
+		ids.forEach((id) -> this.cluster.await(this.first.hub.call(id, "add")));
+		this.cluster.commands = (command) -> atTheFirstAssignment(command,
+				(slot) -> this.cluster.slots.put(slot, earlier.get(slot)));
+		this.cluster.join("m2");
+		assertThat(this.refused).isNotEmpty();
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(this.cluster.<Object>await(this.first.hub.call(this.refused, "get"))).isEqualTo(1L);
+	}
+
+	private void atTheFirstAssignment(SlotCommand command, IntConsumer withItsSlot) {
 		if (command instanceof SlotCommand.Change change && this.refused.isEmpty()) {
 			change.operations()
 				.stream()
@@ -100,7 +116,7 @@ class MoveBatchesTests {
 				.findFirst()
 				.ifPresent((assign) -> {
 					this.refused = assign.id();
-					this.cluster.slots.remove(Slots.of(assign.id()));
+					withItsSlot.accept(Slots.of(assign.id()));
 				});
 		}
 	}

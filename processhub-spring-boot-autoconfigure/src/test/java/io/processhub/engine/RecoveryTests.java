@@ -8,7 +8,6 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
@@ -25,8 +24,6 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.heal.Recovery;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.registry.RegistryChange;
-import io.processhub.wire.WireReader;
-import io.processhub.wire.WireWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -216,7 +213,7 @@ class RecoveryTests {
 	void whatWasStoppedTwiceOnOneSideIsStoppedOnTheOther() {
 		Member second = this.cluster.join("m2");
 		String id = startOn(this.first);
-		Map<Integer, Slot> otherSide = copyOfSlots();
+		Map<Integer, Slot> otherSide = this.cluster.copyOfSlots();
 		this.cluster.await(second.hub.stop(id));
 		this.cluster.await(second.hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow();
 		this.cluster.await(second.hub.stop(id));
@@ -232,7 +229,7 @@ class RecoveryTests {
 	void whatWasStoppedOnOneSideIsStoppedOnTheOther() {
 		Member second = this.cluster.join("m2");
 		String id = startOn(this.first);
-		Map<Integer, Slot> otherSide = copyOfSlots();
+		Map<Integer, Slot> otherSide = this.cluster.copyOfSlots();
 		this.cluster.await(second.hub.stop(id));
 		this.cluster.slots.putAll(otherSide);
 		assertThat(this.cluster.directory()).containsKey(id);
@@ -248,7 +245,7 @@ class RecoveryTests {
 		Member second = this.cluster.join("m2");
 		String id = startOn(this.first);
 		long incarnation = this.cluster.directory().get(id).incarnation();
-		Map<Integer, Slot> otherSide = copyOfSlots();
+		Map<Integer, Slot> otherSide = this.cluster.copyOfSlots();
 		this.cluster.await(second.hub.stop(id));
 		this.cluster.slots.putAll(otherSide);
 		this.cluster.renameUnheard(second, "m3");
@@ -303,7 +300,7 @@ class RecoveryTests {
 	void whatRanOnANodeThatDiesWhileItJoinsTheOtherSideIsBroughtAlong() {
 		Member second = this.cluster.join("m2");
 		this.cluster.join("m3");
-		Map<Integer, Slot> otherSide = copyOfSlots();
+		Map<Integer, Slot> otherSide = this.cluster.copyOfSlots();
 		String id = startOn(second);
 		this.cluster.slots.put(Slots.of(id), otherSide.getOrDefault(Slots.of(id), new Slot()));
 		this.cluster.rename(this.first, "m4");
@@ -318,7 +315,7 @@ class RecoveryTests {
 	@Test
 	void whatWasStoppedAndPutBackIsNotTakenForWhatIsToBeStarted() {
 		String id = startOn(this.first);
-		Map<Integer, Slot> before = copyOfSlots();
+		Map<Integer, Slot> before = this.cluster.copyOfSlots();
 		long incarnation = this.cluster.directory().get(id).incarnation();
 		this.cluster.await(this.first.hub.stop(id));
 		this.cluster.slots.putAll(before);
@@ -331,7 +328,7 @@ class RecoveryTests {
 	void whatWasStoppedStaysSoThoughTheOnlyCopyThatKnewItIsLost() {
 		this.cluster.join("m2");
 		String id = startOn(this.first);
-		Map<Integer, Slot> before = copyOfSlots();
+		Map<Integer, Slot> before = this.cluster.copyOfSlots();
 		this.cluster.await(this.first.hub.stop(id));
 		this.cluster.slots.putAll(before);
 		this.cluster.advance(Duration.ofSeconds(20));
@@ -373,18 +370,6 @@ class RecoveryTests {
 		this.cluster.advance(Duration.ofSeconds(15));
 		assertThat(answer).isNotDone();
 		assertThat(this.first.parts().recovery().isUnderWay()).isTrue();
-	}
-
-	private Map<Integer, Slot> copyOfSlots() {
-		Map<Integer, Slot> copies = new TreeMap<>();
-		this.cluster.slots.forEach((slot, data) -> copies.put(slot, copy(data)));
-		return copies;
-	}
-
-	private static Slot copy(Slot slot) {
-		WireWriter writer = new WireWriter(256);
-		slot.writeTo(writer);
-		return Slot.readFrom(new WireReader(writer.toByteArray()));
 	}
 
 	private String startOn(Member member) {

@@ -78,6 +78,8 @@ import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
 import io.processhub.testing.QueueingExecutor;
 import io.processhub.testing.ReferenceCodec;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
 
 /**
  * Hubs on one thread and a manual clock, in a cluster that keeps every message. Unlike
@@ -547,6 +549,18 @@ final class TestCluster {
 	private SlotReply execute(int number, SlotCommand command) {
 		Slot slot = this.slots.computeIfAbsent(number, (key) -> new Slot());
 		return SlotReply.fromBytes(slot.execute(SlotCommand.fromBytes(command.toBytes())).toBytes());
+	}
+
+	Map<Integer, Slot> copyOfSlots() {
+		Map<Integer, Slot> copies = new TreeMap<>();
+		this.slots.forEach((slot, data) -> copies.put(slot, copy(data)));
+		return copies;
+	}
+
+	private static Slot copy(Slot slot) {
+		WireWriter writer = new WireWriter(256);
+		slot.writeTo(writer);
+		return Slot.readFrom(new WireReader(writer.toByteArray()));
 	}
 
 	/**

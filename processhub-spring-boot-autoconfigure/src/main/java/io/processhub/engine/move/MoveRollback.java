@@ -30,6 +30,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.Suspended;
@@ -207,6 +208,14 @@ public final class MoveRollback {
 				ProcessType type = (current != null) ? context.types().get(current.spec().type()) : null;
 				if (answer == null || current == null || type == null || !current.node().equals(context.node().id())) {
 					homeless.add(id);
+					return;
+				}
+				Assignment own = MoveRollback.this.supervisor.assignment(id);
+				if (own != null && InstanceCheck.of(own, current, context.node().id()) == InstanceCheck.AHEAD) {
+					// A merge has brought back an earlier assignment to this node. The
+					// next sweep corrects the directory
+					ProcessRecord ahead = current.withAssignment(own.epoch(), own.token());
+					here.put(id, MoveRollback.this.replicas.activation(ahead, type, process.state()));
 					return;
 				}
 				boolean continued = current.epoch() == process.epoch() || isContinued(current);
