@@ -78,8 +78,7 @@ import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
 import io.processhub.testing.QueueingExecutor;
 import io.processhub.testing.ReferenceCodec;
-import io.processhub.wire.WireReader;
-import io.processhub.wire.WireWriter;
+import io.processhub.testing.SlotCopies;
 
 /**
  * Hubs on one thread and a manual clock, in a cluster that keeps every message. Unlike
@@ -553,14 +552,8 @@ final class TestCluster {
 
 	Map<Integer, Slot> copyOfSlots() {
 		Map<Integer, Slot> copies = new TreeMap<>();
-		this.slots.forEach((slot, data) -> copies.put(slot, copy(data)));
+		this.slots.forEach((slot, data) -> copies.put(slot, SlotCopies.of(data)));
 		return copies;
-	}
-
-	private static Slot copy(Slot slot) {
-		WireWriter writer = new WireWriter(256);
-		slot.writeTo(writer);
-		return Slot.readFrom(new WireReader(writer.toByteArray()));
 	}
 
 	/**

@@ -25,6 +25,7 @@ import io.processhub.directory.Slot;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.Slots;
 import io.processhub.testing.ReferenceCodec;
+import io.processhub.testing.SlotCopies;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
@@ -562,7 +563,7 @@ final class SimulatedCluster {
 			Slot copy = (owner != null) ? owner.copies().get(slot) : null;
 			if (owner != null && copy != null) {
 				int number = slot;
-				Slot data = SimulatedSide.copy(copy);
+				Slot data = SlotCopies.of(copy);
 				arrivals.add(() -> mergeSlot(owner, number, data));
 			}
 		}
@@ -600,11 +601,11 @@ final class SimulatedCluster {
 			this.outdated.accept(Set.of(slot));
 		}
 		if (holder.isAlive() && owner != null) {
-			Slot merged = SimulatedSide.copy(owner.copies().computeIfAbsent(slot, (key) -> new Slot()));
+			Slot merged = SlotCopies.of(owner.copies().computeIfAbsent(slot, (key) -> new Slot()));
 			merged.merge(data);
 			owner.copies().put(slot, merged);
 			if (backup != null) {
-				backup.copies().put(slot, SimulatedSide.copy(merged));
+				backup.copies().put(slot, SlotCopies.of(merged));
 			}
 		}
 	}

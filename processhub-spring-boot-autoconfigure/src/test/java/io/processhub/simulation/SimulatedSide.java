@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.Slot;
 import io.processhub.directory.Slots;
-import io.processhub.wire.WireReader;
-import io.processhub.wire.WireWriter;
+import io.processhub.testing.SlotCopies;
 
 /**
  * A side of the cluster: members that take each other for members, the oldest first, and
@@ -206,12 +205,6 @@ final class SimulatedSide {
 		this.table[slot] = wanted;
 	}
 
-	static Slot copy(Slot slot) {
-		WireWriter writer = new WireWriter(256);
-		slot.writeTo(writer);
-		return Slot.readFrom(new WireReader(writer.toByteArray()));
-	}
-
 	/**
 	 * Who has the copies of a slot.
 	 */
@@ -238,10 +231,10 @@ final class SimulatedSide {
 
 		void fill(int slot, Slot data) {
 			if (this.owner != null) {
-				this.owner.copies().put(slot, copy(data));
+				this.owner.copies().put(slot, SlotCopies.of(data));
 			}
 			if (this.backup != null) {
-				this.backup.copies().put(slot, copy(data));
+				this.backup.copies().put(slot, SlotCopies.of(data));
 			}
 		}
 
