@@ -39,4 +39,14 @@ public @interface AutoConfigureTestProcessHub {
 	 */
 	TestTime time() default TestTime.MANUAL;
 
+	/**
+	 * The instant at which {@link ManualTime} starts, in ISO-8601 format with an offset,
+	 * such as {@code 2026-01-07T12:00:00Z}. Set it if the result of the test depends on
+	 * the date or the time of day, as with cron reminders. The clock starts with the
+	 * application context, and is not set back between tests. Ignored with
+	 * {@link TestTime#SYSTEM}.
+	 * @return the start, or an empty string for the system time
+	 */
+	String startTime() default "";
+
 }

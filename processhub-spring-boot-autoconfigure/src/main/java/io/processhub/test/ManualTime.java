@@ -52,7 +52,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
 			Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::number));
 
-	private final Instant origin = Instant.now();
+	private final Instant origin;
 
 	private final Runnable settle;
 
@@ -78,7 +78,29 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	 * and after each task
 	 */
 	public ManualTime(Runnable settle) {
+		this(Instant.now(), settle);
+	}
+
+	/**
+	 * Create a time that starts at the given instant instead of the system time, for a
+	 * test whose result depends on the date or the time of day.
+	 * @param start the instant that the {@link #clock() clock} shows first
+	 */
+	public ManualTime(Instant start) {
+		this(start, () -> {
+		});
+	}
+
+	/**
+	 * Create a time that starts at the given instant and waits for the effects of tasks.
+	 * @param start the instant that the {@link #clock() clock} shows first
+	 * @param settle waits until the tasks that were due have had their effect; run before
+	 * time advances, and after each task
+	 */
+	public ManualTime(Instant start, Runnable settle) {
+		Assert.notNull(start, "'start' must not be null");
 		Assert.notNull(settle, "'settle' must not be null");
+		this.origin = start;
 		this.settle = settle;
 	}
 
@@ -160,8 +182,8 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Return a clock that shows this time, for the code of the application. It begins
-	 * with the time of the system.
+	 * Return a clock that shows this time, for the code of the application. It starts at
+	 * the system time, unless the test has specified a start.
 	 * @return the clock, in UTC
 	 */
 	public Clock clock() {

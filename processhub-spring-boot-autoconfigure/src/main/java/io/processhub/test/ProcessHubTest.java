@@ -63,6 +63,15 @@ public @interface ProcessHubTest {
 	TestTime time() default TestTime.MANUAL;
 
 	/**
+	 * The instant at which {@link ManualTime} starts, such as
+	 * {@code 2026-01-07T12:00:00Z}.
+	 * @return the start, or an empty string for the system time
+	 * @see AutoConfigureTestProcessHub#startTime()
+	 */
+	@AliasFor(annotation = AutoConfigureTestProcessHub.class)
+	String startTime() default "";
+
+	/**
 	 * Whether the default filters are used: processes, hooks and strategies are scanned.
 	 * @return whether they are used
 	 * @see #includeFilters()

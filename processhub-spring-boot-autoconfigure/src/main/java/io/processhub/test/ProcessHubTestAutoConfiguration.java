@@ -5,6 +5,8 @@
 
 package io.processhub.test;
 
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -91,8 +93,8 @@ public final class ProcessHubTestAutoConfiguration {
 	static class ManualTimeConfiguration {
 
 		@Bean
-		ManualTime processHubTestTime(Work work) {
-			ManualTime time = new ManualTime(() -> settle(work));
+		ManualTime processHubTestTime(Work work, Environment environment) {
+			ManualTime time = new ManualTime(startTime(environment), () -> settle(work));
 			time.flow();
 			return time;
 		}
@@ -105,6 +107,17 @@ public final class ProcessHubTestAutoConfiguration {
 		@Bean
 		TestWatch processHubTestWatch(ManualTime time, Work work) {
 			return new TestWatch(time, work, ProcessHubTester.PATIENCE);
+		}
+
+		private static Instant startTime(Environment environment) {
+			String start = environment.getProperty("processhub-test.start-time", "");
+			try {
+				return start.isEmpty() ? Instant.now() : Instant.parse(start);
+			}
+			catch (DateTimeParseException ex) {
+				throw new IllegalArgumentException(
+						"'startTime' must be an instant such as 2026-01-07T12:00:00Z, but is '" + start + "'", ex);
+			}
 		}
 
 		private static void settle(Work work) {

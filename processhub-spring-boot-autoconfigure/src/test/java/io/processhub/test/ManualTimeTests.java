@@ -83,6 +83,21 @@ class ManualTimeTests {
 	}
 
 	@Test
+	void clockStartsAtTheSystemTimeByDefault() {
+		Instant before = Instant.now();
+		assertThat(new ManualTime().clock().instant()).isBetween(before, Instant.now());
+	}
+
+	@Test
+	void clockStartsAtTheGivenInstant() {
+		Instant start = Instant.parse("2001-02-03T04:05:06Z");
+		ManualTime time = new ManualTime(start);
+		time.advance(Duration.ofSeconds(1));
+		assertThat(time.clock().instant()).isEqualTo(start.plusSeconds(1));
+		assertThat(time.currentTimeMillis()).isEqualTo(start.toEpochMilli() + 1000);
+	}
+
+	@Test
 	void timeDoesNotGoBack() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.time.advance(Duration.ofMillis(-1)));
 	}

@@ -56,6 +56,13 @@ class ProcessHubTestAutoConfigurationTests {
 	}
 
 	@Test
+	void startTimeWithoutOffsetIsRejected() {
+		this.runner.withPropertyValues("processhub-test.start-time=2026-01-07T12:00")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("must be an instant such as 2026-01-07T12:00:00Z, but is '2026-01-07T12:00'"));
+	}
+
+	@Test
 	void systemTimeGoesOnByItself() {
 		this.runner
 			.withPropertyValues("processhub-test.time=system",

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of {@link Membership}, whose reminders outlive nodes.
  */
-@ProcessHubTest
+@ProcessHubTest(startTime = "2026-01-07T12:00:00Z")
 class MembershipTests {
 
 	@Test

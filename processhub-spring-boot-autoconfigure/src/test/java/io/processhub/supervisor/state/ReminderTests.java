@@ -8,6 +8,7 @@ package io.processhub.supervisor.state;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -33,7 +34,7 @@ class ReminderTests {
 
 	private static final ReminderMessage MESSAGE = new ReminderMessage(null, new byte[] { 1 });
 
-	private final ManualTime time = new ManualTime();
+	private final ManualTime time = new ManualTime(Instant.parse("2026-01-07T12:00:00Z"));
 
 	@Test
 	void reminderThatFailsComesAgainForADay() {
