@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for nodes in a cluster whose pods have IPv6 first, which Java does not prefer,
  * and IPv4.
  */
+@Tag("extended")
 @Tag("kubernetes")
 @Tag("slow")
 class RealKubernetesDualStackE2eTests {

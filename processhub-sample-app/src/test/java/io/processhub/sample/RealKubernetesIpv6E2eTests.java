@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for nodes in a cluster that has no IPv4.
  */
+@Tag("extended")
 @Tag("kubernetes")
 @Tag("slow")
 class RealKubernetesIpv6E2eTests {

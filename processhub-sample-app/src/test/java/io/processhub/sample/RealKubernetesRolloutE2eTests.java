@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the manifests of the manual, while Kubernetes replaces all pods under load.
  */
+@Tag("extended")
 @Tag("kubernetes")
 @Tag("slow")
 class RealKubernetesRolloutE2eTests {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * The same as {@link SimulationTests}, with more seeds.
  */
+@Tag("extended")
 @Tag("slow")
 class ManySeedsTests extends SimulationTests {
 

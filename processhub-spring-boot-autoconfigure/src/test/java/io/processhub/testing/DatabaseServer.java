@@ -55,7 +55,7 @@ public final class DatabaseServer implements AutoCloseable {
 	}
 
 	/**
-	 * Start the PostgreSQL on the path, which is a newer one in {@code .ci/run}.
+	 * Start the PostgreSQL on the path, which is a newer one in {@code .ci/full}.
 	 */
 	public static DatabaseServer newestPostgresql() {
 		List<Path> found = onPath("postgres");
@@ -108,7 +108,7 @@ public final class DatabaseServer implements AutoCloseable {
 	}
 
 	/**
-	 * Start the last MySQL on the path, which is an older one in {@code .ci/run}.
+	 * Start the last MySQL on the path, which is an older one in {@code .ci/full}.
 	 * @param options what the driver is told, as in {@code &useAffectedRows=true}
 	 */
 	public static DatabaseServer oldestMysql(String options) {
