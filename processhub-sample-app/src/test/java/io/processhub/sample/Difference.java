@@ -53,8 +53,7 @@ record Difference(String name, String before, String after) {
 	static void assertNone(List<Difference> differences) {
 		Stream<Difference> unexpected = differences.stream()
 			.filter((difference) -> !ACCEPTED.contains(difference.name()));
-		assertThat(unexpected)
-			.as("What %s offered has to stay: keep it, deprecated if there is something better", ReleasedSample.COMMIT)
+		assertThat(unexpected).as("Released API must stay: keep it, and deprecate it if there is a replacement")
 			.isEmpty();
 	}
 

@@ -35,7 +35,20 @@ class ReleasedApiE2eTests {
 
 	@Test
 	void programsCompileAndRun() {
-		Path released = ReleasedSample.unpacked().processHub();
+		assertCompatibleWith(ReleasedSample.unpacked().processHub());
+	}
+
+	/**
+	 * Each release was compared with its predecessor, so this only confirms that no
+	 * incompatibility has built up over several releases.
+	 */
+	@Test
+	@Tag("extended")
+	void programsOfTheOldestSupportedReleaseCompileAndRun() {
+		assertCompatibleWith(ReleasedSample.unpacked(ReleasedSample.OLDEST_API_COMMIT).processHub());
+	}
+
+	private static void assertCompatibleWith(Path released) {
 		Set<String> types = ApiTypes.of(released);
 		assertThat(types).contains("io.processhub.ProcessHubOperations", "io.processhub.store.TakeRequest")
 			.doesNotContain("io.processhub.supervisor.Cell", "io.processhub.engine.HubEngine");

@@ -29,18 +29,19 @@ import static org.assertj.core.api.Assertions.fail;
 final class ReleasedSample {
 
 	/**
-	 * The commit that was released.
+	 * The commit of the last release, whose nodes must work in one cluster with new ones.
 	 */
-	static final String COMMIT = "c2f0cb64d8664107c6e1cdcc96fdaffd7102527a";
+	static final String COMMIT = "96ec812d1202cfd5e96da8d75a4be7a8bbdede05";
+
+	/**
+	 * The commit of the oldest release whose public API is still supported.
+	 */
+	static final String OLDEST_API_COMMIT = "c2f0cb64d8664107c6e1cdcc96fdaffd7102527a";
 
 	private static final Path CACHE = Path
 		.of(System.getProperty("sample.cache",
 				Path.of(System.getProperty("user.home"), ".cache/processhub").toString()))
 		.toAbsolutePath();
-
-	private static final Path DIRECTORY = CACHE.resolve(COMMIT.substring(0, 7));
-
-	private static final Path LOCK = CACHE.resolve(DIRECTORY.getFileName() + ".lock");
 
 	private static final Path LOGS = Path.of(System.getProperty("sample.jar")).resolveSibling("e2e");
 
@@ -50,30 +51,28 @@ final class ReleasedSample {
 	}
 
 	/**
-	 * Return the executable jar.
-	 * @return the path of the jar
+	 * Return the application of the last release, unpacked to launch it quickly.
+	 * @return the sample
 	 */
-	static synchronized Path jar() {
-		Path jar = DIRECTORY.resolve("processhub-sample-app.jar");
-		if (Files.notExists(jar)) {
-			FileLocks.locked(LOCK, () -> {
-				if (Files.notExists(jar)) {
-					build(jar);
-				}
-			});
-		}
-		return jar;
+	static UnpackedSample unpacked() {
+		return unpacked(COMMIT);
 	}
 
 	/**
-	 * Return the application unpacked, to launch it quickly.
+	 * Return the application of a release, unpacked to launch it quickly.
+	 * @param commit the commit that was released
 	 * @return the sample
 	 */
-	static synchronized UnpackedSample unpacked() {
+	static synchronized UnpackedSample unpacked(String commit) {
+		String name = commit.substring(0, 7);
+		Path jar = CACHE.resolve(name).resolve("processhub-sample-app.jar");
 		// The archive of classes is for one version of Java only
-		UnpackedSample sample = new UnpackedSample(jar(), DIRECTORY.resolve("java-" + Runtime.version()));
+		UnpackedSample sample = new UnpackedSample(jar, jar.resolveSibling("java-" + Runtime.version()));
 		if (!sample.isThere()) {
-			FileLocks.locked(LOCK, () -> {
+			FileLocks.locked(CACHE.resolve(name + ".lock"), () -> {
+				if (Files.notExists(jar)) {
+					build(commit, jar);
+				}
 				if (!sample.isThere()) {
 					sample.unpack();
 				}
@@ -82,13 +81,13 @@ final class ReleasedSample {
 		return sample;
 	}
 
-	private static void build(Path jar) throws IOException {
-		Path source = Files.createTempDirectory(CACHE, DIRECTORY.getFileName() + "-");
+	private static void build(String commit, Path jar) throws IOException {
+		Path source = Files.createTempDirectory(CACHE, "source-");
 		try {
-			extractSource(source);
+			extractSource(commit, source);
 			long begin = System.nanoTime();
 			Tool.run(LOGS.resolve("released-build.log"), source, BUILD_TIMEOUT, maven());
-			SampleCluster.print("The released version %s was built in %d s", COMMIT,
+			SampleCluster.print("The released version %s was built in %d s", commit,
 					Duration.ofNanos(System.nanoTime() - begin).toSeconds());
 			Files.createDirectories(jar.getParent());
 			Files.move(source.resolve("processhub-sample-app/target").resolve(jar.getFileName()), jar,
@@ -99,11 +98,11 @@ final class ReleasedSample {
 		}
 	}
 
-	private static void extractSource(Path directory) {
+	private static void extractSource(String commit, Path directory) {
 		Path log = LOGS.resolve("released-source.log");
 		Path repository = Path.of("..");
 		if (Tool.status(log, repository, BUILD_TIMEOUT, List.of("git", "archive", "--format=zip",
-				"--output=" + directory.resolve("source.zip"), COMMIT)) != 0) {
+				"--output=" + directory.resolve("source.zip"), commit)) != 0) {
 			String reason = "The released version cannot be built, for git does not give its source; a clone needs the whole history: "
 					+ Tool.read(log).strip();
 			if ("true".equals(System.getenv("CI"))) {
