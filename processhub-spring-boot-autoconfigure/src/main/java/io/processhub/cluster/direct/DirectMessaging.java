@@ -183,6 +183,10 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		return this.detour;
 	}
 
+	Duration maxSilence() {
+		return this.membership.maxSilence();
+	}
+
 	long now() {
 		return this.scheduler.nanoTime();
 	}

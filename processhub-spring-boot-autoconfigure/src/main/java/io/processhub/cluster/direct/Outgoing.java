@@ -69,14 +69,17 @@ final class Outgoing {
 	}
 
 	/**
-	 * Forget what the other member has received.
+	 * Remove the messages that the other member has received.
+	 * @return whether any message was removed
 	 */
-	void acknowledged(long received) {
+	boolean acknowledged(long received) {
+		int before = this.unacknowledged.size();
 		for (Packet first = this.unacknowledged.peek(); first != null
 				&& first.number() <= received; first = this.unacknowledged.peek()) {
 			this.unacknowledged.remove();
 			exit(first.lane()).left(first);
 		}
+		return this.unacknowledged.size() < before;
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.direct.Exit.Mode;
 import io.processhub.cluster.direct.Packet.Kind;
@@ -30,13 +31,6 @@ final class Peer {
 	 * After this time without a connection, messages take the detour.
 	 */
 	private static final Duration DETOUR_AFTER = Duration.ofMillis(200);
-
-	private static final Duration CHECK = Duration.ofSeconds(1);
-
-	/**
-	 * After this time without a sign that something has arrived, it is sent again.
-	 */
-	private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
 	/**
 	 * How long the other member, which is to connect, has for it.
@@ -64,6 +58,8 @@ final class Peer {
 
 	private final Incoming incoming;
 
+	private final StallDetector stalls;
+
 	/**
 	 * Tells the hub over there from the one that ran there before; 0 if there was no
 	 * connection yet.
@@ -85,7 +81,11 @@ final class Peer {
 
 	private boolean gone;
 
-	private long heard;
+	/**
+	 * The ordering key on the detour. A retransmission changes it, so that it does not
+	 * queue behind a batch that was lost.
+	 */
+	private int detourKey;
 
 	private Duration pause = FIRST_PAUSE;
 
@@ -102,6 +102,7 @@ final class Peer {
 		this.messaging = messaging;
 		this.member = member;
 		this.incoming = new Incoming((packet) -> messaging.deliver(member, packet));
+		this.stalls = new StallDetector(messaging::now, messaging.maxSilence());
 		this.nextAttempt = messaging.now() + (comesFirst() ? 0 : PRECEDENCE.toNanos());
 	}
 
@@ -134,7 +135,7 @@ final class Peer {
 				return false;
 			}
 			if (this.outgoing.isEmpty()) {
-				this.heard = this.messaging.now();
+				this.stalls.restart();
 			}
 			switch (exit.mode) {
 				case HELD -> {
@@ -191,9 +192,29 @@ final class Peer {
 	 * each other.
 	 */
 	private void detour(List<Packet> packets) {
-		this.messaging.detour()
-			.send(this.member, Lane.REPLY, 0,
-					new Detoured(this.messaging.self(), this.theirs, this.outgoing.first(), packets).toBytes());
+		Detoured message = new Detoured(this.messaging.self(), this.theirs, this.outgoing.first(), packets);
+		try {
+			this.messaging.detour().send(this.member, Lane.REPLY, this.detourKey, message.toBytes());
+		}
+		catch (ProcessUnavailableException ex) {
+			// The detour is full. Unacknowledged messages are retransmitted later.
+		}
+	}
+
+	/**
+	 * Send the oldest unacknowledged messages by the detour, up to a number of bytes.
+	 */
+	private void retransmit(long bytes) {
+		this.stalls.restart();
+		List<Packet> waiting = this.outgoing.oldest(bytes);
+		for (int from = 0; from < waiting.size();) {
+			int to = from;
+			for (int size = 0; to < waiting.size() && size < MAX_DETOURED; to++) {
+				size += waiting.get(to).body().length + Packet.HEADER;
+			}
+			detour(waiting.subList(from, to));
+			from = to;
+		}
 	}
 
 	/**
@@ -232,12 +253,12 @@ final class Peer {
 	}
 
 	/**
-	 * Look now and then whether messages arrive, for as long as any are on their way.
+	 * Schedule a check for a stall, as long as any messages are unacknowledged.
 	 */
 	private void checkLater() {
 		if (!this.checking && !this.gone && !this.outgoing.isEmpty()) {
 			this.checking = true;
-			this.messaging.later(CHECK, this::check);
+			this.messaging.later(StallDetector.CHECK_INTERVAL, this::check);
 		}
 	}
 
@@ -245,20 +266,37 @@ final class Peer {
 		Link silent = null;
 		synchronized (this) {
 			this.checking = false;
-			if (!this.outgoing.isEmpty() && this.messaging.now() - this.heard > SILENCE_NANOS) {
-				if (this.link != null) {
+			if (!this.outgoing.isEmpty()) {
+				if (this.link != null && this.stalls.isLinkStalled()) {
 					silent = this.link;
 				}
-				else if (this.detouring) {
-					this.heard = this.messaging.now();
-					detour(this.outgoing.oldest(MAX_DETOURED));
+				else if (this.link == null && this.detouring && this.stalls.isDetourStalled()) {
+					// A detour that is still busy may only be slow, so it gets little
+					boolean idle = this.messaging.detour().isIdle(this.member, Lane.REPLY);
+					this.detourKey++;
+					retransmit(idle ? Long.MAX_VALUE : MAX_DETOURED);
 				}
 			}
 			checkLater();
 		}
 		if (silent != null) {
-			silent.close();
-			closed(silent);
+			abandon(silent);
+		}
+	}
+
+	/**
+	 * Close a silent connection and take the detour at once. The next connection may be
+	 * established quickly and then stall as well, for example if only large packets are
+	 * dropped.
+	 */
+	private void abandon(Link silent) {
+		silent.close();
+		closed(silent, true);
+	}
+
+	private void acknowledged(long received) {
+		if (this.outgoing.acknowledged(received)) {
+			this.stalls.restart();
 		}
 	}
 
@@ -270,7 +308,7 @@ final class Peer {
 			if (this.link != from) {
 				return;
 			}
-			this.heard = this.messaging.now();
+			this.stalls.linkActive();
 			switch (packet.kind()) {
 				case HELLO -> {
 					greeted(from, Hello.fromBytes(packet.body()));
@@ -296,6 +334,14 @@ final class Peer {
 	 * Take packets that took the detour.
 	 */
 	void detoured(Detoured message) {
+		Link silent;
+		synchronized (this) {
+			// The other member only takes the detour if it has no connection
+			silent = this.stalls.isLinkIdle() ? this.link : null;
+		}
+		if (silent != null) {
+			abandon(silent);
+		}
 		synchronized (this) {
 			if (message.isRefusal()) {
 				if (message.to() == this.messaging.self() && !this.greeted && this.theirs != 0) {
@@ -309,12 +355,11 @@ final class Peer {
 					.send(this.member, Lane.REPLY, 0, message.refusedBy(this.messaging.self()).toBytes());
 				return;
 			}
-			this.heard = this.messaging.now();
 			this.incoming.begin(message.first());
 		}
 		for (Packet packet : message.packets()) {
 			synchronized (this) {
-				this.outgoing.acknowledged(packet.received());
+				acknowledged(packet.received());
 				if (packet.kind() == Kind.BYE) {
 					end(false);
 				}
@@ -392,7 +437,7 @@ final class Peer {
 			this.connecting &= !made.isOwn();
 			Link current = this.link;
 			boolean preferred = made.isOwn() == comesFirst();
-			boolean silent = this.messaging.now() - this.heard > CHECK.toNanos();
+			boolean silent = this.stalls.isLinkIdle();
 			if (this.gone || (current != null && !preferred && current.isOwn() != made.isOwn() && !silent)) {
 				other = made;
 			}
@@ -401,7 +446,7 @@ final class Peer {
 				this.link = made;
 				this.greeted = false;
 				this.detouring = false;
-				this.heard = this.messaging.now();
+				this.stalls.linkActive();
 				made.write(Packet.of(Kind.HELLO,
 						new Hello(this.messaging.self(), this.theirs, this.incoming.received()).toBytes()));
 			}
@@ -437,6 +482,10 @@ final class Peer {
 	}
 
 	void closed(Link lost) {
+		closed(lost, false);
+	}
+
+	private void closed(Link lost, boolean silent) {
 		synchronized (this) {
 			if (this.link != lost) {
 				return;
@@ -446,7 +495,12 @@ final class Peer {
 			if (this.gone || this.theirs == 0) {
 				return;
 			}
-			this.messaging.later(DETOUR_AFTER, this::detourIfLost);
+			if (silent) {
+				detourIfLost();
+			}
+			else {
+				this.messaging.later(DETOUR_AFTER, this::detourIfLost);
+			}
 		}
 		if (comesFirst()) {
 			connect();
@@ -459,15 +513,7 @@ final class Peer {
 	private synchronized void detourIfLost() {
 		if (this.link == null && !this.detouring && !this.gone && this.theirs != 0) {
 			this.detouring = true;
-			List<Packet> waiting = this.outgoing.oldest(Long.MAX_VALUE);
-			for (int from = 0; from < waiting.size();) {
-				int to = from;
-				for (int size = 0; to < waiting.size() && size < MAX_DETOURED; to++) {
-					size += waiting.get(to).body().length + Packet.HEADER;
-				}
-				detour(waiting.subList(from, to));
-				from = to;
-			}
+			retransmit(Long.MAX_VALUE);
 		}
 	}
 

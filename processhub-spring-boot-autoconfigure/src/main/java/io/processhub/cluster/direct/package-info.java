@@ -20,6 +20,9 @@
  * node has received them. If the connection breaks, they continue on the next one, or
  * after 200 ms by the detour. The receiver puts them in order and drops those that come
  * twice ({@code Peer}, {@code Incoming}).</li>
+ * <li>A connection on which nothing arrives for 3 seconds while messages are
+ * unacknowledged is closed, and so is an idle one whose other end uses the detour.
+ * Messages that the detour loses are retransmitted ({@code StallDetector}).</li>
  * <li>Messages without a number must not be overtaken: the first numbered ones wait until
  * these have been delivered ({@code Outgoing.hold}).</li>
  * <li>While at most two messages are unacknowledged, a sender writes a short one to the

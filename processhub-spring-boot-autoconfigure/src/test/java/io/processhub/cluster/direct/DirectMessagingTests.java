@@ -6,11 +6,14 @@
 package io.processhub.cluster.direct;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.cluster.Lane;
 
@@ -48,6 +51,98 @@ class DirectMessagingTests {
 		assertThat(second.heard).containsExactly("a");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "a", "b", "a,b" })
+	void silentConnectionFallsBackToTheDetourBeforeTheFailureDetection(String muted) {
+		for (int delay = 0; delay < 2000; delay += 250) {
+			Wires wires = new Wires(delay);
+			Wires.Member first = wires.join("a");
+			Wires.Member second = wires.join("b");
+			connect(wires, first, second);
+			wires.open = false;
+			wires.muted.addAll(List.of(muted.split(",")));
+			send(first, "b", 1, 2);
+			wires.run(Duration.ofMillis(delay));
+			send(second, "a", 1, 2);
+			wires.run(first.maxSilence().minusMillis(delay));
+			assertArrived(first, second, 2);
+			assertArrived(second, first, 2);
+		}
+	}
+
+	@Test
+	void trafficOnTheDetourDoesNotKeepASilentConnectionOpen() {
+		Wires.Member first = this.wires.join("a");
+		Wires.Member second = this.wires.join("b");
+		connectAndGoSilent(first, second);
+		send(first, "b", 1, 2);
+		this.wires.run(Duration.ofSeconds(2));
+		for (int i = 1; i <= 20; i++) {
+			send(first, "b", i + 1, i + 2);
+			send(second, "a", i, i + 1);
+			this.wires.run(Duration.ofMillis(200));
+		}
+		assertArrived(second, first, 21);
+	}
+
+	@Test
+	void memberThatOnlyReceivesAcknowledgesByTheDetour() {
+		Wires.Member first = this.wires.join("a");
+		Wires.Member second = this.wires.join("b");
+		connectAndGoSilent(first, second);
+		send(first, "b", 1, 10);
+		this.wires.run(Duration.ofSeconds(4));
+		assertArrived(first, second, 10);
+		assertThat(first.messaging.isIdle()).isTrue();
+	}
+
+	@Test
+	void messageThatStallsEveryConnectionTakesTheDetour() {
+		Wires.Member first = this.wires.join("a");
+		Wires.Member second = this.wires.join("b");
+		connect(this.wires, first, second);
+		this.wires.blackHoleSize = 1500;
+		first.messaging.send("b", Lane.MESSAGE, 0, Arrays.copyOf(new byte[] { 0, 0, 1 }, 2000));
+		this.wires.run(Duration.ofSeconds(4));
+		assertThat(second.arrived.get("a" + Lane.MESSAGE + 0)).containsExactly(0, 1);
+	}
+
+	@Test
+	void messageThatTheDetourLosesIsRetransmittedWhileOtherTrafficFlows() {
+		Wires.Member first = this.wires.join("a");
+		Wires.Member second = this.wires.join("b");
+		connect(this.wires, first, second);
+		this.wires.open = false;
+		first.cutAll();
+		this.wires.run(Duration.ofSeconds(1));
+		this.wires.detourLoses = true;
+		send(first, "b", 1, 2);
+		this.wires.detourLoses = false;
+		for (int i = 1; i <= 20; i++) {
+			send(first, "b", i + 1, i + 2);
+			send(second, "a", i, i + 1);
+			this.wires.run(Duration.ofMillis(200));
+		}
+		assertArrived(first, second, 22);
+	}
+
+	@Test
+	void messagesReturnToAConnectionWhenThePortAnswersAgain() {
+		Wires.Member first = this.wires.join("a");
+		Wires.Member second = this.wires.join("b");
+		connectAndGoSilent(first, second);
+		send(first, "b", 1, 10);
+		this.wires.run(Duration.ofMinutes(1));
+		this.wires.open = true;
+		this.wires.muted.clear();
+		this.wires.run(Duration.ofSeconds(11));
+		int before = second.direct;
+		send(first, "b", 10, 20);
+		this.wires.run(Duration.ofMillis(100));
+		assertThat(second.direct - before).isGreaterThanOrEqualTo(10 * KEYS * Lane.values().length);
+		assertArrived(first, second, 20);
+	}
+
 	@Test
 	void neitherLosesNorRepeatsNorReordersWhateverBreaks() {
 		LongStream.range(0, 300).forEach(DirectMessagingTests::runWithFaults);
@@ -69,9 +164,13 @@ class DirectMessagingTests {
 					members.get(from).cutAll();
 				}
 			}
+			if (wires.random.nextInt(200) == 0 && !wires.muted.remove(members.get(from).name)) {
+				wires.muted.add(members.get(from).name);
+			}
 			wires.run(Duration.ofMillis(wires.random.nextInt(wires.random.nextInt(20) == 0 ? 500 : 5)));
 		}
 		wires.breaking = 0;
+		wires.muted.clear();
 		wires.run(Duration.ofSeconds(20));
 		for (int i = 0; i < 9; i++) {
 			Wires.Member from = members.get(i / 3);
@@ -103,6 +202,19 @@ class DirectMessagingTests {
 		this.wires.run(Duration.ofSeconds(1));
 		assertArrived(first, second, 30);
 		assertThat(second.direct).isGreaterThan(before);
+	}
+
+	private void connectAndGoSilent(Wires.Member first, Wires.Member second) {
+		connect(this.wires, first, second);
+		this.wires.open = false;
+		this.wires.muted.addAll(List.of("a", "b"));
+	}
+
+	private static void connect(Wires wires, Wires.Member first, Wires.Member second) {
+		send(first, second.name, 0, 1);
+		send(second, first.name, 0, 1);
+		wires.run(Duration.ofSeconds(2));
+		assertThat(second.direct).isPositive();
 	}
 
 	private static void send(Wires.Member from, String to, int first, int end) {

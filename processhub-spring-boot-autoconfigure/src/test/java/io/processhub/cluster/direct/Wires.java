@@ -10,11 +10,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ import io.processhub.time.HubScheduler;
 
 /**
  * Members between whom connections break and are refused by chance, on one thread. The
- * detour is always there. The same seed gives the same course of events.
+ * detour loses messages only on request. The same seed gives the same course of events.
  */
 final class Wires implements HubScheduler {
 
@@ -50,6 +52,21 @@ final class Wires implements HubScheduler {
 	 * How likely a packet breaks the connection that it is sent on.
 	 */
 	double breaking;
+
+	/**
+	 * The members whose packets on connections vanish, as does their closing of one.
+	 */
+	final Set<String> muted = new HashSet<>();
+
+	/**
+	 * The size of a message that silences its connection in both directions.
+	 */
+	int blackHoleSize = Integer.MAX_VALUE;
+
+	/**
+	 * Whether the detour loses all messages.
+	 */
+	boolean detourLoses;
 
 	Wires(long seed) {
 		this.random = new Random(seed);
@@ -206,7 +223,7 @@ final class Wires implements HubScheduler {
 		@Override
 		public void send(String member, Lane lane, int key, byte[] message) {
 			Member to = Wires.this.members.get(member);
-			if (to == null) {
+			if (to == null || Wires.this.detourLoses) {
 				return;
 			}
 			String way = member + lane + key;
@@ -304,6 +321,8 @@ final class Wires implements HubScheduler {
 
 		private boolean cut;
 
+		private boolean silent;
+
 		private long due;
 
 		private final List<Packet> written = new ArrayList<>();
@@ -337,7 +356,11 @@ final class Wires implements HubScheduler {
 			}
 			List<Packet> packets = List.copyOf(this.written);
 			this.written.clear();
-			if (this.cut) {
+			if (packets.stream().anyMatch((packet) -> packet.body().length >= Wires.this.blackHoleSize)) {
+				this.silent = true;
+				this.other.silent = true;
+			}
+			if (this.cut || isSilent()) {
 				return;
 			}
 			this.due = Math.max(this.due, Wires.this.now + 1000L * (20 + Wires.this.random.nextInt(200)));
@@ -353,7 +376,17 @@ final class Wires implements HubScheduler {
 
 		@Override
 		public void close() {
-			after(300, 400, this::cut);
+			if (isSilent()) {
+				down();
+			}
+			else {
+				after(300, 400, this::cut);
+			}
+		}
+
+		private boolean isSilent() {
+			this.silent |= Wires.this.muted.contains(this.from.name);
+			return this.silent;
 		}
 
 		void cut() {
