@@ -7,6 +7,7 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +69,7 @@ final class ConfiguredProcesses {
 			String id = entry.getKey().id();
 			return this.hub.registry.get(id) != null || this.hub.registry.removed(id) != entry.getValue();
 		});
-		List<ProcessSpec> again = List.copyOf(this.missing.keySet());
+		List<ProcessSpec> again = this.missing.keySet().stream().sorted(Comparator.comparing(ProcessSpec::id)).toList();
 		again.forEach(this.missing::remove);
 		start(again, true);
 	}

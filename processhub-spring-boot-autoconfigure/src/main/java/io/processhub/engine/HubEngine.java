@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -92,7 +94,7 @@ public final class HubEngine {
 		this.ports = ports;
 		Map<String, ProcessType> monitored = new HashMap<>(types);
 		monitored.replaceAll((name, type) -> type.monitoredBy(ports.monitor().processes(name)));
-		this.types = Map.copyOf(monitored);
+		this.types = Collections.unmodifiableMap(new TreeMap<>(monitored));
 		this.hooks = new HookDispatcher(settings.hubId(), ports.workers(), ports.scheduler());
 	}
 

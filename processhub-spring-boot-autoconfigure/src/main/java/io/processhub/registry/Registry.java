@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -430,7 +431,7 @@ public final class Registry {
 		SlotReplica replica = this.slots[slot];
 		synchronized (replica) {
 			Map<String, Set<Long>> removed = new HashMap<>();
-			replica.buriedBefore.forEach((id, incarnations) -> removed.put(id, Set.copyOf(incarnations)));
+			replica.buriedBefore.forEach((id, incarnations) -> removed.put(id, new TreeSet<>(incarnations)));
 			return removed;
 		}
 	}

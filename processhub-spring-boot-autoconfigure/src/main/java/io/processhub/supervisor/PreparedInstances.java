@@ -8,6 +8,7 @@ package io.processhub.supervisor;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -320,7 +321,7 @@ final class PreparedInstances {
 							new ProcessUnavailableException(PreparedInstances.this.supervision.hub, id,
 									PreparedInstances.this.supervision.text(id, why))));
 				this.awaited.clear();
-				failed = Map.copyOf(this.failures);
+				failed = new LinkedHashMap<>(this.failures);
 			}
 			this.outcome.complete(failed);
 		}

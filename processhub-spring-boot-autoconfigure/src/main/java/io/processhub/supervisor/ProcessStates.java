@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
@@ -104,7 +105,7 @@ public final class ProcessStates {
 	 * @return the states by process id
 	 */
 	public Map<String, UnmergedState> leftStates() {
-		return Map.copyOf(this.supervision.left);
+		return new TreeMap<>(this.supervision.left);
 	}
 
 	/**

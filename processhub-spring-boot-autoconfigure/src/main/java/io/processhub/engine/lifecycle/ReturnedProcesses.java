@@ -7,6 +7,7 @@ package io.processhub.engine.lifecycle;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
@@ -34,7 +35,7 @@ public record ReturnedProcesses(Map<String, String> reasons, Set<String> unopene
 	 * @return what was given back
 	 */
 	public static ReturnedProcesses readFrom(WireReader reader) {
-		return new ReturnedProcesses(reader.readStrings(), Set.copyOf(reader.readAll(WireReader::readString)));
+		return new ReturnedProcesses(reader.readStrings(), new TreeSet<>(reader.readAll(WireReader::readString)));
 	}
 
 }

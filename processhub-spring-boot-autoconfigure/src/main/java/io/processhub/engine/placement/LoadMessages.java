@@ -5,6 +5,7 @@
 
 package io.processhub.engine.placement;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -50,7 +51,7 @@ public final class LoadMessages {
 		for (int i = 0; i < count; i++) {
 			loads.put(WireFields.readName(reader), new NodeLoad(readPart(reader, 1), WireFields.readNumber(reader)));
 		}
-		return Map.copyOf(loads);
+		return Collections.unmodifiableMap(loads);
 	}
 
 	/**

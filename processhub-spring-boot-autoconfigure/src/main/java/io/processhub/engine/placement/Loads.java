@@ -6,9 +6,11 @@
 package io.processhub.engine.placement;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.apache.commons.logging.Log;
@@ -254,7 +256,7 @@ public final class Loads {
 				loads.put(node.id(), load(node, known.capacity()));
 			}
 		}
-		this.told = Map.copyOf(loads);
+		this.told = Collections.unmodifiableMap(new TreeMap<>(loads));
 		for (HubNode node : cluster.others()) {
 			String member = cluster.member(node.id());
 			if (member != null) {

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,8 +41,8 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.observation.HubMonitor;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-import io.processhub.strategy.SynchronizationStrategy.Relay;
 import io.processhub.strategy.SynchronizationStrategy;
+import io.processhub.strategy.SynchronizationStrategy.Relay;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
@@ -331,7 +332,7 @@ public final class Synchronizer {
 	private void lookAgain() {
 		Set<Integer> slots;
 		synchronized (this.suspects) {
-			slots = Set.copyOf(this.suspects);
+			slots = new TreeSet<>(this.suspects);
 			this.suspects.clear();
 		}
 		this.directory.ask(slots, new SlotCommand.Digest()).thenAccept((replies) -> {

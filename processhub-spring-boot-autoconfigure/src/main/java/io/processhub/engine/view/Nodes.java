@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -265,7 +266,7 @@ public final class Nodes {
 	public void announceAgain() {
 		Set<String> missed;
 		synchronized (this) {
-			missed = Set.copyOf(this.silent.keySet());
+			missed = new TreeSet<>(this.silent.keySet());
 		}
 		this.turns.next(this.membership.members(), this.membership.local(), missed).forEach(this::announceTo);
 	}
