@@ -58,7 +58,7 @@ class CheckpointWriterTests {
 		assertThat(call).isNotDone();
 		this.cluster.dropHeldUp();
 		kill(this.second);
-		assertThat(call).isDone();
+		assertThat(call).isCompleted();
 		assertThat(get(id)).isEqualTo(1L);
 	}
 
@@ -70,7 +70,7 @@ class CheckpointWriterTests {
 		this.cluster.advance(Duration.ofMillis(100));
 		this.cluster.lost.clear();
 		kill(this.second);
-		assertThat(call).isDone();
+		assertThat(call).isCompleted();
 		assertThat(get(id)).isEqualTo(1L);
 	}
 
@@ -119,7 +119,7 @@ class CheckpointWriterTests {
 		this.cluster.advance(Duration.ofSeconds(11));
 		this.cluster.dropHeldUp();
 		this.cluster.advance(Duration.ofSeconds(11));
-		assertThat(call).isDone();
+		assertThat(call).isCompleted();
 	}
 
 	private void kill(Member member) {

@@ -195,7 +195,7 @@ class ObservationTests {
 
 		});
 		this.cluster.await(this.first.hub.call("p", "add"));
-		assertThat(this.first.hub.call("p", "add")).isDone();
+		assertThat(this.first.hub.call("p", "add")).isCompleted();
 	}
 
 	@Test

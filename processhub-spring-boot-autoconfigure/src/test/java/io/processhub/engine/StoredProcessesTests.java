@@ -19,6 +19,8 @@ import org.springframework.util.Assert;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
+import io.processhub.StartResult;
+import io.processhub.StartResult.Status;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
@@ -99,11 +101,11 @@ class StoredProcessesTests {
 	@Test
 	void nothingIsLeftOfAProcessThatDidNotComeUp() {
 		Member first = this.cluster.join("m1");
-		CompletableFuture<?> start = first.hub.start(ProcessSpec.of("a", TestCluster.TYPE).withTag("refuse"))
+		CompletableFuture<StartResult> start = first.hub.start(ProcessSpec.of("a", TestCluster.TYPE).withTag("refuse"))
 			.toCompletionStage()
 			.toCompletableFuture();
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(start).isDone();
+		assertThat(start).isCompletedWithValueMatching((result) -> result.status() == Status.FAILED);
 		assertThat(first.hub.lookup("a")).isEmpty();
 		assertThat(restartAll(first).hub.lookup("a")).isEmpty();
 	}

@@ -77,7 +77,7 @@ class SavedAnswerTests {
 		TestEnvelope third = call("c");
 		assertThat(this.fixture.saves).hasSize(1);
 		finish(0);
-		assertThat(first.answer).isDone();
+		assertThat(first.answer).isCompleted();
 		assertThat(List.of(second.answer, third.answer)).noneMatch(CompletableFuture::isDone);
 		assertThat(state(save(1))).isEqualTo("abc");
 		finish(1);
@@ -108,7 +108,7 @@ class SavedAnswerTests {
 		this.fixture.run();
 		assertThat(saving.answer).isNotDone();
 		finish(1);
-		assertThat(saving.answer).isDone();
+		assertThat(saving.answer).isCompleted();
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(unsaved.answer::join)
 			.havingCause()
 			.isInstanceOf(ProcessUnavailableException.class)
@@ -137,8 +137,8 @@ class SavedAnswerTests {
 		this.fixture.run();
 		assertThat(suspended).isNotDone();
 		finish(0);
-		assertThat(call.answer).isDone();
-		assertThat(suspended).isDone();
+		assertThat(call.answer).isCompleted();
+		assertThat(suspended).isCompleted();
 	}
 
 	@Test
@@ -181,7 +181,7 @@ class SavedAnswerTests {
 		assertThat(stopped).isNotDone();
 		finish(0);
 		assertThat(call.answer).isCompletedWithValue("a");
-		assertThat(stopped).isDone();
+		assertThat(stopped).isCompleted();
 	}
 
 	@Test
@@ -192,7 +192,7 @@ class SavedAnswerTests {
 		assertThat(state(save(0))).isEqualTo("save");
 		finish(0);
 		finish(1);
-		assertThat(call.answer).isDone();
+		assertThat(call.answer).isCompleted();
 	}
 
 	@Test
@@ -219,9 +219,9 @@ class SavedAnswerTests {
 		List<TestEnvelope> calls = IntStream.rangeClosed(0, Gate.CAPACITY).mapToObj((i) -> call("a")).toList();
 		finish(0);
 		finish(1);
-		assertThat(calls.subList(0, Gate.CAPACITY)).allMatch((call) -> call.answer.isDone());
+		assertThat(calls.subList(0, Gate.CAPACITY)).allSatisfy((call) -> assertThat(call.answer).isCompleted());
 		finish(2);
-		assertThat(calls).allMatch((call) -> call.answer.isDone());
+		assertThat(calls).allSatisfy((call) -> assertThat(call.answer).isCompleted());
 	}
 
 	private TestEnvelope call(String message) {

@@ -279,8 +279,8 @@ class SupervisorHostileTests {
 		this.fixture.clockFailure = new OutOfMemoryError("Told to run out");
 		this.fixture.advance(Duration.ofSeconds(1));
 		assertThat(output).contains("error in its supervision").contains("Told to run out");
-		assertThat(call.answer.isDone()).isTrue();
-		assertThat(next.answer.isDone()).isTrue();
+		assertThat(call.answer).isCompleted();
+		assertThat(next.answer).isCompleted();
 		assertThat(this.fixture.ask("p", "c")).isNotNull();
 	}
 

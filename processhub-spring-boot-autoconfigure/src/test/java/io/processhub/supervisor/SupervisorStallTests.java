@@ -58,7 +58,7 @@ class SupervisorStallTests {
 		this.supervisor.recover((id, assignment) -> false);
 		this.fixture.run();
 		assertThat(this.recorder.log).containsSubsequence("a", "b");
-		assertThat(waiting.answer).isDone();
+		assertThat(waiting.answer).isCompleted();
 	}
 
 	@Test

@@ -138,7 +138,7 @@ class SupervisorSuspendTests {
 		assertThat(waiting.answer.isDone()).isFalse();
 		failing.startFailure = null;
 		this.fixture.advance(Duration.ofSeconds(1));
-		assertThat(waiting.answer.isDone()).isTrue();
+		assertThat(waiting.answer).isCompleted();
 		assertThat(this.supervisor.epoch("p")).isEqualTo(2);
 	}
 

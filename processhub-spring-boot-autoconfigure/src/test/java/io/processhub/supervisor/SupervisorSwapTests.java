@@ -55,7 +55,7 @@ class SupervisorSwapTests {
 		this.fixture.advance(SECOND);
 		assertThat(this.log).containsExactly("started", "export");
 		this.fixture.run(this.supervisor.resume(List.of(activation(2, new Recorder(this.log)))));
-		assertThat(waiting.answer).isDone();
+		assertThat(waiting.answer).isCompleted();
 		assertThat(this.log).containsExactly("started", "export", "a", "tick");
 		assertThat(this.recorder.context().epoch()).isEqualTo(2);
 		assertThat(this.fixture.destroyed).isEmpty();
@@ -105,7 +105,7 @@ class SupervisorSwapTests {
 		TestEnvelope waiting = this.fixture.call("p", "a");
 		this.fixture.run(this.supervisor.start(List.of(activation(3, new Recorder(this.log))), false));
 		assertThat(this.log).containsExactly("started", "stopping FENCED", "started", "a");
-		assertThat(waiting.answer).isDone();
+		assertThat(waiting.answer).isCompleted();
 		assertThat(this.fixture.destroyed).containsExactly(this.recorder);
 	}
 
@@ -121,7 +121,7 @@ class SupervisorSwapTests {
 		assertThat(SupervisorFixture.now(pausing.toCompletableFuture())).isEmpty();
 		busy.complete("done");
 		this.fixture.run();
-		assertThat(waiting.answer).isDone();
+		assertThat(waiting.answer).isCompleted();
 		assertThat(this.log).containsExactly("started", "async", "a");
 		assertThat(this.fixture.scheduler.pending()).isZero();
 	}
@@ -132,7 +132,7 @@ class SupervisorSwapTests {
 		this.recorder.state = new IllegalStateException("Told to fail");
 		TestEnvelope waiting = this.fixture.call("p", "a");
 		assertThat(this.fixture.run(pause(true))).isEmpty();
-		assertThat(waiting.answer).isDone();
+		assertThat(waiting.answer).isCompleted();
 		assertThat(this.fixture.destroyed).isEmpty();
 	}
 
@@ -233,6 +233,7 @@ class SupervisorSwapTests {
 		this.fixture.scheduler.advance(SECOND, () -> {
 		});
 		assertThat(started.isDone()).isEqualTo(confirm);
+		assertThat(started).isNotCompletedExceptionally();
 		this.fixture.run();
 		assertThat(this.supervisor.contains("p")).isNotEqualTo(confirm);
 		assertThat(this.log.contains("started")).isNotEqualTo(confirm);
