@@ -72,12 +72,13 @@ final class Accounts {
 
 	void payUntil(long end) {
 		SimulatedWorld world = this.cluster.world();
-		world.at(world.between(0, 2_000_000), () -> {
+		world.at(world.random(Concern.WORKLOAD).between(0, 2_000_000), () -> {
 			List<SimulatedMember> up = this.cluster.upMembers();
 			if (!up.isEmpty()) {
-				SimulatedMember member = up.get(world.random().nextInt(up.size()));
-				String account = anyAccount();
-				for (int burst = world.random().nextInt(5); burst >= 0 && !member.hub().isPartitioned(); burst--) {
+				SimulatedMember member = up.get(world.random(Concern.WORKLOAD).nextInt(up.size()));
+				String account = anyAccount(Concern.WORKLOAD);
+				for (int burst = world.random(Concern.WORKLOAD).nextInt(5); burst >= 0
+						&& !member.hub().isPartitioned(); burst--) {
 					pay(member, account);
 				}
 			}
@@ -103,8 +104,8 @@ final class Accounts {
 		}
 	}
 
-	private String anyAccount() {
-		return TYPE + "-" + this.cluster.world().random().nextInt(ACCOUNTS);
+	private String anyAccount(Concern concern) {
+		return TYPE + "-" + this.cluster.world().random(concern).nextInt(ACCOUNTS);
 	}
 
 	@Nullable Violation problem() {
@@ -159,13 +160,14 @@ final class Accounts {
 			this.handled.add(hop);
 			if (hop.number() + 1 < HOPS) {
 				this.member.hub()
-					.send(anyAccount(), new Hop(hop.payment(), hop.number() + 1, context.id(), this.handled.size()),
+					.send(anyAccount(Concern.HANDLERS),
+							new Hop(hop.payment(), hop.number() + 1, context.id(), this.handled.size()),
 							SendOptions.durable());
 			}
-			if (world.chance(0.1)) {
+			if (world.random(Concern.HANDLERS).chance(0.1)) {
 				context.checkpoint();
 			}
-			if (world.chance(0.05)) {
+			if (world.random(Concern.HANDLERS).chance(0.05)) {
 				throw new IllegalStateException("After all its changes");
 			}
 			if (inTime) {

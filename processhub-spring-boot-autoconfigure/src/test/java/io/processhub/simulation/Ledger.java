@@ -8,6 +8,7 @@ package io.processhub.simulation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,7 +110,7 @@ final class Ledger {
 	Entry started(SimulatedMember member, ProcessContext context, long count) {
 		String id = context.id();
 		Entry entry = new Entry(member, context, count);
-		Map<SimulatedMember, Entry> instances = this.running.computeIfAbsent(id, (key) -> new HashMap<>());
+		Map<SimulatedMember, Entry> instances = this.running.computeIfAbsent(id, (key) -> new LinkedHashMap<>());
 		if (instances.put(member, entry) != null) {
 			violated("I1", "two instances of " + id + " on " + member.name());
 		}

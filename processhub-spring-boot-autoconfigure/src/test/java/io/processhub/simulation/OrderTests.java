@@ -144,7 +144,7 @@ class OrderTests {
 			SimulatedMember member = this.cluster.join(name);
 			send(member);
 			assertThat(this.world.runUntil(member::isUp, Duration.ofSeconds(10))).isTrue();
-			this.world.run(this.world.between(300_000, 900_000));
+			this.world.run(this.world.random(Concern.MEMBERSHIP).between(300_000, 900_000));
 		}
 
 		private void leave(String name) {
@@ -153,22 +153,22 @@ class OrderTests {
 				.filter((each) -> each.name().equals(name))
 				.findFirst()
 				.orElseThrow());
-			this.world.run(this.world.between(300_000, 900_000));
+			this.world.run(this.world.random(Concern.MEMBERSHIP).between(300_000, 900_000));
 		}
 
 		/**
 		 * Let a node send messages for as long as it is up.
 		 */
 		private void send(SimulatedMember member) {
-			this.world.at(this.world.between(200, 2000), () -> {
+			this.world.at(this.world.random(Concern.WORKLOAD).between(200, 2000), () -> {
 				if (!this.sending || !member.isAlive() || member.isLeaving()) {
 					return;
 				}
 				if (member.isUp() && member.hub().isAlive() && member.hub().size() == PROCESSES) {
-					String id = "p" + this.world.random().nextInt(PROCESSES);
+					String id = "p" + this.world.random(Concern.WORKLOAD).nextInt(PROCESSES);
 					long count = this.sent.merge((member.index() + 1) + " to " + id, 1L, Long::sum);
 					long message = (member.index() + 1L) * PER_SENDER + count;
-					if (this.world.chance(0.5)) {
+					if (this.world.random(Concern.WORKLOAD).chance(0.5)) {
 						member.hub().send(id, message);
 					}
 					else {

@@ -44,7 +44,7 @@ import io.processhub.supervisor.handler.MessageHandlers;
 enum PlantedBug {
 
 	/** Processes are run without being claimed in the directory first. */
-	SKIP_THE_CLAIM {
+	SKIP_THE_CLAIM("I4") {
 		@Override
 		Directory directory(Directory directory, SimulatedCluster cluster) {
 			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> {
@@ -57,7 +57,7 @@ enum PlantedBug {
 	},
 
 	/** A node takes itself for the owner though the epoch was not the expected one. */
-	FORGET_THE_EPOCH_CHECK {
+	FORGET_THE_EPOCH_CHECK("I3") {
 		@Override
 		Directory directory(Directory directory, SimulatedCluster cluster) {
 			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> {
@@ -72,7 +72,7 @@ enum PlantedBug {
 	},
 
 	/** Nobody looks for what events have missed: orphans, and registries that differ. */
-	DROP_THE_SWEEPS {
+	DROP_THE_SWEEPS("I3") {
 		@Override
 		Directory directory(Directory directory, SimulatedCluster cluster) {
 			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> outcome) {
@@ -91,7 +91,7 @@ enum PlantedBug {
 	},
 
 	/** Changes are acknowledged before the backup has them. */
-	ACKNOWLEDGE_BEFORE_THE_BACKUP {
+	ACKNOWLEDGE_BEFORE_THE_BACKUP("I4") {
 		@Override
 		boolean awaitsBackups() {
 			return false;
@@ -99,7 +99,7 @@ enum PlantedBug {
 	},
 
 	/** Messages go to the copy that has handed its state over already. */
-	DELIVER_TO_THE_OLD_COPY {
+	DELIVER_TO_THE_OLD_COPY("I4") {
 		@Override
 		MessageHandlers handlers(SimulatedMember member, Map<String, SimulatedTwin> latest) {
 			return MessageHandlers.forAll((instance, message, context) -> {
@@ -111,7 +111,7 @@ enum PlantedBug {
 	},
 
 	/** A process that has crashed begins anew. */
-	FORGET_THE_STATE_AFTER_A_CRASH {
+	FORGET_THE_STATE_AFTER_A_CRASH("I4") {
 		@Override
 		MessageHandlers handlers(SimulatedMember member, Map<String, SimulatedTwin> latest) {
 			return MessageHandlers.forAll((instance, message, context) -> {
@@ -125,17 +125,17 @@ enum PlantedBug {
 	},
 
 	/** Removals do not reach the directory. */
-	RESURRECT_AFTER_A_STOP {
+	RESURRECT_AFTER_A_STOP("I2") {
 		@Override
 		Directory directory(Directory directory, SimulatedCluster cluster) {
 			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> {
 				ProcessRecord removed = outcome.present();
 				boolean unlucky = operation instanceof SlotOperation.Remove && outcome.done()
-						&& cluster.world().chance(0.1);
+						&& cluster.world().random(Concern.PLANTED_BUG).chance(0.1);
 				if (unlucky && removed != null) {
 					directory.execute(Map.of(Slots.of(removed.id()),
 							new SlotCommand.Change(0, List.of(new SlotOperation.Claim(removed.spec(), removed.node(),
-									cluster.world().random().nextLong() | 1)))));
+									cluster.world().random(Concern.PLANTED_BUG).nextLong() | 1)))));
 				}
 				return outcome;
 			});
@@ -143,7 +143,7 @@ enum PlantedBug {
 	},
 
 	/** The state stays behind when a process moves. */
-	LOSE_THE_STATE_OF_A_MOVE {
+	LOSE_THE_STATE_OF_A_MOVE("I4") {
 		@Override
 		Directory directory(Directory directory, SimulatedCluster cluster) {
 			return new Rewriting(directory,
@@ -156,7 +156,7 @@ enum PlantedBug {
 	},
 
 	/** Answers do not wait until the state is saved. */
-	ANSWER_BEFORE_THE_SAVE {
+	ANSWER_BEFORE_THE_SAVE("D1") {
 		@Override
 		Durability durability() {
 			return Durability.CLUSTER;
@@ -188,7 +188,7 @@ enum PlantedBug {
 	},
 
 	/** The calls that a state counts are not saved with it. */
-	FORGET_THE_HANDLED_CALLS {
+	FORGET_THE_HANDLED_CALLS("D4") {
 		@Override
 		Durability durability() {
 			return Durability.CLUSTER;
@@ -220,7 +220,7 @@ enum PlantedBug {
 	},
 
 	/** A node can save in the store after another has taken the process. */
-	SAVE_WITHOUT_THE_FENCE {
+	SAVE_WITHOUT_THE_FENCE("D1") {
 		@Override
 		Durability durability() {
 			return Durability.STORE;
@@ -246,7 +246,7 @@ enum PlantedBug {
 	},
 
 	/** What was stopped stays in the store. */
-	LOSE_A_REMOVAL {
+	LOSE_A_REMOVAL("I2") {
 		@Override
 		Durability durability() {
 			return Durability.STORE;
@@ -258,7 +258,10 @@ enum PlantedBug {
 
 				@Override
 				public void remove(String hub, List<RemoveRequest> requests) {
-					super.remove(hub, requests.stream().filter((request) -> !world.chance(0.1)).toList());
+					super.remove(hub,
+							requests.stream()
+								.filter((request) -> !world.random(Concern.PLANTED_BUG).chance(0.1))
+								.toList());
 				}
 
 			};
@@ -266,7 +269,7 @@ enum PlantedBug {
 	},
 
 	/** The store does not know when to wake a process. */
-	SLEEP_WITHOUT_AN_ALARM {
+	SLEEP_WITHOUT_AN_ALARM("D3") {
 		@Override
 		boolean hasRooms() {
 			return true;
@@ -289,7 +292,7 @@ enum PlantedBug {
 	},
 
 	/** A process that has slept begins anew. */
-	WAKE_WITHOUT_THE_STATE {
+	WAKE_WITHOUT_THE_STATE("D1") {
 		@Override
 		boolean hasRooms() {
 			return true;
@@ -318,6 +321,19 @@ enum PlantedBug {
 	};
 
 	private static final long LATE_NANOS = 300_000_000;
+
+	private final String invariant;
+
+	PlantedBug(String invariant) {
+		this.invariant = invariant;
+	}
+
+	/**
+	 * Return the invariant whose check must report this bug.
+	 */
+	String invariant() {
+		return this.invariant;
+	}
 
 	private static boolean savesStates(Map<Integer, SlotCommand> commands) {
 		return commands.values()

@@ -5,10 +5,9 @@
 
 package io.processhub.simulation;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.BiFunction;
-import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,12 +47,7 @@ class PlantedBugTests {
 	@ParameterizedTest
 	@EnumSource
 	void everyMistakeIsFound(PlantedBug bug) {
-		OptionalLong found = LongStream.range(0, SEEDS)
-			.parallel()
-			.filter((seed) -> SimulationRun.of(Course.standard(seed), bug.plan()).failure() != null)
-			.findAny();
-		System.out.printf("Simulation: %s is found by seed %s%n", bug, found);
-		assertThat(found).as("%s within %d seeds", bug, SEEDS).isPresent();
+		assertFound(bug.invariant(), bug.plan());
 	}
 
 	@Test
@@ -95,9 +89,20 @@ class PlantedBugTests {
 			}
 
 		};
-		assertThat(LongStream.range(0, SEEDS)
-			.anyMatch((seed) -> String.valueOf(SimulationRun.of(Course.standard(seed), plan).failure()).contains("D7")))
-			.isTrue();
+		assertFound("D7", plan);
+	}
+
+	/**
+	 * Assert that some seed violates the given invariant. Neither another violation nor
+	 * an exception of the simulation itself counts.
+	 */
+	static void assertFound(String invariant, SimulationPlan plan) {
+		List<String> symptoms = new ArrayList<>();
+		for (int seed = 0; seed < SEEDS && !symptoms.contains(invariant); seed++) {
+			symptoms.add(SimulationRun.of(Course.standard(seed), plan).symptom());
+		}
+		System.out.printf("Simulation: searched %d seeds for a violation of %s%n", symptoms.size(), invariant);
+		assertThat(symptoms).as("violated invariants by seed").contains(invariant);
 	}
 
 }

@@ -127,7 +127,7 @@ final class Rooms {
 
 	private void call(SimulatedMember caller, String id, int dice) {
 		boolean wish = dice % 3 == 0;
-		long delay = this.world.random().nextInt(MAX_DELAY_MILLIS);
+		long delay = this.world.random(Concern.WORKLOAD).nextInt(MAX_DELAY_MILLIS);
 		long number = this.messages++;
 		long message = wish ? WISH | (delay << DELAY_SHIFT) | number : number;
 		long since = this.world.millis();

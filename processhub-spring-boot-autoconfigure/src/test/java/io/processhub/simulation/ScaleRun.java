@@ -78,7 +78,7 @@ final class ScaleRun {
 
 	private void join(String name) {
 		this.cluster.join(name);
-		this.world.run(this.world.between(1000, 20_000));
+		this.world.run(this.world.random(Concern.MEMBERSHIP).between(1000, 20_000));
 	}
 
 	private void startProcesses() {

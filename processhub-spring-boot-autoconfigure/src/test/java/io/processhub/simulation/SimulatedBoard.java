@@ -26,6 +26,8 @@ final class SimulatedBoard {
 
 	private final SimulatedWorld world;
 
+	private final RandomStream random;
+
 	private final Deque<Entry> entries = new ArrayDeque<>();
 
 	private int count;
@@ -33,6 +35,7 @@ final class SimulatedBoard {
 	SimulatedBoard(SimulatedCluster cluster) {
 		this.cluster = cluster;
 		this.world = cluster.world();
+		this.random = this.world.random(Concern.NETWORK);
 	}
 
 	/**
@@ -50,7 +53,7 @@ final class SimulatedBoard {
 			this.entries.remove();
 		}
 		List<String> seen = member.members();
-		SimulatedMember holder = this.cluster.member(seen.get(this.world.random().nextInt(seen.size())));
+		SimulatedMember holder = this.cluster.member(seen.get(this.random.nextInt(seen.size())));
 		if (holder == member) {
 			replicate(holder, entry);
 		}
@@ -63,7 +66,7 @@ final class SimulatedBoard {
 		holder.takeNews(entry.sender(), entry.news());
 		for (String uuid : holder.members()) {
 			SimulatedMember member = this.cluster.member(uuid);
-			if (member != null && member != holder && !this.world.chance(LOSS)) {
+			if (member != null && member != holder && !this.random.chance(LOSS)) {
 				bring(holder, member, entry, () -> member.takeNews(entry.sender(), entry.news()));
 			}
 		}
@@ -85,8 +88,8 @@ final class SimulatedBoard {
 	 */
 	void replay(SimulatedMember member) {
 		for (Entry entry : this.entries) {
-			if (this.world.chance(0.5)) {
-				this.world.at(this.world.between(1000, 3_000_000),
+			if (this.random.chance(0.5)) {
+				this.world.at(this.random.between(1000, 3_000_000),
 						() -> member.whenAwake(() -> member.takeNews(entry.sender(), entry.news())));
 			}
 		}

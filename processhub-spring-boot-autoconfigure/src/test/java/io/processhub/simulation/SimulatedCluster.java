@@ -44,6 +44,8 @@ final class SimulatedCluster {
 
 	private final SimulatedWorld world;
 
+	private final RandomStream random;
+
 	private final SimulationPlan plan;
 
 	private final SimulatedNetwork network;
@@ -94,6 +96,7 @@ final class SimulatedCluster {
 
 	SimulatedCluster(SimulatedWorld world, SimulationPlan plan) {
 		this.world = world;
+		this.random = this.world.random(Concern.MEMBERSHIP);
 		this.plan = plan;
 		this.network = new SimulatedNetwork(world);
 		this.board = new SimulatedBoard(this);
@@ -308,7 +311,7 @@ final class SimulatedCluster {
 		this.lastTrouble = this.world.millis();
 		gone(member);
 		this.ledger.died(member);
-		this.world.at(this.world.between(10_000, 400_000), () -> {
+		this.world.at(this.random.between(10_000, 400_000), () -> {
 			this.disturbances--;
 			remove(member);
 		});
@@ -326,7 +329,7 @@ final class SimulatedCluster {
 	 * slots.
 	 */
 	private void leaveWhenRedundant(SimulatedMember member) {
-		this.world.at(this.world.between(1000, 50_000), () -> {
+		this.world.at(this.random.between(1000, 50_000), () -> {
 			if (member.isAlive() && (member.isPaused() || !member.side().isRedundant(member) || !member.isHeard())) {
 				leaveWhenRedundant(member);
 			}
@@ -394,7 +397,7 @@ final class SimulatedCluster {
 		member.pause();
 		Object circle = member.circle();
 		member.circle(new Object());
-		long detection = this.world.nanosBetween(4_000_000, 5_000_000);
+		long detection = this.random.nanosBetween(4_000_000, 5_000_000);
 		boolean[] removed = new boolean[1];
 		Cancellable removal = this.world.at(Duration.ofNanos(detection), () -> {
 			if (member.isAlive() && member.side().members().size() > 1) {
@@ -411,7 +414,7 @@ final class SimulatedCluster {
 				note(member.name() + " goes on");
 				member.resume();
 				if (removed[0]) {
-					this.world.at(this.world.between(1000, 1_000_000), () -> becomeAware(List.of(member)));
+					this.world.at(this.random.between(1000, 1_000_000), () -> becomeAware(List.of(member)));
 				}
 				else {
 					member.circle(circle);
@@ -436,7 +439,7 @@ final class SimulatedCluster {
 		part.forEach((member) -> member.circle(
 				circles.computeIfAbsent(member.circle(), (before) -> others.contains(before) ? new Object() : before)));
 		links(split.part, split.rest, false);
-		this.world.at(this.world.nanosBetween(3_000_000, 5_000_000), () -> notice(split));
+		this.world.at(this.random.nanosBetween(3_000_000, 5_000_000), () -> notice(split));
 		this.world.at(time, () -> {
 			this.splits.remove(split);
 			this.disturbances--;
@@ -459,7 +462,7 @@ final class SimulatedCluster {
 			if (!cut.isEmpty() && cut.size() < side.members().size()) {
 				if (isAware(side)) {
 					cutOff(side, cut);
-					this.world.at(this.world.between(1, this.plan.maxLateness()), () -> becomeAware(cut));
+					this.world.at(this.random.between(1, this.plan.maxLateness()), () -> becomeAware(cut));
 				}
 				else {
 					again = true;
@@ -467,7 +470,7 @@ final class SimulatedCluster {
 			}
 		}
 		if (again) {
-			this.world.at(this.world.between(100_000, 500_000), () -> notice(split));
+			this.world.at(this.random.between(100_000, 500_000), () -> notice(split));
 		}
 	}
 
@@ -510,7 +513,7 @@ final class SimulatedCluster {
 			}
 		}
 		if (!hanging.isEmpty()) {
-			this.world.at(this.world.between(1000, 1_000_000), () -> becomeAware(hanging));
+			this.world.at(this.random.between(1000, 1_000_000), () -> becomeAware(hanging));
 		}
 	}
 
@@ -576,7 +579,7 @@ final class SimulatedCluster {
 		}
 		arrivals.forEach((arrival) -> {
 			this.merging++;
-			this.world.at(this.world.between(20_000, 1_500_000), arrival);
+			this.world.at(this.world.random(Concern.MIGRATION).between(20_000, 1_500_000), arrival);
 		});
 	}
 
@@ -591,7 +594,8 @@ final class SimulatedCluster {
 		boolean awake = holder.isAwake() && owner != null && owner.isAwake() && owner.side() == side
 				&& (backup == null || (backup.isAwake() && backup.side() == side)) && this.network.isUp(holder, owner);
 		if (!awake && holder.isAlive()) {
-			this.world.at(this.world.between(20_000, 500_000), () -> mergeSlot(holder, slot, data));
+			this.world.at(this.world.random(Concern.MIGRATION).between(20_000, 500_000),
+					() -> mergeSlot(holder, slot, data));
 			return;
 		}
 		this.merging--;
@@ -625,7 +629,7 @@ final class SimulatedCluster {
 	}
 
 	boolean handlerFails() {
-		return this.handlerFailure > 0 && this.world.chance(this.handlerFailure);
+		return this.handlerFailure > 0 && this.world.random(Concern.HANDLERS).chance(this.handlerFailure);
 	}
 
 	/**

@@ -166,8 +166,9 @@ final class SimulatedDirectory implements Directory {
 	void reset() {
 		List<Invocation> failed = new ArrayList<>(this.pending);
 		this.pending.clear();
-		failed.forEach((invocation) -> this.world.at(this.world.between(10, 1000), this.member.whileAlive(
-				() -> invocation.result.completeExceptionally(new IllegalStateException("The member was reset")))));
+		failed.forEach((invocation) -> this.world
+			.at(this.world.random(Concern.SCHEDULING).between(10, 1000), this.member.whileAlive(
+					() -> invocation.result.completeExceptionally(new IllegalStateException("The member was reset")))));
 	}
 
 	/**
@@ -343,7 +344,8 @@ final class SimulatedDirectory implements Directory {
 					this.reply.accept(answer);
 					return;
 				}
-				SimulatedDirectory.this.world.at(SimulatedDirectory.this.world.between(1, 300),
+				SimulatedDirectory.this.world.at(
+						SimulatedDirectory.this.world.random(Concern.SCHEDULING).between(1, 300),
 						SimulatedDirectory.this.member.whileAlive(() -> this.reply.accept(answer)));
 			}
 		}

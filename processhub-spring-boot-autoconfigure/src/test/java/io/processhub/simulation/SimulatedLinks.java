@@ -72,7 +72,7 @@ final class SimulatedLinks implements Links, HubLinks, Contacts, FallbackMessagi
 	public void connect(String name) {
 		SimulatedMember other = this.member.cluster().member(name);
 		if (other == null || !other.isAlive()) {
-			this.member.later(this.world.nanosBetween(100, 2000), () -> failed(name));
+			this.member.later(this.world.random(Concern.NETWORK).nanosBetween(100, 2000), () -> failed(name));
 			return;
 		}
 		boolean[] answered = new boolean[1];
@@ -250,7 +250,7 @@ final class SimulatedLinks implements Links, HubLinks, Contacts, FallbackMessagi
 			if (this.cut || packets.isEmpty()) {
 				return;
 			}
-			if (this.from.links().world.chance(BREAKS)) {
+			if (this.from.links().world.random(Concern.NETWORK).chance(BREAKS)) {
 				cut();
 				this.other.cut();
 				return;
@@ -275,7 +275,8 @@ final class SimulatedLinks implements Links, HubLinks, Contacts, FallbackMessagi
 			if (!this.cut) {
 				this.cut = true;
 				this.from.links().wires.remove(this);
-				this.from.later(this.from.links().world.nanosBetween(1, 1000), () -> listener(this.from).closed(this));
+				this.from.later(this.from.links().world.random(Concern.NETWORK).nanosBetween(1, 1000),
+						() -> listener(this.from).closed(this));
 			}
 		}
 

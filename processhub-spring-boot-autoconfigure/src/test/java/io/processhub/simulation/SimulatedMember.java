@@ -61,6 +61,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	private final SimulatedWorld world;
 
+	private final RandomStream random;
+
 	private final long wallClockError;
 
 	private final int index;
@@ -132,22 +134,24 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 			UnaryOperator<Directory> directories) {
 		this.cluster = cluster;
 		this.world = cluster.world();
+		this.random = this.world.random(Concern.SCHEDULING);
 		this.index = index;
 		this.name = name;
 		this.uuid = name + "/" + index;
 		this.wallClockError = new Random(index).nextInt(2 * MAX_ERROR_MILLIS) - MAX_ERROR_MILLIS;
 		this.side = side;
-		this.clockOffset = this.world.random().nextLong() >> 2;
+		this.clockOffset = this.world.random(Concern.NODES).nextLong() >> 2;
 		this.directory = new SimulatedDirectory(this, this.world, cluster.network(), cluster.plan().awaitsBackups());
-		Executor executor = (task) -> later(this.world.nanosBetween(1, 300), task);
-		Random random = new Random(this.world.random().nextLong());
+		Executor executor = (task) -> later(this.random.nanosBetween(1, 300), task);
+		Random engineRandom = new Random(this.world.random(Concern.NODES).nextLong());
 		this.links = new SimulatedLinks(this, this.world, cluster.network());
 		this.messaging = cluster.plan().isConnected() ? new DirectMessaging("sim", this, this.links, this.links,
-				new DirectSettings(this.links, 0, this, executor, random)) : null;
+				new DirectSettings(this.links, 0, this, executor, engineRandom)) : null;
 		HubEnginePorts ports = new HubEnginePorts(this, directories.apply(this.directory),
 				(this.messaging != null) ? this.messaging : this, this, cluster.codec(), this, executor, executor,
-				Thread::new, random, LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE, executor,
-				new HubEngineStore(cluster.store(), (task) -> later(this.world.nanosBetween(500, 20_000), task),
+				Thread::new, engineRandom, LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE,
+				executor,
+				new HubEngineStore(cluster.store(), (task) -> later(this.random.nanosBetween(500, 20_000), task),
 						cluster.plan().hasAccounts() ? Accounts.POLICY : null));
 		this.engine = cluster.plan().engine(this, ports);
 		this.template = new ProcessHubTemplate(this.engine);
@@ -325,7 +329,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 			return CompletableFuture.completedStage(null);
 		}
 		CompletableFuture<Void> ended = new CompletableFuture<>();
-		Duration end = Duration.ofMillis(this.world.random().nextInt(maxEnd));
+		Duration end = Duration.ofMillis(this.world.random(Concern.MEMBERSHIP).nextInt(maxEnd));
 		this.engine.stepAside(Duration.ofSeconds(8))
 			.whenComplete((aside, failure) -> schedule(end, () -> ended.complete(null)));
 		return ended;
@@ -352,10 +356,10 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 		List<Runnable> waiting = List.copyOf(this.tasks);
 		this.arrivals.clear();
 		this.tasks.clear();
-		waiting.forEach((task) -> later(this.world.nanosBetween(1, 3000), task));
+		waiting.forEach((task) -> later(this.random.nanosBetween(1, 3000), task));
 		long delay = 0;
 		for (Runnable arrival : arrived) {
-			delay += this.world.nanosBetween(1, 50);
+			delay += this.random.nanosBetween(1, 50);
 			this.world.at(delay, () -> whenAwake(arrival));
 		}
 	}
@@ -471,7 +475,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 						arrived.run();
 						MessageReceiver handler = to.receiver;
 						if (handler != null && to.uuid.equals(member) && to.sees(sender)) {
-							handler.receive(sender, lane, message, this.world.random().nextBoolean() ? () -> {
+							handler.receive(sender, lane, message, this.random.chance(0.5) ? () -> {
 							} : null);
 						}
 					});

@@ -22,6 +22,8 @@ final class SimulatedNetwork {
 
 	private final SimulatedWorld world;
 
+	private final RandomStream random;
+
 	private final Map<Long, Outage> down = new TreeMap<>();
 
 	private final Map<Path, Long> arrivals = new HashMap<>();
@@ -40,6 +42,7 @@ final class SimulatedNetwork {
 
 	SimulatedNetwork(SimulatedWorld world) {
 		this.world = world;
+		this.random = this.world.random(Concern.NETWORK);
 	}
 
 	/**
@@ -75,7 +78,7 @@ final class SimulatedNetwork {
 			this.down.remove(link(from, to));
 			long delay = 0;
 			for (Runnable arrival : outage.held) {
-				delay += this.world.nanosBetween(1, 10);
+				delay += this.random.nanosBetween(1, 10);
 				this.world.at(delay, arrival);
 			}
 		}
@@ -101,13 +104,13 @@ final class SimulatedNetwork {
 	void send(SimulatedMember from, SimulatedMember to, int lane, String kind, int size, boolean robust,
 			Runnable arrive) {
 		this.traffic.count(from, to, kind, size);
-		if (this.loss > 0 && this.world.chance(this.loss)) {
+		if (this.loss > 0 && this.random.chance(this.loss)) {
 			return;
 		}
 		long delay = delay();
 		bring(from, to, (this.reordering && robust) ? delay : inOrder(from, to, lane, delay), arrive);
-		if (robust && this.duplication > 0 && this.world.chance(this.duplication)) {
-			bring(from, to, delay + this.world.nanosBetween(1, 50_000), arrive);
+		if (robust && this.duplication > 0 && this.random.chance(this.duplication)) {
+			bring(from, to, delay + this.random.nanosBetween(1, 50_000), arrive);
 		}
 	}
 
@@ -120,7 +123,7 @@ final class SimulatedNetwork {
 	}
 
 	private long delay() {
-		return this.world.nanosBetween(30, 1500 * this.slowness);
+		return this.random.nanosBetween(30, 1500 * this.slowness);
 	}
 
 	private long inOrder(SimulatedMember from, SimulatedMember to, int lane, long delay) {

@@ -158,7 +158,8 @@ final class SimulatedSide {
 
 	private void notifyMembers() {
 		for (SimulatedMember member : this.members) {
-			this.world.at(this.world.between(10, 5000), () -> member.whenAwake(member::membersChanged));
+			this.world.at(this.world.random(Concern.MEMBERSHIP).between(10, 5000),
+					() -> member.whenAwake(member::membersChanged));
 		}
 	}
 
@@ -175,7 +176,7 @@ final class SimulatedSide {
 
 	private void settleLater(int slot) {
 		this.unsettled++;
-		this.world.at(this.world.between(5000, 500_000), () -> {
+		this.world.at(this.world.random(Concern.MIGRATION).between(5000, 500_000), () -> {
 			this.unsettled--;
 			settle(slot);
 		});

@@ -37,6 +37,8 @@ class SimulatedStore extends InMemoryProcessStore {
 
 	private final SimulatedWorld world;
 
+	private final RandomStream random;
+
 	private boolean away;
 
 	private boolean staying;
@@ -50,6 +52,7 @@ class SimulatedStore extends InMemoryProcessStore {
 
 	SimulatedStore(SimulatedWorld world) {
 		this.world = world;
+		this.random = this.world.random(Concern.STORE);
 	}
 
 	/**
@@ -77,11 +80,11 @@ class SimulatedStore extends InMemoryProcessStore {
 		if (this.away && !this.staying) {
 			throw new IllegalStateException("The store is away");
 		}
-		if (this.world.chance(FAILURES)) {
+		if (this.random.chance(FAILURES)) {
 			throw new IllegalStateException("Nothing was done");
 		}
 		T answer = request.get();
-		if (this.world.chance(FAILURES)) {
+		if (this.random.chance(FAILURES)) {
 			throw new IllegalStateException("It is not known what was done");
 		}
 		return answer;
@@ -157,8 +160,8 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	private List<Boolean> saveMaybe(List<StateCommit> commits) {
-		if (this.world.chance(FAILURES)) {
-			this.world.at(this.world.between(0, 8_000_000), () -> commit(commits));
+		if (this.random.chance(FAILURES)) {
+			this.world.at(this.random.between(0, 8_000_000), () -> commit(commits));
 			throw new IllegalStateException("The commit is still on its way");
 		}
 		return maybe(() -> commit(commits));

@@ -6,7 +6,9 @@
 package io.processhub.simulation;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,7 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 	@Override
 	public boolean mayMove() {
 		SimulatedCluster cluster = this.member.cluster();
-		return !cluster.plan().hasRooms() || cluster.isQuiet() || cluster.world().chance(0.7);
+		return !cluster.plan().hasRooms() || cluster.isQuiet() || cluster.world().random(Concern.HANDLERS).chance(0.7);
 	}
 
 	private boolean isSavedFirst() {
@@ -124,7 +126,8 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 		else {
 			entry().exported();
 		}
-		return isSavedFirst() ? new Handled(this.count, Set.copyOf(this.messages)) : (Object) this.count;
+		return isSavedFirst() ? new Handled(this.count, List.copyOf(new TreeSet<>(this.messages)))
+				: (Object) this.count;
 	}
 
 	@Override
@@ -156,7 +159,7 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 	}
 
 	private static Set<Long> messages(Object state) {
-		return new HashSet<>((state instanceof Handled handled) ? handled.messages() : Set.of());
+		return new HashSet<>((state instanceof Handled handled) ? handled.messages() : List.of());
 	}
 
 	void destroyed() {
@@ -171,7 +174,7 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 	 * @param count what it has counted to
 	 * @param messages what it has handled
 	 */
-	record Handled(long count, Set<Long> messages) {
+	record Handled(long count, List<Long> messages) {
 
 	}
 

@@ -6,8 +6,9 @@
 package io.processhub.simulation;
 
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 import io.processhub.time.HubScheduler.Cancellable;
@@ -18,7 +19,7 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 final class SimulatedWorld {
 
-	private final Random random;
+	private final Map<Concern, RandomStream> streams = new EnumMap<>(Concern.class);
 
 	private final PriorityQueue<Event> events = new PriorityQueue<>();
 
@@ -29,11 +30,13 @@ final class SimulatedWorld {
 	private long fingerprint;
 
 	SimulatedWorld(long seed) {
-		this.random = new Random(seed);
+		for (Concern concern : Concern.values()) {
+			this.streams.put(concern, new RandomStream(seed, concern));
+		}
 	}
 
-	Random random() {
-		return this.random;
+	RandomStream random(Concern concern) {
+		return this.streams.get(concern);
 	}
 
 	/**
@@ -66,24 +69,10 @@ final class SimulatedWorld {
 	}
 
 	Cancellable at(long delayNanos, Runnable task) {
-		Event event = new Event(this.now + Math.max(0, delayNanos), this.random.nextInt(), this.sequence++, task);
+		int rank = random(Concern.SCHEDULING).nextInt(Integer.MAX_VALUE);
+		Event event = new Event(this.now + Math.max(0, delayNanos), rank, this.sequence++, task);
 		this.events.add(event);
 		return event;
-	}
-
-	/**
-	 * Return a duration of at least so many and less than so many microseconds.
-	 */
-	Duration between(int fromMicros, int toMicros) {
-		return Duration.ofNanos(nanosBetween(fromMicros, toMicros));
-	}
-
-	long nanosBetween(int fromMicros, int toMicros) {
-		return (fromMicros + this.random.nextInt(toMicros - fromMicros)) * 1000L;
-	}
-
-	boolean chance(double probability) {
-		return this.random.nextDouble() < probability;
 	}
 
 	void run(Duration time) {

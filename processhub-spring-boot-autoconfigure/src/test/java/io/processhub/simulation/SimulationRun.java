@@ -73,7 +73,7 @@ final class SimulationRun {
 	private void run() {
 		for (int i = 0; i < this.course.nodes(); i++) {
 			join();
-			this.world.run(this.world.between(0, 300_000));
+			this.world.run(this.world.random(Concern.MEMBERSHIP).between(0, 300_000));
 		}
 		this.world.run(Duration.ofSeconds(3));
 		this.workload.startAll();
@@ -103,8 +103,8 @@ final class SimulationRun {
 	 * Let the store be away now and then.
 	 */
 	private void outages(long end) {
-		this.world.at(this.world.between(1_000_000, 10_000_000), () -> {
-			Duration length = this.world.between(500_000, 8_000_000);
+		this.world.at(this.world.random(Concern.STORE).between(1_000_000, 10_000_000), () -> {
+			Duration length = this.world.random(Concern.STORE).between(500_000, 8_000_000);
 			if (this.world.millis() + length.toMillis() < end) {
 				this.cluster.note("the store is away for %d ms".formatted(length.toMillis()));
 				this.workload.excuseTimeouts((int) length.toMillis());
@@ -246,7 +246,7 @@ final class SimulationRun {
 		this.world.run(Duration.ofSeconds(1));
 		for (int i = 0; i < this.course.nodes(); i++) {
 			this.cluster.note("join of " + join().name());
-			this.world.run(this.world.between(0, 300_000));
+			this.world.run(this.world.random(Concern.MEMBERSHIP).between(0, 300_000));
 		}
 		this.world.run(Duration.ofSeconds(3));
 	}

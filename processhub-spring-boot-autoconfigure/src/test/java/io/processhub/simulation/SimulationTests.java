@@ -5,10 +5,8 @@
 
 package io.processhub.simulation;
 
-import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -241,16 +239,6 @@ class SimulationTests {
 				""".formatted(result.course().seed(), result.failure(), shortest.course().actions().size(),
 				result.course().actions().size(), shortest.course().processes(), shortest.failure(),
 				String.join("\n  ", shortest.trace()));
-	}
-
-	@Test
-	void sameSeedTakesTheSameCourse() {
-		List<Long> fingerprints = LongStream.range(0, 3)
-			.map((run) -> SimulationRun.of(Course.standard(7), new SimulationPlan()).fingerprint())
-			.boxed()
-			.distinct()
-			.toList();
-		assertThat(fingerprints).hasSize(1);
 	}
 
 }

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -67,11 +66,6 @@ class StrategySimulationTests {
 	 * For strategies that are checked by themselves, too.
 	 */
 	private static final int FEW_SEEDS = 4;
-
-	/**
-	 * How many seeds are enough to find a planted mistake.
-	 */
-	private static final int MANY_SEEDS = 60;
 
 	private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -214,7 +208,7 @@ class StrategySimulationTests {
 
 	@Test
 	void stateThatIsLeftBehindIsFound() {
-		assertFound("I4",
+		PlantedBugTests.assertFound("I4",
 				plan((move) -> move.stopHere()
 					.thenCompose((stopped) -> move.transfer(false))
 					.thenCompose((transferred) -> move.startThere())
@@ -225,7 +219,7 @@ class StrategySimulationTests {
 	void messageForAnOldInstanceThatIsKeptIsFound() {
 		Map<SimulatedCluster, Map<String, SimulatedTwin>> latest = new WeakHashMap<>();
 		HubEngineStrategies strategies = plan(hotSwap(true, false)).strategies();
-		assertFound("I4", new StrategiesPlan(strategies, false) {
+		PlantedBugTests.assertFound("I4", new StrategiesPlan(strategies, false) {
 
 			@Override
 			MessageHandlers handlers(SimulatedMember member) {
@@ -238,13 +232,13 @@ class StrategySimulationTests {
 
 	@Test
 	void workWithoutQuorumIsFound() {
-		assertFound("I6", new StrategiesPlan(plan(HASHING, PUBSUB, DIVERGENCE).strategies(), true));
+		PlantedBugTests.assertFound("I6", new StrategiesPlan(plan(HASHING, PUBSUB, DIVERGENCE).strategies(), true));
 	}
 
 	@Test
 	void silenceThatIsNotNoticedIsFound() {
 		MajorityQuorum majority = new MajorityQuorum(1, true);
-		assertFound("I6", new StrategiesPlan(plan(HASHING, PUBSUB, new PartitionToleranceStrategy() {
+		PlantedBugTests.assertFound("I6", new StrategiesPlan(plan(HASHING, PUBSUB, new PartitionToleranceStrategy() {
 
 			@Override
 			public boolean hasQuorum(HubView view, ClusterHistory history) {
@@ -257,13 +251,6 @@ class StrategySimulationTests {
 			}
 
 		}).strategies(), true));
-	}
-
-	private static void assertFound(String invariant, StrategiesPlan plan) {
-		assertThat(LongStream.range(0, MANY_SEEDS)
-			.mapToObj((seed) -> SimulationRun.of(Course.standard(seed), plan))
-			.map(SimulationRun.Result::symptom)
-			.anyMatch(invariant::equals)).isTrue();
 	}
 
 }
