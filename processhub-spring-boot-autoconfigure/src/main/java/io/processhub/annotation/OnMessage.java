@@ -31,10 +31,11 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface OnMessage {
 
 	/**
-	 * Whether the method leaves the state of the process as it is. That saves time if
-	 * answers wait until the state is {@linkplain HubProcess#durable() safe}: there is
-	 * nothing to save after such a method. A change that it makes all the same may be
-	 * lost.
+	 * Whether the method leaves the state of the process as it is, and may reply from
+	 * memory. With {@link Durability#CLUSTER} and {@link Durability#STORE}, its reply
+	 * then waits neither for a save nor for a confirmation that this node still owns the
+	 * process. The reply can therefore be stale on a node that is isolated and has not
+	 * noticed it yet. A change that the method makes all the same may be lost.
 	 * @return whether the method changes nothing
 	 */
 	boolean readOnly() default false;

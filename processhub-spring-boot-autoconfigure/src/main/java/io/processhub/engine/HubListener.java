@@ -117,6 +117,12 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	}
 
 	@Override
+	public CompletionStage<Void> confirm(String id, ProcessType type, Supplier<@Nullable Assignment> assignment) {
+		return (type.form() != null) ? this.hub.sharedCopies.confirm(id, type, assignment)
+				: this.hub.checkpoints.confirm(id, assignment);
+	}
+
+	@Override
 	public @Nullable StateTransaction transaction(ProcessType type) {
 		return (type.form() != null) ? this.hub.outageCopies.transaction() : null;
 	}

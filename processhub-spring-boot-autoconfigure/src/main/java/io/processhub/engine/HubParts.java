@@ -96,6 +96,7 @@ import io.processhub.engine.saving.CheckpointWriter;
 import io.processhub.engine.saving.Fence;
 import io.processhub.engine.saving.LostProcesses;
 import io.processhub.engine.saving.OutageCopies;
+import io.processhub.engine.saving.RowConfirmer;
 import io.processhub.engine.saving.SavedStates;
 import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.saving.SleepingProcesses;
@@ -332,7 +333,8 @@ final class HubParts {
 		this.checkpoints = new CheckpointWriter(this.context, this.directory, this.synchronizer, this.nodes, clearance,
 				fence, ports.monitor());
 		this.outageCopies = new OutageCopies(this.context, this.registry, this.nodes, this.store, this.stored,
-				storeWriter, this.checkpoints, durability.copiedInOutages());
+				storeWriter, new RowConfirmer(this.context, this.store, fence, durability.writers()), this.checkpoints,
+				durability.copiedInOutages());
 		this.sharedCopies = new SharedCopies(this.context, this.registry, this.nodes, this.supervisor, types,
 				this.stored, this.outageCopies, this.checkpoints, states);
 		this.stopper = new Stopper(this.context, this.registry, this.directory, this.synchronizer, this.nodes,

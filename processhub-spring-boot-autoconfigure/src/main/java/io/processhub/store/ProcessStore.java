@@ -8,11 +8,14 @@ package io.processhub.store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.Slots;
 
 /**
  * Keeps processes and their states while no node is there. Implementations are
@@ -49,6 +52,30 @@ public interface ProcessStore {
 	 * if the entry has another epoch, or was removed
 	 */
 	List<Boolean> save(String hub, List<StateSave> saves);
+
+	/**
+	 * Return the epochs of those processes among some that are neither asleep nor
+	 * removed. The result must reflect every change that has completed before this call,
+	 * because a node relies on it to reply from a state that it has not changed.
+	 * <p>
+	 * The default implementation reads all {@linkplain #processes processes} of the slots
+	 * of the ids. Override it with a lookup by id.
+	 * @param hub the hub id
+	 * @param ids the process ids
+	 * @return the epochs by process id
+	 */
+	default Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
+		Set<String> wanted = Set.copyOf(ids);
+		Map<String, Long> epochs = new HashMap<>();
+		for (int slot : ids.stream().mapToInt(Slots::of).distinct().toArray()) {
+			for (StoredProcess process : processes(hub, slot, slot)) {
+				if (wanted.contains(process.id())) {
+					epochs.put(process.id(), process.epoch());
+				}
+			}
+		}
+		return epochs;
+	}
 
 	/**
 	 * Return the transaction that the calling thread has open, if a state can be part of

@@ -170,7 +170,7 @@ final class Cell extends CellEnding {
 		if (running.crash() != null) {
 			return Work.CRASH;
 		}
-		if (gate != null && gate.isChanged() && !gate.isUnderWay() && !running.isRunnable()) {
+		if (gate != null && gate.isSerializationDue() && !running.isRunnable()) {
 			return Work.SAVE;
 		}
 		if (running.isEnded()) {
@@ -438,6 +438,14 @@ final class Cell extends CellEnding {
 	 */
 	CompletionStage<Void> save(Checkpoint checkpoint) {
 		return this.supervision.listener.save(this.id, type(), this::assignmentToSaveUnder, checkpoint);
+	}
+
+	/**
+	 * Confirm that no other instance has replaced this one.
+	 * @see SupervisorListener#confirm
+	 */
+	CompletionStage<Void> confirm() {
+		return this.supervision.listener.confirm(this.id, type(), this::assignmentToSaveUnder);
 	}
 
 	/**

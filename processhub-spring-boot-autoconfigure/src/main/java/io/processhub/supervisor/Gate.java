@@ -18,8 +18,10 @@ import io.processhub.supervisor.state.Reminders;
 import io.processhub.supervisor.state.SafeReminders;
 
 /**
- * Holds back the answers of a process until the state that they rest on is safe, while
- * the process works on. Guarded by the monitor of the cell.
+ * Buffers the replies of a process until the state that they depend on has been persisted
+ * or, if the state is unchanged, until the instance is confirmed to still own the
+ * process. The process continues to handle messages meanwhile. Guarded by the monitor of
+ * the cell.
  */
 final class Gate {
 
@@ -37,6 +39,23 @@ final class Gate {
 	 * Those that rest on the state that is being saved.
 	 */
 	private List<Outcome> saving = new ArrayList<>(1);
+
+	/**
+	 * Exceptions that have crashed the instance, and that are sent as replies once its
+	 * ownership is confirmed.
+	 */
+	private final List<Outcome> crashReplies = new ArrayList<>(0);
+
+	/**
+	 * Whether {@link #unsaved} has output of a handler that is not read-only.
+	 */
+	private boolean confirmationDue;
+
+	/**
+	 * Whether the state has been equal to the persisted one whenever it was serialized
+	 * since the round in flight began.
+	 */
+	private boolean unchanged;
 
 	private HandledCalls calls = new HandledCalls();
 
@@ -125,7 +144,7 @@ final class Gate {
 	 * Return how many answers wait.
 	 */
 	int size() {
-		return this.unsaved.size() + this.saving.size();
+		return this.unsaved.size() + this.saving.size() + this.crashReplies.size();
 	}
 
 	/**
@@ -167,6 +186,50 @@ final class Gate {
 	}
 
 	/**
+	 * Return whether the state has to be serialized before the next message is handled:
+	 * to begin a round, or to {@linkplain #compare compare} it during one.
+	 */
+	boolean isSerializationDue() {
+		return this.changed && (!this.underWay || (this.unchanged && this.changes == 1));
+	}
+
+	/**
+	 * Check whether the last message has left the state as it was persisted. Without this
+	 * check, reads that accumulate during a round would look like changes that cancel
+	 * each other out, and the state would be rewritten for them.
+	 * @param state the serialized state
+	 */
+	void compare(byte @Nullable [] state) {
+		this.unchanged = isSafe(state);
+		if (this.unchanged) {
+			this.changes = 0;
+		}
+	}
+
+	/**
+	 * Return whether the next round has to confirm the ownership if it saves nothing.
+	 */
+	boolean isConfirmationDue() {
+		return this.confirmationDue;
+	}
+
+	/**
+	 * Buffer an exception that has crashed the instance. The restart waits for it.
+	 */
+	void holdCrashReply(Outcome outcome) {
+		this.crashReplies.add(outcome);
+		this.beside++;
+	}
+
+	/**
+	 * Remove a reply that {@link #holdCrashReply} has buffered.
+	 * @return {@code false} if it was taken when the cell ended
+	 */
+	boolean takeCrashReply(Outcome outcome) {
+		return this.crashReplies.removeIf((held) -> held == outcome);
+	}
+
+	/**
 	 * Note that there is something to save besides the state.
 	 */
 	void touch() {
@@ -189,6 +252,7 @@ final class Gate {
 	void hold(List<Outcome> outcomes, boolean readOnly) {
 		this.changed |= !readOnly;
 		this.changes += readOnly ? 0 : 1;
+		this.confirmationDue |= !readOnly && outcomes.stream().anyMatch(Outcome::isOutput);
 		(this.changed ? this.unsaved : this.saving).addAll(outcomes);
 	}
 
@@ -212,6 +276,8 @@ final class Gate {
 		this.changed = false;
 		this.underWay = true;
 		boolean same = isSafe(state) && this.safeReminders.get() == reminders;
+		this.unchanged = this.safeKnown && Arrays.equals(this.safe, state);
+		this.confirmationDue = false;
 		this.savingReminders = reminders;
 		this.forced = false;
 		this.changes = 0;
@@ -332,6 +398,7 @@ final class Gate {
 		List<Outcome> lost = this.unsaved;
 		this.unsaved = new ArrayList<>(1);
 		this.changed = false;
+		this.confirmationDue = false;
 		this.refusal = null;
 		lost.forEach((outcome) -> this.calls.remove(outcome.envelope().callId()));
 		return lost;
@@ -343,6 +410,8 @@ final class Gate {
 	List<Outcome> takeAll() {
 		List<Outcome> all = new ArrayList<>(this.saving);
 		all.addAll(this.unsaved);
+		all.addAll(this.crashReplies);
+		this.crashReplies.clear();
 		this.saving = new ArrayList<>(1);
 		this.unsaved = new ArrayList<>(1);
 		this.changed = false;

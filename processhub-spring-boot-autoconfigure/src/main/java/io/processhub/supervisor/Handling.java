@@ -136,7 +136,7 @@ final class Handling {
 		Saving saving = this.cell.saving();
 		Outcome before = (saving != null) ? saving.recall(this.envelope) : null;
 		if (saving != null && before != null) {
-			return saving.hold(this.turn, before, true);
+			return saving.holdRecalled(before);
 		}
 		this.readOnly = handler.isReadOnly();
 		this.observation = this.supervision.observe(this.cell, this.envelope, message);

@@ -94,6 +94,13 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 		return new Outcome(Kind.SENT, envelope, sending, null);
 	}
 
+	/**
+	 * Return whether the outcome shows the state to others, as a reply or a sent message.
+	 */
+	boolean isOutput() {
+		return isSent() || this.envelope.isCall();
+	}
+
 	boolean isSent() {
 		return this.kind == Kind.SENT;
 	}

@@ -120,6 +120,10 @@ final class RequestedSave {
 		Checkpoint taken = take();
 		transaction.save(this.cell.id, this.cell.assignmentToSaveUnder(), taken);
 		this.written = true;
+		Turn turn = this.cell.turn();
+		if (turn != null) {
+			turn.noteOwnershipConfirmed();
+		}
 	}
 
 	private void ended(@Nullable Boolean committed, @Nullable Throwable failure) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,9 @@ import io.processhub.supervisor.state.HandledCalls.Answer;
 import io.processhub.supervisor.state.UnsavedMessage;
 
 /**
- * Saves the state of a process after each change, and holds its answers back until that
- * is done.
+ * Saves the state of a process after each change, and buffers its replies until that is
+ * done. A reply that follows no change waits for a confirmation that the instance still
+ * owns the process, unless its handler is read-only.
  */
 final class Saving {
 
@@ -113,6 +115,25 @@ final class Saving {
 	}
 
 	/**
+	 * Buffer a reply from the deduplication table like that of a call which has changed
+	 * nothing.
+	 * @return what may be answered at once
+	 */
+	Outcome holdRecalled(Outcome outcome) {
+		if (!isReady()) {
+			return outcome;
+		}
+		synchronized (this.cell) {
+			Instance instance = this.cell.instance();
+			if (instance == null || instance.isRunnable()) {
+				return outcome;
+			}
+			this.gate.hold(List.of(outcome), false);
+		}
+		return Outcome.dropped(outcome.envelope());
+	}
+
+	/**
 	 * Hold an outcome back until the state that it rests on is safe, and before it what
 	 * the handler has sent. That is lost if the instance has crashed, like the state.
 	 * @param turn the turn in which it came
@@ -126,6 +147,10 @@ final class Saving {
 			return outcome;
 		}
 		Envelope envelope = outcome.envelope();
+		if (!readOnly && outcome.error() != null && envelope.isCall() && !turn.isOwnershipConfirmed()
+				&& holdCrashReply(outcome)) {
+			return Outcome.dropped(envelope);
+		}
 		long id = readOnly ? 0 : envelope.callId();
 		Answer answer = (id != 0) ? answer(outcome) : null;
 		synchronized (this.cell) {
@@ -155,6 +180,37 @@ final class Saving {
 		}
 		sent.forEach(Runnable::run);
 		return outcome;
+	}
+
+	/**
+	 * Buffer an exception that has crashed the instance until the ownership is confirmed.
+	 * Nothing is saved for it, but a replaced instance may have thrown it because of its
+	 * stale state.
+	 * @return {@code false} if the instance has not crashed, or is a loop
+	 */
+	private boolean holdCrashReply(Outcome outcome) {
+		synchronized (this.cell) {
+			Instance instance = this.cell.instance();
+			if (instance == null || instance.crash() == null || instance.isRunnable()) {
+				return false;
+			}
+			this.gate.holdCrashReply(outcome);
+		}
+		request(this.cell::confirm).whenComplete((done, failure) -> {
+			boolean held;
+			synchronized (this.cell) {
+				held = this.gate.takeCrashReply(outcome);
+			}
+			if (held && failure == null) {
+				outcome.answer(this.supervision, this.cell.id);
+			}
+			else if (held) {
+				fail(List.of(outcome), "it crashed, and the store refuses to confirm that this node owns it: "
+						+ ErrorText.message(failure), outcome.error());
+			}
+			change(() -> this.gate.beside(-1));
+		});
+		return true;
 	}
 
 	private Answer answer(Outcome outcome) {
@@ -197,18 +253,43 @@ final class Saving {
 			return;
 		}
 		Checkpoint checkpoint = null;
+		boolean confirm;
 		synchronized (this.cell) {
+			if (this.gate.isUnderWay() || this.gate.isRefused()) {
+				this.gate.compare(state);
+				return;
+			}
+			confirm = this.gate.isConfirmationDue() && isReady();
 			List<UnsavedMessage> unsaved = unsavedMessages();
 			if ((this.gate.save(state, this.cell.reminders()) || !unsaved.isEmpty()) && isReady()) {
 				checkpoint = this.cell.checkpoint(state).with(unsaved);
 			}
 		}
-		if (checkpoint == null) {
-			saved(state);
-			return;
+		if (checkpoint != null) {
+			persist(checkpoint, state);
 		}
+		else if (confirm) {
+			confirm(state);
+		}
+		else {
+			saved(state);
+		}
+	}
+
+	private void confirm(byte @Nullable [] state) {
+		request(this.cell::confirm).whenComplete((done, failure) -> {
+			if (failure != null) {
+				refused(failure);
+			}
+			else {
+				saved(state);
+			}
+		});
+	}
+
+	private void persist(Checkpoint checkpoint, byte @Nullable [] state) {
 		List<UnsavedMessage> committing = checkpoint.messages();
-		send(checkpoint).whenComplete((done, failure) -> {
+		request(() -> this.cell.save(checkpoint)).whenComplete((done, failure) -> {
 			if (failure != null) {
 				refused(failure);
 			}
@@ -226,9 +307,9 @@ final class Saving {
 		}
 	}
 
-	private CompletionStage<Void> send(Checkpoint checkpoint) {
+	private static CompletionStage<Void> request(Supplier<CompletionStage<Void>> request) {
 		try {
-			return this.cell.save(checkpoint);
+			return request.get();
 		}
 		catch (Throwable ex) {
 			Callbacks.keepInterrupt(ex);

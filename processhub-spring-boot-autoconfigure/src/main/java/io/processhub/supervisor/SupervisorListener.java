@@ -85,6 +85,19 @@ public interface SupervisorListener {
 	}
 
 	/**
+	 * Confirm that an instance still owns its process, without saving its state. Called
+	 * instead of {@link #save} before a reply that depends on an unchanged state is sent.
+	 * @param assignment returns the current assignment of the instance, or {@code null}
+	 * once it has ended
+	 * @return completes when the instance is known to have been the owner at some time
+	 * after this method was called, or exceptionally if that can never be checked; never
+	 * completes if another instance has replaced this one
+	 */
+	default CompletionStage<Void> confirm(String id, ProcessType type, Supplier<@Nullable Assignment> assignment) {
+		return new CompletableFuture<>();
+	}
+
+	/**
 	 * Return the transaction of the calling thread that a state can be saved in.
 	 * @return the transaction, or {@code null} if there is none
 	 */

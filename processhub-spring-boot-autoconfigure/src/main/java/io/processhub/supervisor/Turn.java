@@ -71,6 +71,12 @@ final class Turn implements Runnable {
 	 */
 	private boolean sentInTransaction;
 
+	/**
+	 * Whether the store has accepted the state in a transaction of the current handler.
+	 * That confirms the ownership, whether or not the transaction commits.
+	 */
+	private volatile boolean ownershipConfirmed;
+
 	Turn(Cell cell) {
 		this.cell = cell;
 	}
@@ -137,6 +143,15 @@ final class Turn implements Runnable {
 	void collectSent(boolean waiting) {
 		this.sent = waiting ? new ArrayList<>(0) : null;
 		this.sentInTransaction = false;
+		this.ownershipConfirmed = false;
+	}
+
+	void noteOwnershipConfirmed() {
+		this.ownershipConfirmed = true;
+	}
+
+	boolean isOwnershipConfirmed() {
+		return this.ownershipConfirmed;
 	}
 
 	void noteSentInTransaction() {

@@ -127,6 +127,18 @@ public class InMemoryProcessStore implements ProcessStore {
 	}
 
 	@Override
+	public synchronized Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
+		Map<String, Long> epochs = new HashMap<>();
+		for (String id : ids) {
+			Entry entry = entries(hub).get(id);
+			if (entry != null && !entry.removed && !entry.asleep) {
+				epochs.put(id, entry.epoch);
+			}
+		}
+		return epochs;
+	}
+
+	@Override
 	public @Nullable StoreTransaction transaction() {
 		return InMemoryTransaction.open(this);
 	}

@@ -82,6 +82,18 @@ public abstract class ProcessStoreContract {
 	}
 
 	@Test
+	void runningEpochIsThatOfTheLastNodeUntilTheProcessIsRemoved() {
+		for (long epoch : List.of(10L, 20L)) {
+			store().take(HUB, List
+				.of(new TakeRequest(this.id, Slots.of(this.id), 1, epoch, "node", bytes("{}"), TakeCause.STARTED)));
+			assertThat(store().runningEpochs(HUB, List.of(this.id, "missing"))).isEqualTo(Map.of(this.id, epoch));
+		}
+		assertThat(store().runningEpochs("other", List.of(this.id))).isEmpty();
+		remove(1, 0);
+		assertThat(store().runningEpochs(HUB, List.of(this.id))).isEmpty();
+	}
+
+	@Test
 	void processCannotBeTakenUnderALowerEpoch() {
 		take(1, 20);
 		save(20, 1, "a");

@@ -66,7 +66,8 @@ class SentMessagesTests {
 		CompletableFuture<Object> answer = this.member.hub.call("teller", "tell");
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(answer).isNotDone();
-		assertThat(heard()).isZero();
+		assertThat(this.member.engine.instance("heard")).isInstanceOfSatisfying(Counter.class,
+				(heard) -> assertThat(heard.handoverState()).isZero());
 		this.cluster.storeAway = false;
 		assertThat(this.cluster.await(answer)).isEqualTo(1L);
 		this.cluster.run();

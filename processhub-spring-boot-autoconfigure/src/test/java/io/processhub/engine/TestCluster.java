@@ -220,6 +220,11 @@ final class TestCluster {
 	};
 
 	/**
+	 * The process ids of each query that has confirmed ownerships.
+	 */
+	final List<List<String>> confirmed = new ArrayList<>();
+
+	/**
 	 * What happens when states are about to be saved.
 	 */
 	Runnable beforeSave = () -> {
@@ -228,7 +233,7 @@ final class TestCluster {
 	/**
 	 * Where processes are that are to survive the end of all nodes.
 	 */
-	private final InMemoryProcessStore store = new InMemoryProcessStore() {
+	final InMemoryProcessStore store = new InMemoryProcessStore() {
 
 		private void reach() {
 			if (TestCluster.this.storeAway) {
@@ -286,6 +291,13 @@ final class TestCluster {
 			check(requests.stream().map(TakeRequest::id));
 			requests.forEach((request) -> TestCluster.this.beforeTake.accept(request.id()));
 			return super.take(hub, requests);
+		}
+
+		@Override
+		public synchronized Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
+			reach();
+			TestCluster.this.confirmed.add(List.copyOf(ids));
+			return super.runningEpochs(hub, ids);
 		}
 
 		@Override

@@ -7,6 +7,7 @@ package io.processhub.simulation;
 
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +107,11 @@ class SimulatedStore extends InMemoryProcessStore {
 	@Override
 	public List<Boolean> save(String hub, List<StateSave> saves) {
 		return maybe(() -> super.save(hub, saves));
+	}
+
+	@Override
+	public Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
+		return maybe(() -> super.runningEpochs(hub, ids));
 	}
 
 	@Override

@@ -21,6 +21,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.RestartPolicy;
 import io.processhub.StopReason;
 import io.processhub.annotation.Durability;
+import io.processhub.annotation.ErrorPolicy;
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.HubRunnable;
@@ -95,6 +96,92 @@ class SavedAnswerTests {
 		finish(0);
 		assertThat(List.of(change.answer, read.answer)).allMatch(CompletableFuture::isDone);
 		assertThat(this.fixture.saves).hasSize(1);
+	}
+
+	@Test
+	void replyWithoutAChangeWaitsForAConfirmation() {
+		startWithSavedState();
+		TestEnvelope read = call("get");
+		assertThat(read.answer).isNotDone();
+		confirm(0);
+		assertThat(read.answer).isCompletedWithValue("a");
+		assertThat(this.fixture.saves).hasSize(1);
+	}
+
+	@Test
+	void readOnlyMethodRepliesFromMemory() {
+		startWithSavedState();
+		assertThat(call("?").answer).isCompletedWithValue("a");
+		assertThat(this.fixture.confirmations).isEmpty();
+	}
+
+	@Test
+	void messageWithoutOutputNeedsNoConfirmation() {
+		startWithSavedState();
+		this.fixture.send("p", "get");
+		this.fixture.run();
+		assertThat(this.fixture.confirmations).isEmpty();
+	}
+
+	@Test
+	void readsThatArriveDuringAConfirmationShareTheNextOne() {
+		startWithSavedState();
+		call("get");
+		List<TestEnvelope> later = List.of(call("get", 1), call("get", 2), call("get", 3));
+		confirm(0);
+		assertThat(later).noneMatch((read) -> read.answer.isDone());
+		confirm(1);
+		assertThat(later).allMatch((read) -> read.answer.isDone());
+		assertThat(this.fixture.saves).hasSize(1);
+	}
+
+	@Test
+	void changesThatCancelEachOtherOutDuringAConfirmationAreSaved() {
+		startWithSavedState();
+		call("get");
+		call("b", 1);
+		call("undo", 2);
+		confirm(0);
+		assertThat(state(save(1))).isEqualTo("a");
+		assertThat(Checkpoint.of(save(1).state()).calls()).isNotNull();
+	}
+
+	@Test
+	void exceptionThatCrashesTheInstanceWaitsForAConfirmation() {
+		startWithSavedState();
+		TestEnvelope call = call("crash");
+		assertThat(call.answer).isNotDone();
+		confirm(0);
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(call.answer::join)
+			.withMessageContaining("Told to crash");
+		this.fixture.advance(Duration.ofSeconds(1));
+		assertThat(call("?").answer).isCompletedWithValue("a");
+	}
+
+	@Test
+	void recalledReplyWaitsForAConfirmation() {
+		startWithSavedState();
+		call("b", 7);
+		finish(1);
+		TestEnvelope again = TestEnvelope.call("b");
+		again.id = 7;
+		again.repeat();
+		this.fixture.supervisor.deliver("p", 0, again, false);
+		this.fixture.run();
+		assertThat(again.answer).isNotDone();
+		confirm(0);
+		assertThat(again.answer).isCompletedWithValue("b");
+	}
+
+	@Test
+	void unconfirmedCallsOfAReplacedInstanceAreSentAgain() {
+		startWithSavedState();
+		List<TestEnvelope> calls = List.of(call("get", 7), call("crash", 8));
+		this.fixture.run(this.fixture.supervisor.stop(Map.of("p", 1L), StopReason.FENCED));
+		confirm(0);
+		confirm(1);
+		assertThat(this.fixture.displaced).containsExactlyElementsOf(calls);
+		assertThat(calls).noneMatch((call) -> call.answer.isDone());
 	}
 
 	@Test
@@ -187,7 +274,7 @@ class SavedAnswerTests {
 	@Test
 	void processCanSaveItsStateByItself() {
 		start();
-		TestEnvelope call = call("save");
+		TestEnvelope call = call("save", 7);
 		assertThat(call.answer).isNotDone();
 		assertThat(state(save(0))).isEqualTo("save");
 		finish(0);
@@ -245,6 +332,18 @@ class SavedAnswerTests {
 		this.fixture.run();
 	}
 
+	private void confirm(int number) {
+		this.fixture.confirmations.get(number).complete(null);
+		this.fixture.run();
+	}
+
+	private void startWithSavedState() {
+		this.fixture.confirmsManually = true;
+		start(this.fixture, null, ErrorPolicy.RESTART);
+		call("a");
+		finish(0);
+	}
+
 	private @Nullable Object state(Save save) {
 		return this.fixture.codec.decode(Checkpoint.of(save.state()).state());
 	}
@@ -254,10 +353,16 @@ class SavedAnswerTests {
 	}
 
 	private static void start(SupervisorFixture fixture, byte @Nullable [] state) {
+		start(fixture, state, ErrorPolicy.REPLY);
+	}
+
+	private static void start(SupervisorFixture fixture, byte @Nullable [] state, ErrorPolicy policy) {
+		fixture.codec.deterministic = true;
 		MessageHandler writer = new MessageHandler(
 				(instance, message, context) -> ((Text) instance).append(message, context));
 		MessageHandler reader = new MessageHandler((instance, message, context) -> ((Text) instance).text, true);
 		ProcessType type = fixture.type(Text::new, (id, message) -> (message.equals("?") ? reader : writer))
+			.continuing(policy)
 			.durable(Durability.CLUSTER);
 		fixture.run(fixture.supervisor.start(
 				List.of(new Activation(new StoredSpec("p", "type", null, RestartPolicy.PERMANENT, 1000, null, Map.of()),
@@ -277,6 +382,13 @@ class SavedAnswerTests {
 		Object append(Object message, ProcessContext context) {
 			if ("crash".equals(message)) {
 				throw new IllegalStateException("Told to crash");
+			}
+			if ("get".equals(message)) {
+				return this.text;
+			}
+			if ("undo".equals(message)) {
+				this.text = this.text.substring(0, this.text.length() - 1);
+				return message;
 			}
 			this.broken = "thread".equals(message);
 			this.text += message;

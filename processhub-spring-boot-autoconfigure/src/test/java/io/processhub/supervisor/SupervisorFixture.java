@@ -71,6 +71,16 @@ final class SupervisorFixture {
 	final List<Save> saves = new ArrayList<>();
 
 	/**
+	 * The requests to confirm an ownership.
+	 */
+	final List<CompletableFuture<Void>> confirmations = new ArrayList<>();
+
+	/**
+	 * Whether a confirmation waits until the test completes it.
+	 */
+	boolean confirmsManually;
+
+	/**
 	 * Thrown once, when a state is to be saved.
 	 */
 	@Nullable Error saveFailure;
@@ -150,6 +160,15 @@ final class SupervisorFixture {
 						Save save = new Save(id, assignment, state.toBytes(), new CompletableFuture<>());
 						SupervisorFixture.this.saves.add(save);
 						return save.done();
+					}
+
+					@Override
+					public CompletionStage<Void> confirm(String id, ProcessType type,
+							Supplier<@Nullable Assignment> assignment) {
+						CompletableFuture<Void> confirmed = SupervisorFixture.this.confirmsManually
+								? new CompletableFuture<>() : CompletableFuture.completedFuture(null);
+						SupervisorFixture.this.confirmations.add(confirmed);
+						return confirmed;
 					}
 
 					@Override

@@ -25,6 +25,11 @@ final class TestCodec implements PayloadCodec {
 	 */
 	int padding;
 
+	/**
+	 * Whether equal values get equal bytes, as with a real codec.
+	 */
+	boolean deterministic;
+
 	private final List<@Nullable Object> values = new CopyOnWriteArrayList<>();
 
 	@Override
@@ -34,7 +39,9 @@ final class TestCodec implements PayloadCodec {
 		}
 		synchronized (this.values) {
 			this.values.add(value);
-			return ByteBuffer.allocate(4 + this.padding).putInt(this.values.size() - 1).array();
+			return ByteBuffer.allocate(4 + this.padding)
+				.putInt(this.deterministic ? this.values.indexOf(value) : this.values.size() - 1)
+				.array();
 		}
 	}
 

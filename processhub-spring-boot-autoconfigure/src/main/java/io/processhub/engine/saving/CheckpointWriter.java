@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -110,9 +111,37 @@ public final class CheckpointWriter {
 		return write(id, assignment, state, true);
 	}
 
+	/**
+	 * Confirm that the directory still assigns a process to an instance. The check is a
+	 * change that leaves the checkpoint alone, because only a change reaches the backups.
+	 * @param id the process id
+	 * @param assignment returns the current assignment of the instance, or {@code null}
+	 * once it has ended
+	 * @return completes when the directory and its backups have accepted the assignment;
+	 * never if the instance is gone before
+	 */
+	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
+		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, false);
+	}
+
+	/**
+	 * Confirm an assignment, unless it continues under another epoch.
+	 * @see #saveUnrenewed
+	 */
+	CompletionStage<Void> confirmUnrenewed(String id, Supplier<@Nullable Assignment> assignment) {
+		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, true);
+	}
+
 	private CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state,
 			boolean unrenewed) {
-		Write write = new Write(id, assignment, 0, this.context.now(), state, unrenewed, new CompletableFuture<>());
+		long number = this.context.now();
+		return write(id, assignment, (epoch) -> new SlotOperation.Checkpoint(id, epoch, number, state),
+				(state != null) ? state.length : 0, unrenewed);
+	}
+
+	private CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment,
+			LongFunction<SlotOperation> operation, int size, boolean unrenewed) {
+		Write write = new Write(id, assignment, 0, operation, size, unrenewed, new CompletableFuture<>());
 		add(write);
 		return write.done();
 	}
@@ -157,8 +186,7 @@ public final class CheckpointWriter {
 			Assignment assignment = write.assignment().get();
 			if (assignment != null) {
 				current.add(write);
-				operations.add(new SlotOperation.Checkpoint(write.id(),
-						(write.epoch() != 0) ? write.epoch() : assignment.epoch(), write.number(), write.state()));
+				operations.add(write.operation().apply((write.epoch() != 0) ? write.epoch() : assignment.epoch()));
 			}
 		}
 		if (operations.isEmpty()) {
@@ -221,26 +249,22 @@ public final class CheckpointWriter {
 	}
 
 	/**
-	 * A state on its way.
+	 * A state or a confirmation in flight.
 	 *
 	 * @param id the process id
 	 * @param assignment returns what the instance runs under, or {@code null} once it has
 	 * ended
 	 * @param epoch the epoch that the directory knows, or 0
-	 * @param number grows from one state to the next
-	 * @param state the state, or {@code null} if it has none
+	 * @param operation creates the operation for an expected epoch
+	 * @param size the size of the state in bytes
 	 * @param unrenewed whether to give up if the assignment goes on under another epoch
 	 * @param done completes when it is safe
 	 */
-	private record Write(String id, Supplier<@Nullable Assignment> assignment, long epoch, long number,
-			byte @Nullable [] state, boolean unrenewed, CompletableFuture<Void> done) {
+	private record Write(String id, Supplier<@Nullable Assignment> assignment, long epoch,
+			LongFunction<SlotOperation> operation, int size, boolean unrenewed, CompletableFuture<Void> done) {
 
 		Write under(long epoch) {
-			return new Write(this.id, this.assignment, epoch, this.number, this.state, this.unrenewed, this.done);
-		}
-
-		int size() {
-			return (this.state != null) ? this.state.length : 0;
+			return new Write(this.id, this.assignment, epoch, this.operation, this.size, this.unrenewed, this.done);
 		}
 
 	}

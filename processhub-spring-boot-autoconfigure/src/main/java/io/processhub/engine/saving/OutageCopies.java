@@ -10,8 +10,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.saving.RowConfirmer.Confirmation;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
@@ -63,6 +66,8 @@ public final class OutageCopies {
 
 	private final StoreWriter writer;
 
+	private final RowConfirmer rows;
+
 	private final CheckpointWriter checkpoints;
 
 	private final boolean enabled;
@@ -79,16 +84,22 @@ public final class OutageCopies {
 	 */
 	private final Map<String, Assignment> renewed = new HashMap<>();
 
+	/**
+	 * The confirmations that so far wait for the store alone.
+	 */
+	private final Set<Confirmation> unconfirmed = new LinkedHashSet<>();
+
 	private boolean looking;
 
 	public OutageCopies(HubContext context, Registry registry, Nodes nodes, StoreAccess store, StoredProcesses stored,
-			StoreWriter writer, CheckpointWriter checkpoints, boolean enabled) {
+			StoreWriter writer, RowConfirmer rows, CheckpointWriter checkpoints, boolean enabled) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
 		this.store = store;
 		this.stored = stored;
 		this.writer = writer;
+		this.rows = rows;
 		this.checkpoints = checkpoints;
 		this.enabled = enabled;
 	}
@@ -125,6 +136,50 @@ public final class OutageCopies {
 		}
 		look();
 		return save.done();
+	}
+
+	/**
+	 * Confirm that an instance still owns its process: against its row or, while the
+	 * store is unavailable, against the directory, under the same condition as a copy.
+	 * @param assignment returns the assignment that the process was taken under, or
+	 * {@code null} once the instance has ended
+	 */
+	CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
+		Confirmation confirmation = new Confirmation(id, assignment, new CompletableFuture<>());
+		if (!this.enabled) {
+			this.rows.confirm(confirmation);
+			return confirmation.done();
+		}
+		synchronized (this) {
+			this.unconfirmed.add(confirmation);
+		}
+		Assignment renewal = renewal(id, assignment);
+		confirmation.done().whenComplete((done, refusal) -> {
+			synchronized (this) {
+				boolean byRow = this.unconfirmed.remove(confirmation) && refusal == null;
+				if (byRow && renewal != null) {
+					this.renewed.put(id, renewal);
+				}
+			}
+		});
+		this.rows.confirm(confirmation);
+		if (isAway()) {
+			confirmInDirectory();
+		}
+		look();
+		return confirmation.done();
+	}
+
+	private void confirmInDirectory() {
+		List<Confirmation> waiting;
+		synchronized (this) {
+			waiting = List.copyOf(this.unconfirmed);
+			this.unconfirmed.clear();
+		}
+		for (Confirmation each : waiting) {
+			this.checkpoints.confirmUnrenewed(each.id(), () -> unrenewed(each.id(), each.assignment()))
+				.thenRun(() -> each.done().complete(null));
+		}
 	}
 
 	/**
@@ -195,7 +250,7 @@ public final class OutageCopies {
 	 */
 	private void look() {
 		synchronized (this) {
-			if (this.looking || this.pending.isEmpty()) {
+			if (this.looking || (this.pending.isEmpty() && this.unconfirmed.isEmpty())) {
 				return;
 			}
 			this.looking = true;
@@ -206,10 +261,12 @@ public final class OutageCopies {
 				this.looking = false;
 				this.pending.values().removeIf((process) -> process.hasEnded() && !isAssignedHere(process));
 				this.renewed.keySet().removeIf((id) -> this.registry.on(this.context.node().id(), id) == null);
+				this.unconfirmed.removeIf((each) -> each.assignment().get() == null);
 				waiting = new ArrayList<>(this.pending.values());
 			}
 			if (isAway()) {
 				waiting.forEach(this::copy);
+				confirmInDirectory();
 			}
 			look();
 		});
@@ -238,7 +295,8 @@ public final class OutageCopies {
 			epoch = process.epoch;
 		}
 		this.checkpoints
-			.saveUnrenewed(process.id, () -> unrenewed(process), OutageCopy.of(save.state(), epoch, save.revision()))
+			.saveUnrenewed(process.id, () -> unrenewed(process.id, process.assignment),
+					OutageCopy.of(save.state(), epoch, save.revision()))
 			.thenRun(() -> answer(process, save));
 	}
 
@@ -246,9 +304,9 @@ public final class OutageCopies {
 	 * Return what copies may be written under: nobody else can have taken the process
 	 * before the directory accepts them.
 	 */
-	private synchronized @Nullable Assignment unrenewed(Pending process) {
-		Assignment taken = process.assignment.get();
-		Assignment known = this.renewed.get(process.id);
+	private synchronized @Nullable Assignment unrenewed(String id, Supplier<@Nullable Assignment> assignment) {
+		Assignment taken = assignment.get();
+		Assignment known = this.renewed.get(id);
 		return (taken != null && known != null && known.token() == taken.token() && known.epoch() > taken.epoch())
 				? known : taken;
 	}
@@ -257,9 +315,9 @@ public final class OutageCopies {
 	 * Return what the instance of a process runs under now, if not what it was taken
 	 * under.
 	 */
-	private @Nullable Assignment renewal(Pending process) {
-		Assignment taken = process.assignment.get();
-		ProcessRecord record = this.registry.on(this.context.node().id(), process.id);
+	private @Nullable Assignment renewal(String id, Supplier<@Nullable Assignment> assignment) {
+		Assignment taken = assignment.get();
+		ProcessRecord record = this.registry.on(this.context.node().id(), id);
 		return (taken != null && record != null && record.token() == taken.token() && record.epoch() != taken.epoch())
 				? new Assignment(record.epoch(), record.token(), record.number()) : null;
 	}
@@ -272,7 +330,7 @@ public final class OutageCopies {
 		synchronized (this) {
 			save = process.newest;
 		}
-		Assignment renewal = renewal(process);
+		Assignment renewal = renewal(process.id, process.assignment);
 		this.writer.save(process.id, process.assignment, save.state(), save.revision())
 			.whenComplete((done, refusal) -> {
 				if (refusal != null) {

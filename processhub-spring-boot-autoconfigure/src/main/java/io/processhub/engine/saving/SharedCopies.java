@@ -101,6 +101,23 @@ public final class SharedCopies {
 	}
 
 	/**
+	 * Confirm that an instance still owns a stored process. A successor on a node that
+	 * does not store the process leaves the row alone, so the directory is asked as well
+	 * while there are such nodes.
+	 * @param id the process id
+	 * @param type its type
+	 * @param assignment returns the assignment that the process was taken under, or
+	 * {@code null} once the instance has ended
+	 * @return completes when the ownership is confirmed; never if the instance is gone
+	 * before
+	 */
+	public CompletionStage<Void> confirm(String id, ProcessType type, Supplier<@Nullable Assignment> assignment) {
+		CompletionStage<Void> confirmed = this.outages.confirm(id, assignment);
+		return (areNeeded(this.nodes.cluster(), type) && this.checkpoints.isReady())
+				? confirmed.thenCompose((done) -> this.checkpoints.confirm(id, assignment)) : confirmed;
+	}
+
+	/**
 	 * Return the state that an instance hands over to the next one.
 	 * @param id the process id
 	 * @param state the state that it has left, or {@code null}

@@ -155,6 +155,17 @@ public final class JdbcProcessStore implements ProcessStore {
 	}
 
 	@Override
+	public Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
+		Map<String, Long> epochs = new HashMap<>();
+		this.transaction.read(() -> this.states.read(this.jdbc, hub, ids, false)).forEach((id, row) -> {
+			if (row.phase() == RUNS) {
+				epochs.put(id, row.epoch());
+			}
+		});
+		return epochs;
+	}
+
+	@Override
 	public @Nullable StoreTransaction transaction() {
 		return OpenTransaction.on(this.ofTransactions, this.states, this.messageRows);
 	}
