@@ -24,8 +24,9 @@ public enum ProcessState {
 	FAILED,
 
 	/**
-	 * It does not run, because it may only run on a node that is absent; it runs again
-	 * when that node is back.
+	 * The process does not run, because it may only run on a node that is absent, or
+	 * because its newest state is on nodes that cannot be reached. It runs again when
+	 * those nodes are back.
 	 */
 	WAITING
 

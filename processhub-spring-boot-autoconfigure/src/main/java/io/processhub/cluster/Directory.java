@@ -14,9 +14,10 @@ import io.processhub.directory.SlotReply;
 
 /**
  * The port to the directory of a hub: the backed-up, slotted record of what should run
- * where. Each command is one atomic step on its slot; a command that changed something is
- * acknowledged once the backup has it. A change whose witness is not a member where it
- * arrives is rejected. Thread-safe; never blocks. Stages complete on any thread.
+ * where. Each command is one atomic step on its slot; a change is acknowledged once the
+ * backups have it, or have failed to reply in time. A change whose witness is not a
+ * member where it arrives is rejected. Thread-safe; never blocks. Stages complete on any
+ * thread.
  *
  * @since 0.1.0
  */
@@ -30,6 +31,16 @@ public interface Directory {
 	 * have been changed
 	 */
 	CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands);
+
+	/**
+	 * Carry out changes as {@link #execute} does, but fail unless every backup that the
+	 * cluster can provide is known to have them.
+	 * @param commands the commands by slot
+	 * @return the replies by slot; after a failure, the slots may have been changed
+	 */
+	default CompletionStage<Map<Integer, SlotReply>> executeBackedUp(Map<Integer, SlotCommand> commands) {
+		return execute(commands);
+	}
 
 	/**
 	 * Return whether every slot has all its copies now, so that it survives the end of
@@ -54,6 +65,14 @@ public interface Directory {
 	 */
 	default boolean isOwned(int slot) {
 		return true;
+	}
+
+	/**
+	 * Return how many backups each slot is configured to have.
+	 * @return the number of backups
+	 */
+	default int backupCount() {
+		return 1;
 	}
 
 	/**

@@ -62,6 +62,17 @@ final class Checkpoints {
 		}
 	}
 
+	/**
+	 * Take the copy that an instance has written on another side of the cluster, unless
+	 * the same instance has written a later one on this side.
+	 */
+	void takeIfLater(String id, long epoch, Checkpoints other) {
+		Checkpoint theirs = other.checkpoints.get(id);
+		if (theirs != null && theirs.epoch == epoch) {
+			keep(id, epoch, theirs.number, theirs.state);
+		}
+	}
+
 	void writeTo(WireWriter writer) {
 		writer.writeAll(this.checkpoints.entrySet(), (to, checkpoint) -> {
 			to.writeString(checkpoint.getKey()).writeLong(checkpoint.getValue().epoch);

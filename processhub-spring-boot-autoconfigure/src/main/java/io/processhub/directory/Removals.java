@@ -44,7 +44,11 @@ final class Removals {
 	 * @return whether it is known to be removed
 	 */
 	boolean contains(ProcessRecord record) {
-		return this.removed.contains(Slots.digest(record.process(), record.incarnation()));
+		return contains(record.process(), record.incarnation());
+	}
+
+	boolean contains(String id, long incarnation) {
+		return this.removed.contains(Slots.digest(id, incarnation));
 	}
 
 	/**

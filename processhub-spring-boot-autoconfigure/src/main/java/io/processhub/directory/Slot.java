@@ -82,6 +82,12 @@ public final class Slot {
 		if (command instanceof SlotCommand.Read read) {
 			return reply(List.of(), read(read.ids()));
 		}
+		if (command instanceof SlotCommand.ReadRemoved query) {
+			return reply(query.incarnations()
+				.stream()
+				.map((each) -> new Outcome(this.removals.contains(query.id(), each), 0, 0, null, null))
+				.toList(), List.of());
+		}
 		if (command instanceof SlotCommand.ReadOrphans orphans) {
 			return reply(List.of(), orphans(orphans.nodes()));
 		}
@@ -437,6 +443,9 @@ public final class Slot {
 				merge(theirs, ours);
 				if (ours == null) {
 					this.checkpoints.take(theirs.id(), other.checkpoints);
+				}
+				else if (ours.epoch() == theirs.epoch() && ours.token() == theirs.token()) {
+					this.checkpoints.takeIfLater(theirs.id(), ours.epoch(), other.checkpoints);
 				}
 			}
 		}

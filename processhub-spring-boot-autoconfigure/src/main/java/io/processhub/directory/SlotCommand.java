@@ -170,6 +170,25 @@ public sealed interface SlotCommand {
 	}
 
 	/**
+	 * Ask which incarnations of a process were removed. The reply has one outcome for
+	 * each, which is done if it was removed. Requires version 5 of the protocol.
+	 *
+	 * @param id the process id
+	 * @param incarnations the incarnations
+	 */
+	record ReadRemoved(String id, List<Long> incarnations) implements SlotCommand {
+
+		@Override
+		public byte[] toBytes() {
+			return new WireWriter(64).writeByte(6)
+				.writeString(this.id)
+				.writeAll(this.incarnations, WireWriter::writeLong)
+				.toByteArray();
+		}
+
+	}
+
+	/**
 	 * Read a command.
 	 * @param bytes its serialized form
 	 * @return the command
@@ -186,6 +205,7 @@ public sealed interface SlotCommand {
 			case 4 -> new ReadOrphans(Set.copyOf(reader.readAll(WireReader::readString)));
 			case 5 -> new Rejoin(WireFields.readRevision(reader), reader.readString(),
 					reader.readAll(ProcessRecord::readFrom), readRemoved(reader));
+			case 6 -> new ReadRemoved(WireFields.readProcess(reader), reader.readAll(WireReader::readLong));
 			default -> throw new WireException("Unknown slot command " + kind);
 		};
 	}

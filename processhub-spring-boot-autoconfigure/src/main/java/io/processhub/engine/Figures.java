@@ -8,8 +8,6 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.Arrays;
 
-import io.processhub.ProcessState;
-import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.view.Cluster;
 import io.processhub.hook.HookKey;
 import io.processhub.observation.HubFigures;
@@ -67,17 +65,12 @@ record Figures(HubParts hub) implements HubFigures {
 		String local = this.hub.context.node().id();
 		this.hub.registry.forEachInstance((record) -> {
 			if (record.number() == 0) {
-				census.process(state(cluster, record));
+				census.process(this.hub.lookup.state(cluster, record));
 			}
 			if (record.node().equals(local)) {
 				census.instance(record.spec().type(), this.hub.replicas.role(record), record.state());
 			}
 		});
-	}
-
-	private static ProcessState state(Cluster cluster, ProcessRecord record) {
-		boolean waiting = record.state() == ProcessState.RUNNING && cluster.isWaiting(record);
-		return waiting ? ProcessState.WAITING : record.state();
 	}
 
 }

@@ -49,6 +49,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.events.clusterChanged(after);
 		this.hub.recovery.clusterChanged(after);
 		this.hub.quorum.clusterChanged(before, after);
+		this.hub.replicated.clusterChanged(before, after);
 		this.hub.router.membersChanged(this.hub.ports.membership().members());
 		this.hub.reconciler.clusterChanged(before, after);
 		this.hub.nodeCommands.clusterChanged(before, after);
@@ -73,6 +74,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.events.registryChanged(before, change);
 		this.hub.history.registryChanged(before, change.record());
 		this.hub.sharedCopies.registryChanged(before, change);
+		this.hub.replicated.registryChanged(change);
 	}
 
 	@Override
@@ -111,14 +113,27 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 			Checkpoint state) {
 		long began = this.hub.context.now();
 		CompletionStage<Void> saved = (type.form() != null) ? this.hub.sharedCopies.save(id, type, assignment, state)
-				: this.hub.checkpoints.save(id, assignment, state.toBytes());
+				: saveInCluster(id, type, assignment, state.toBytes());
 		saved.thenRun(() -> this.hub.ports.monitor().saved(Duration.ofNanos(this.hub.context.now() - began)));
 		return saved;
 	}
 
+	private CompletionStage<Void> saveInCluster(String id, ProcessType type, Supplier<@Nullable Assignment> assignment,
+			byte @Nullable [] state) {
+		if (!this.hub.replicated.isReplicated(type.name())) {
+			return this.hub.checkpoints.save(id, assignment, state);
+		}
+		// A node that does not replicate the type may join, and reads only the directory
+		return this.hub.replicated.save(id, assignment, state)
+			.thenCombine(this.hub.checkpoints.saveSecondary(id, assignment, state), (first, second) -> null);
+	}
+
 	@Override
 	public CompletionStage<Void> confirm(String id, ProcessType type, Supplier<@Nullable Assignment> assignment) {
-		return (type.form() != null) ? this.hub.sharedCopies.confirm(id, type, assignment)
+		if (type.form() != null) {
+			return this.hub.sharedCopies.confirm(id, type, assignment);
+		}
+		return this.hub.replicated.hasLease(id) ? this.hub.replicated.confirm(id, assignment)
 				: this.hub.checkpoints.confirm(id, assignment);
 	}
 

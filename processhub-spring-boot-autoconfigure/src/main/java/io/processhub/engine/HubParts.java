@@ -84,6 +84,8 @@ import io.processhub.engine.reconcile.Sweep;
 import io.processhub.engine.reconcile.Takeover;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.replication.ReplicatedStates;
+import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.routing.CallContext;
 import io.processhub.engine.routing.CallTable;
 import io.processhub.engine.routing.Courier;
@@ -223,6 +225,8 @@ final class HubParts {
 
 	final CheckpointWriter checkpoints;
 
+	final ReplicatedStates replicated;
+
 	final StoreAccess store;
 
 	final SavedStates savedStates;
@@ -282,17 +286,21 @@ final class HubParts {
 				placement.labels());
 		this.nodes = new Nodes(this.context, traits, ports.membership(),
 				Agreement.of(strategies.distribution(), strategies.redundancy(), ports.directory())
-					.with(types.values()),
+					.with(types.values(), strategies.partitionTolerance().demandsQuorum()),
 				strategies.distribution(), strategies.redundancy(), strategies.partitionTolerance(), this.requests,
 				listener);
 		Observer observer = new Observer(this.context, this.registry, ports.observations());
+		Fence fence = new Fence(this.supervisor, this.trigger, ports.monitor());
+		this.replicated = new ReplicatedStates(this.context, this.registry, this.directory, this.nodes, this.requests,
+				this.busy, fence, ports.directory().backupCount());
+		UnreachableStates unreachable = this.replicated.unreachable();
 		this.unopened = new UnopenedStates(this.context, this.registry);
 		Pins pins = new Pins(this.context, this.registry);
 		this.replicas = new Replicas(this.context, this.registry, this.nodes, this.supervisor, this.unopened,
 				strategies.distribution(), strategies.redundancy(), pins);
 		this.waitProbes = new WaitProbes(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 		this.calls = new CallContext(settings.hubId(), ports.continuations(), this.supervisor, this.waitProbes);
-		this.lookup = new ProcessLookup(payloads, types, this.registry, this.nodes, this.replicas,
+		this.lookup = new ProcessLookup(payloads, types, this.registry, this.nodes, this.replicas, unreachable,
 				settings.supervisor().shutdownTimeout());
 		this.history = new History(this.context, this.nodes);
 		this.membershipLog = new MembershipLog(this.context, this.nodes, this::isRedistributing);
@@ -303,7 +311,7 @@ final class HubParts {
 				this.history::begunWithoutState);
 		this.loads = new Loads(this.context, this.registry, this.nodes, this.supervisor, this.replicas, this.requests,
 				clearance, ports.load(), strategies.distribution());
-		DeliveryErrors errors = new DeliveryErrors(this.context, this.registry, this.nodes, this.unopened);
+		DeliveryErrors errors = new DeliveryErrors(this.context, this.registry, this.nodes, this.unopened, unreachable);
 		this.callTable = new CallTable(this.context, payloads, ports.monitor(), errors);
 		HubEngineStore store = ports.store();
 		this.store = (store != null) ? new StoreAccess(this.context, store.store(), store.executor())
@@ -326,7 +334,7 @@ final class HubParts {
 				new StreamCalls(this.context, this.sender, this.synchronizer, this.sleeping, ports.continuations()),
 				ports.continuations());
 		this.savedStates = new SavedStates(this.context, this.registry, this.nodes, this.supervisor, this.requests);
-		Fence fence = new Fence(this.supervisor, this.trigger, ports.monitor());
+
 		HubEngineDurability durability = settings.durability();
 		StoreWriter storeWriter = new StoreWriter(this.context, this.supervisor, this.store, fence, ports.monitor(),
 				durability.writers(), durability.batchSize());
@@ -336,7 +344,7 @@ final class HubParts {
 				storeWriter, new RowConfirmer(this.context, this.store, fence, durability.writers()), this.checkpoints,
 				durability.copiedInOutages());
 		this.sharedCopies = new SharedCopies(this.context, this.registry, this.nodes, this.supervisor, types,
-				this.stored, this.outageCopies, this.checkpoints, states);
+				this.stored, this.outageCopies, this.checkpoints, states, this.replicated::leave);
 		this.stopper = new Stopper(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.supervisor, this.requests, errors, this.stored, this.sleeping);
 		this.reports = new DirectoryReports(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
@@ -348,7 +356,7 @@ final class HubParts {
 				this.synchronizer, this.nodes, this.trigger, this.unopened, orders, removal);
 		Activator activator = new Activator(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, this.replicas, this.events, this.trigger, redirector, this.reports,
-				this.stored);
+				this.stored, this.replicated);
 		this.successors = new Successors(this.context, this.synchronizer, this.nodes, this.trigger, orders, activator);
 		ProcessReturner returner = new ProcessReturner(this.directory, this.synchronizer);
 		this.incoming = new IncomingProcesses(this.context, this.registry, this.directory, this.nodes, this.busy,
@@ -382,7 +390,7 @@ final class HubParts {
 		this.adoption = new Adoption(this.context, this.registry, this.nodes, this.replicas, this.requests, clearance,
 				takeover);
 		this.instances = new InstanceReview(this.context, this.registry, this.directory, this.synchronizer, this.busy,
-				this.supervisor, clearance, this.trigger, this.unopened, activator);
+				this.supervisor, clearance, this.trigger, this.unopened, unreachable, activator);
 		this.sweep = new Sweep(this.context, this.directory, this.synchronizer, this.loads, clearance, this.trigger,
 				this.unopened, new Gathering(this.context, durability.startWithNodes(), durability.startPatience()),
 				this.lost, this.adoption, this.instances, this::reviewStates);
@@ -393,7 +401,7 @@ final class HubParts {
 		this.sets = new DeclaredSets(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
 				clearance, this.commands, this.stopper, specs, this.replacer);
 		this.idle = new IdleProcesses(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
-				this.stored, this.outageCopies, rollback, removal, clearance, this.sleeping);
+				this.stored, this.outageCopies, rollback, removal, clearance, this.sleeping, this.replicated);
 		this.due = new DueProcesses(this.context, this.nodes, clearance, this.commands, this.sleeping);
 		this.reset = new ProcessReset(this.context, this.synchronizer, clearance, this.commands);
 		this.moves = new ManualMoves(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
@@ -401,7 +409,7 @@ final class HubParts {
 		this.nodeCommands = new NodeCommands(this.context, this.nodes, this.requests, this.reports, this.mover,
 				this.busy, this.reconciler, this.trigger, settings.migrationBaseTimeout());
 		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, clearance,
-				ports.workers());
+				this.replicated, ports.workers());
 		Rejoin rejoin = new Rejoin(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, ports.membership());
 		this.recovery = new Recovery(this.context, this.registry, this.synchronizer, rejoin, this.nodes,

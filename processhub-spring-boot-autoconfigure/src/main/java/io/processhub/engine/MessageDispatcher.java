@@ -194,6 +194,10 @@ final class MessageDispatcher implements MessageReceiver {
 					this.hub.durable.reader().read(frame.body().readAll(WireReader::readString));
 				}
 			}
+			case REGISTER_COMMANDS -> this.hub.requests.answer(member, frame.correlation(),
+					this.hub.replicated.executeCommands(frame.body()));
+			case REGISTER_SYNC -> this.hub.requests.answer(member, frame.correlation(),
+					this.hub.replicated.serveHolderSets(frame.body()));
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
 		}

@@ -20,6 +20,7 @@ import io.processhub.HubNotRunningException;
 import io.processhub.StopReason;
 import io.processhub.cluster.Registration;
 import io.processhub.engine.events.HookEvents;
+import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
@@ -141,6 +142,7 @@ final class NodeSession {
 				every(this.hub.strategies.synchronization().syncInterval(), this.hub.synchronizer::tellDigests);
 				every(this.hub.settings.purgeInterval(), this.hub.registry::purge);
 				every(FORGET_INTERVAL, this::forgetRemoved);
+				every(ReplicatedStates.CLEAN_INTERVAL, this.hub.replicated::clean);
 				Duration pushInterval = this.hub.loads.interval();
 				if (pushInterval != null) {
 					every(pushInterval, this.hub.loads::tell);
@@ -285,7 +287,8 @@ final class NodeSession {
 			})
 			.thenCompose((stopped) -> flushMessages())
 			.thenCompose((stored) -> flush(SAFETY_PATIENCE))
-			.thenCompose((flushed) -> this.hub.nodes.become(Status.DOWN))
+			.thenCompose((flushed) -> this.hub.replicated.handOff(this.hub.context.now() + SAFETY_PATIENCE.toNanos()))
+			.thenCompose((handedOff) -> this.hub.nodes.become(Status.DOWN))
 			.<Void>thenApply((told) -> null)
 			.whenComplete((left, failure) -> {
 				close();
@@ -352,6 +355,7 @@ final class NodeSession {
 		if (this.hub.durable != null) {
 			this.hub.durable.close();
 		}
+		this.hub.replicated.close();
 		this.hub.inlets.close();
 		this.hub.router.close(new HubNotRunningException(this.hub.context.hubId(), null,
 				"Hub '%s' has stopped on this node".formatted(this.hub.context.hubId())));

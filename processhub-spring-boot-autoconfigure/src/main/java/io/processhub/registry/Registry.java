@@ -466,9 +466,19 @@ public final class Registry {
 	 * @return whether it was
 	 */
 	public boolean isBuried(ProcessRecord record) {
-		SlotReplica slot = this.slots[Slots.of(record.id())];
+		return isBuried(record.process(), record.incarnation());
+	}
+
+	/**
+	 * Return whether an incarnation of a process was removed recently.
+	 * @param id the process id
+	 * @param incarnation the incarnation
+	 * @return whether it was
+	 */
+	public boolean isBuried(String id, long incarnation) {
+		SlotReplica slot = this.slots[Slots.of(id)];
 		synchronized (slot) {
-			return slot.isBuried(record.process(), record.incarnation());
+			return slot.isBuried(id, incarnation);
 		}
 	}
 

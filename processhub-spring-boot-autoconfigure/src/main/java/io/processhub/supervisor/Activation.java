@@ -22,12 +22,12 @@ import io.processhub.process.ProcessStart;
  * is none
  * @param replica which instance of the process it is
  * @param restarts how often the process was restarted before, on whichever node
- * @param taken whether the process was taken from its store for this, if it has one
+ * @param source where the state comes from
  * @param cause why the instance starts
  * @since 0.1.0
  */
 public record Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
-		Replica replica, int restarts, boolean taken, ProcessStart cause) {
+		Replica replica, int restarts, StateSource source, ProcessStart cause) {
 
 	/**
 	 * Create the order to run an instance of a new process that was not taken from a
@@ -42,7 +42,7 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	 */
 	public Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
 			Replica replica, int restarts) {
-		this(spec, type, epoch, token, handover, replica, restarts, false, ProcessStart.CREATED);
+		this(spec, type, epoch, token, handover, replica, restarts, StateSource.HANDOVER, ProcessStart.CREATED);
 	}
 
 	/**
@@ -50,17 +50,38 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	 * store is known only when it was taken.
 	 */
 	boolean mayBegin() {
-		return this.taken || this.type.form() == null;
+		return this.source == StateSource.TAKEN || (this.source == StateSource.HANDOVER && this.type.form() == null);
 	}
 
 	/**
-	 * Return a copy with the state from the store of the process.
+	 * Return a copy with the state from the store or the register of the process.
 	 * @param handover the serialized state, or {@code null} if there is none
 	 * @return the copy
 	 */
 	public Activation taken(byte @Nullable [] handover) {
-		return new Activation(this.spec, this.type, this.epoch, this.token, handover, this.replica, this.restarts, true,
-				this.cause);
+		return with(handover, StateSource.TAKEN);
+	}
+
+	/**
+	 * Return a copy with another state.
+	 * @param handover the serialized state, or {@code null} if there is none
+	 * @return the copy
+	 */
+	public Activation withHandover(byte @Nullable [] handover) {
+		return with(handover, this.source);
+	}
+
+	/**
+	 * Return a copy that lets a running instance continue, but starts no new one.
+	 * @return the copy
+	 */
+	public Activation continuing() {
+		return with(this.handover, StateSource.INSTANCE);
+	}
+
+	private Activation with(byte @Nullable [] handover, StateSource source) {
+		return new Activation(this.spec, this.type, this.epoch, this.token, handover, this.replica, this.restarts,
+				source, this.cause);
 	}
 
 	/**
@@ -70,7 +91,30 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	 */
 	public Activation because(ProcessStart cause) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
-				this.taken, cause);
+				this.source, cause);
+	}
+
+	/**
+	 * Where the state of an activation comes from.
+	 */
+	public enum StateSource {
+
+		/**
+		 * The previous instance or the directory. A state that an instance has left on
+		 * this node under the same assignment takes precedence.
+		 */
+		HANDOVER,
+
+		/**
+		 * The store or the register, which is known to have the newest state.
+		 */
+		TAKEN,
+
+		/**
+		 * The instance that is running.
+		 */
+		INSTANCE
+
 	}
 
 }

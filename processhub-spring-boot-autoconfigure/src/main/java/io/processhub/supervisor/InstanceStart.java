@@ -85,6 +85,13 @@ final class InstanceStart {
 		if (left == null) {
 			return null;
 		}
+		synchronized (this.cell) {
+			NextStart next = this.cell.nextStart();
+			if (next != null && next.isTaken()) {
+				this.supervision.left.remove(this.cell.id, left);
+				return null;
+			}
+		}
 		Assignment assignment = this.cell.assignment();
 		boolean same = assignment.token() != 0 && left.assignment().token() == assignment.token()
 				&& left.assignment().replica() == assignment.replica();

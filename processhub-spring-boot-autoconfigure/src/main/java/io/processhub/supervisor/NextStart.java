@@ -45,7 +45,8 @@ final class NextStart {
 	 * @param batch told of the outcome
 	 */
 	static NextStart of(Activation activation, StartBatch batch) {
-		return new NextStart(activation.cause(), activation.handover(), Origin.SAVED, batch);
+		return new NextStart(activation.cause(), activation.handover(),
+				(activation.source() == Activation.StateSource.TAKEN) ? Origin.TAKEN : Origin.SAVED, batch);
 	}
 
 	/**
@@ -96,6 +97,13 @@ final class NextStart {
 	 */
 	boolean isUntried() {
 		return this.origin == Origin.ENDED;
+	}
+
+	/**
+	 * Return whether the state is known to be newer than any that was left on this node.
+	 */
+	boolean isTaken() {
+		return this.origin == Origin.TAKEN;
 	}
 
 	/**
@@ -155,6 +163,11 @@ final class NextStart {
 		 * It was saved or handed over, or an instance has read it.
 		 */
 		SAVED,
+
+		/**
+		 * It was taken from the store or the register.
+		 */
+		TAKEN,
 
 		/**
 		 * From the instance that has just ended, and from nowhere else.

@@ -78,8 +78,8 @@ final class ArchitectureRules {
 	 * package, which puts them together.
 	 */
 	private static final List<String> ENGINE_ROOMS = List.of("support", "protocol", "view", "records", "saving",
-			"placement", "events", "routing", "lifecycle", "move", "reconcile", "heal", "control", "durable",
-			"streams");
+			"replication", "placement", "events", "routing", "lifecycle", "move", "reconcile", "heal", "control",
+			"durable", "streams");
 
 	/**
 	 * What the names of the public types of a closed room start with.

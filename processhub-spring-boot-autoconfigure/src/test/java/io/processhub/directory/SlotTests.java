@@ -15,6 +15,8 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.ProcessState;
 import io.processhub.RestartPolicy;
@@ -501,6 +503,18 @@ class SlotTests {
 		this.slot.merge(other);
 		assertThat(change(new SlotOperation.Assign("a", read("a").epoch(), "n2", 2, null)).handover())
 			.containsExactly(50);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void mergeKeepsTheLaterCopyOfAnInstanceInEitherDirection(boolean laterIsOurs) {
+		change(claim("a", "n1", 1));
+		Slot other = copy(this.slot);
+		(laterIsOurs ? this.slot : other).execute(new SlotCommand.Change(0, List.of(checkpoint("a", 1, 6, 60))));
+		(laterIsOurs ? other : this.slot).execute(new SlotCommand.Change(0, List.of(checkpoint("a", 1, 5, 50))));
+		this.slot.merge(other);
+		assertThat(change(new SlotOperation.Assign("a", read("a").epoch(), "n2", 2, null)).handover())
+			.containsExactly(60);
 	}
 
 	private static SlotOperation checkpoint(String id, long epoch, long number, int state) {

@@ -49,6 +49,8 @@ final class MapDirectory implements Directory {
 
 	private final int backups;
 
+	private final BackedUpSubmitter backedUp;
+
 	private final Partition[] partitions = new Partition[Slots.COUNT];
 
 	MapDirectory(String hub, HazelcastInstance instance, Executor callbackExecutor) {
@@ -58,6 +60,8 @@ final class MapDirectory implements Directory {
 		this.cluster = instance.getCluster();
 		this.map = instance.getMap(HubObjects.directory(hub));
 		this.backups = instance.getConfig().findMapConfig(HubObjects.directory(hub)).getTotalBackupCount();
+		this.backedUp = new BackedUpSubmitter(this.map, this.cluster,
+				instance.getConfig().findMapConfig(HubObjects.directory(hub)).getBackupCount());
 		for (int slot = 0; slot < Slots.COUNT; slot++) {
 			this.partitions[slot] = instance.getPartitionService().getPartition(slot);
 		}
@@ -65,24 +69,34 @@ final class MapDirectory implements Directory {
 
 	@Override
 	public CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands) {
+		return execute(commands, this.map::submitToKey);
+	}
+
+	@Override
+	public CompletionStage<Map<Integer, SlotReply>> executeBackedUp(Map<Integer, SlotCommand> commands) {
+		return execute(commands, this.backedUp::submit);
+	}
+
+	private CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands, Submitter submitter) {
 		if (commands.isEmpty()) {
 			return CompletableFuture.completedFuture(Map.of());
 		}
 		Execution execution = new Execution(new ArrayList<>(commands.keySet()));
 		for (int i = 0; i < execution.slots.size(); i++) {
 			Integer slot = execution.slots.get(i);
-			submit(slot, commands.get(slot), i, execution);
+			submit(submitter, slot, commands.get(slot), i, execution);
 		}
 		return execution.result;
 	}
 
-	private void submit(Integer slot, @Nullable SlotCommand command, int index, Execution execution) {
+	private void submit(Submitter submitter, Integer slot, @Nullable SlotCommand command, int index,
+			Execution execution) {
 		try {
 			if (command == null || slot < 0 || slot >= Slots.COUNT) {
 				throw new IllegalArgumentException("No slot " + slot + " or no command for it");
 			}
 			byte[] bytes = command.toBytes();
-			this.map.submitToKey(slot, command.isQuestion() ? new SlotQuestion(bytes) : new SlotProcessor(bytes))
+			submitter.submit(slot, command.isQuestion() ? new SlotQuestion(bytes) : new SlotProcessor(bytes))
 				.whenCompleteAsync((reply, failure) -> execution.arrived(index, reply, failure), Runnable::run);
 		}
 		catch (RuntimeException ex) {
@@ -129,8 +143,19 @@ final class MapDirectory implements Directory {
 	}
 
 	@Override
+	public int backupCount() {
+		return this.backups;
+	}
+
+	@Override
 	public String signature() {
 		return "backup count " + this.backups;
+	}
+
+	private interface Submitter {
+
+		CompletionStage<byte[]> submit(Integer slot, SlotProcessor processor);
+
 	}
 
 	/**

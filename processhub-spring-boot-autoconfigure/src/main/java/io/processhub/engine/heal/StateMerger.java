@@ -17,6 +17,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.InstanceCheck;
+import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
@@ -58,6 +59,8 @@ public final class StateMerger {
 
 	private final Clearance clearance;
 
+	private final ReplicatedStates replicated;
+
 	private final Executor workers;
 
 	private final RateLimitedLog warnings;
@@ -67,12 +70,13 @@ public final class StateMerger {
 	private int underWay;
 
 	public StateMerger(HubContext context, Registry registry, ProcessSupervisor supervisor, MessageSender sender,
-			Clearance clearance, Executor workers) {
+			Clearance clearance, ReplicatedStates replicated, Executor workers) {
 		this.context = context;
 		this.registry = registry;
 		this.supervisor = supervisor;
 		this.sender = sender;
 		this.clearance = clearance;
+		this.replicated = replicated;
 		this.workers = workers;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
@@ -110,7 +114,9 @@ public final class StateMerger {
 			// It goes on with that state, here, as soon as it is started
 			return;
 		}
-		if (this.supervisor.states().takeLeftState(id, left) && record != null && left.mergeable()) {
+		// A replicated state never diverges, so merging would apply its changes twice
+		if (this.supervisor.states().takeLeftState(id, left) && record != null && left.mergeable()
+				&& !this.replicated.isReplicated(record.spec().type())) {
 			offer(new Offer(id, left));
 		}
 	}

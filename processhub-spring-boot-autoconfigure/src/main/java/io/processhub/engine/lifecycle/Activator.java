@@ -8,6 +8,7 @@ package io.processhub.engine.lifecycle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.saving.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
@@ -85,9 +87,12 @@ public final class Activator {
 
 	private final StoredProcesses stored;
 
+	private final ReplicatedStates replicated;
+
 	public Activator(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Replicas replicas, HookEvents events,
-			ReconcileTrigger trigger, ProcessRedirector redirector, DirectoryReports reports, StoredProcesses stored) {
+			ReconcileTrigger trigger, ProcessRedirector redirector, DirectoryReports reports, StoredProcesses stored,
+			ReplicatedStates replicated) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -101,6 +106,7 @@ public final class Activator {
 		this.redirector = redirector;
 		this.reports = reports;
 		this.stored = stored;
+		this.replicated = replicated;
 	}
 
 	/**
@@ -186,12 +192,35 @@ public final class Activator {
 	private CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start, Duration retention,
 			StartCause cause, ProcessStart why) {
-		// Nothing waits for the store that does not need it
-		Map<Boolean, List<ProcessRecord>> parts = records.stream()
-			.collect(Collectors.partitioningBy((record) -> this.stored.isStored(record.spec().type())));
-		return parts.values().stream().anyMatch(List::isEmpty) ? run(records, start, retention, cause, why)
-				: run(parts.getOrDefault(false, List.of()), start, retention, cause, why).thenCombine(
-						run(parts.getOrDefault(true, List.of()), start, retention, cause, why), Activator::both);
+		// No process waits for a store or a register that it does not need
+		Map<StateHome, List<ProcessRecord>> parts = new EnumMap<>(StateHome.class);
+		records.forEach((record) -> parts.computeIfAbsent(homeOf(record), (home) -> new ArrayList<>()).add(record));
+		if (parts.isEmpty()) {
+			return run(records, start, retention, cause, why);
+		}
+		return parts.entrySet()
+			.stream()
+			.map((part) -> run(part.getValue(), (activations) -> start(part.getKey(), activations, start), retention,
+					cause, why))
+			.reduce((some, others) -> some.thenCombine(others, Activator::both))
+			.orElseThrow();
+	}
+
+	private StateHome homeOf(ProcessRecord record) {
+		String type = record.spec().type();
+		if (this.stored.isStored(type)) {
+			return StateHome.STORE;
+		}
+		return this.replicated.isReplicated(type) ? StateHome.REGISTER : StateHome.DIRECTORY;
+	}
+
+	private CompletionStage<Map<String, Throwable>> start(StateHome home, List<Activation> activations,
+			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
+		return switch (home) {
+			case DIRECTORY -> start.apply(activations);
+			case REGISTER -> this.replicated.acquireAndStart(activations, start);
+			case STORE -> startStoredInBatches(activations, start);
+		};
 	}
 
 	private static Map<String, Throwable> both(Map<String, Throwable> some, Map<String, Throwable> others) {
@@ -237,7 +266,7 @@ public final class Activator {
 			this.events.starting(cause, ids(fresh));
 		}
 		CompletionStage<Map<String, Throwable>> started = activations.isEmpty()
-				? CompletableFuture.completedStage(Map.of()) : start(activations, start);
+				? CompletableFuture.completedStage(Map.of()) : start.apply(activations);
 		// Only now, for a passive instance must not get messages before it is active
 		continued.forEach((record) -> this.registry.apply(RegistryChange.of(record)));
 		List<ProcessRecord> assigned = List.copyOf(wanted.values());
@@ -289,14 +318,11 @@ public final class Activator {
 	}
 
 	/**
-	 * Start processes, of which all or none are stored. Those that are start batch by
-	 * batch, as the store hands out their states.
+	 * Start stored processes batch by batch, as the store hands out their state.
 	 */
-	private CompletionStage<Map<String, Throwable>> start(List<Activation> activations,
+	private CompletionStage<Map<String, Throwable>> startStoredInBatches(List<Activation> activations,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
-		if (!this.stored.isStored(activations.get(0).spec().type())) {
-			return start.apply(activations);
-		}
+
 		Map<String, Throwable> failures = new ConcurrentHashMap<>();
 		List<CompletableFuture<?>> batches = new ArrayList<>();
 		for (int from = 0; from < activations.size(); from += StoredProcesses.BATCH) {
@@ -438,6 +464,15 @@ public final class Activator {
 				this.reports.settled(id, epoch);
 			}
 		});
+	}
+
+	/**
+	 * Where an instance gets its state from.
+	 */
+	private enum StateHome {
+
+		DIRECTORY, REGISTER, STORE
+
 	}
 
 }

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessInfo;
+import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.PayloadSerializer;
+import io.processhub.engine.replication.UnreachableStates;
+import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessType;
@@ -29,12 +32,13 @@ import io.processhub.supervisor.ProcessType;
  * @param registry the records of their further replicas
  * @param nodes the nodes that they run on
  * @param replicas the roles of their instances
+ * @param unreachable tells which processes wait for their state
  * @param defaultShutdownTimeout how long a process may take to stop if neither it nor its
  * type sets a limit
  * @since 0.1.0
  */
 public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType> types, Registry registry, Nodes nodes,
-		Replicas replicas, Duration defaultShutdownTimeout) {
+		Replicas replicas, UnreachableStates unreachable, Duration defaultShutdownTimeout) {
 
 	public ProcessInfo info(ProcessRecord record) {
 		return new RegisteredProcess(this, record);
@@ -68,6 +72,18 @@ public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType>
 			.filter(Objects::nonNull)
 			.distinct()
 			.toList() : there);
+	}
+
+	/**
+	 * Return the state of an instance as users see it.
+	 * @param cluster the cluster
+	 * @param record the record of the instance
+	 * @return {@code WAITING} if it waits for a node or for its state
+	 */
+	public ProcessState state(Cluster cluster, ProcessRecord record) {
+		boolean waiting = record.state() == ProcessState.RUNNING
+				&& (cluster.isWaiting(record) || this.unreachable.whyWaiting(record.process()) != null);
+		return waiting ? ProcessState.WAITING : record.state();
 	}
 
 	/**

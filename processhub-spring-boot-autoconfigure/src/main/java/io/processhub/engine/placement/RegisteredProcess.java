@@ -109,7 +109,7 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 		Cluster cluster = this.lookup.nodes().cluster();
 		boolean waiting = replica.state() == ProcessState.RUNNING && cluster.isWaiting(replica);
 		return new ProcessInstance(waiting ? new HubNode(node.id(), cluster.placeOf(replica.spec())) : node,
-				this.lookup.replicas().role(replica), replica.epoch(), waiting ? ProcessState.WAITING : replica.state(),
+				this.lookup.replicas().role(replica), replica.epoch(), this.lookup.state(cluster, replica),
 				replica.restarts());
 	}
 

@@ -118,7 +118,13 @@ public enum MessageKind {
 	DEMAND,
 
 	/** The sender wants no more items of a stream. */
-	UNSUBSCRIBE;
+	UNSUBSCRIBE,
+
+	/** Commands to registers of replicated state; the reply has the result of each. */
+	REGISTER_COMMANDS,
+
+	/** Digests of registers; the reply has the holder sets of the slots that differ. */
+	REGISTER_SYNC;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -24,7 +24,7 @@ public final class Protocol {
 	/**
 	 * The version that this node speaks.
 	 */
-	public static final int NEWEST = 4;
+	public static final int NEWEST = 5;
 
 	/**
 	 * The version from which nodes give each other notice of durable messages.
@@ -41,6 +41,11 @@ public final class Protocol {
 	 * it, too, but go only between nodes that both have them.
 	 */
 	public static final int CANCELLED_CALLS = 4;
+
+	/**
+	 * The version from which nodes replicate the state of {@code CLUSTER} processes.
+	 */
+	public static final int REPLICATED_STATE = 5;
 
 	private Protocol() {
 	}

@@ -13,8 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.ProcessState;
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
@@ -25,6 +28,7 @@ import io.processhub.engine.placement.UnopenedStates;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
@@ -33,7 +37,6 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.ProcessSupervisor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the instances on this node with what the directory says: starts those that are
@@ -63,11 +66,13 @@ public final class InstanceReview {
 
 	private final UnopenedStates unopened;
 
+	private final UnreachableStates unreachable;
+
 	private final Activator activator;
 
 	public InstanceReview(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			BusyIds busy, ProcessSupervisor supervisor, Clearance clearance, ReconcileTrigger trigger,
-			UnopenedStates unopened, Activator activator) {
+			UnopenedStates unopened, UnreachableStates unreachable, Activator activator) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -77,6 +82,7 @@ public final class InstanceReview {
 		this.clearance = clearance;
 		this.trigger = trigger;
 		this.unopened = unopened;
+		this.unreachable = unreachable;
 		this.activator = activator;
 	}
 
@@ -209,7 +215,9 @@ public final class InstanceReview {
 		}
 		String text = "Hub '%s' starts %d processes that are assigned to this node but do not run"
 			.formatted(this.context.hubId(), missing.size());
-		if (missing.stream().allMatch((record) -> this.unopened.whyWaiting(record.process()) != null)) {
+		if (missing.stream()
+			.allMatch((record) -> this.unopened.whyWaiting(record.process()) != null
+					|| this.unreachable.whyWaiting(record.process()) != null)) {
 			logger.debug(text);
 		}
 		else {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import org.springframework.util.Assert;
 
@@ -89,17 +90,29 @@ public final class DirectoryClient {
 	 * @return the answers, for each id that of its last change
 	 */
 	public CompletionStage<Map<String, Answer>> change(Collection<? extends SlotOperation> operations) {
+		return change(operations, false);
+	}
+
+	/**
+	 * Carry out changes. All changes of one id are one step.
+	 * @param operations the changes
+	 * @param backedUp whether to fail unless all backups are known to have the changes
+	 * @return the answers, for each id that of its last change
+	 */
+	public CompletionStage<Map<String, Answer>> change(Collection<? extends SlotOperation> operations,
+			boolean backedUp) {
 		Map<Integer, List<SlotOperation>> bySlot = group(operations, SlotOperation::id);
 		Map<Integer, SlotCommand> commands = new HashMap<>();
 		String known = this.witness;
 		bySlot.forEach((slot, changes) -> commands.put(slot,
 				new SlotCommand.Change(this.registry.revision(slot), known, changes)));
-		return execute(commands).thenApply((replies) -> {
-			Map<String, Answer> answers = new HashMap<>(operations.size() * 2);
-			bySlot.forEach((slot, changes) -> putAll(answers, changes.stream().map(SlotOperation::id).toList(),
-					reply(replies, slot)));
-			return answers;
-		});
+		return checked(backedUp ? this.directory.executeBackedUp(commands) : this.directory.execute(commands))
+			.thenApply((replies) -> {
+				Map<String, Answer> answers = new HashMap<>(operations.size() * 2);
+				bySlot.forEach((slot, changes) -> putAll(answers, changes.stream().map(SlotOperation::id).toList(),
+						reply(replies, slot)));
+				return answers;
+			});
 	}
 
 	/**
@@ -165,6 +178,23 @@ public final class DirectoryClient {
 	}
 
 	/**
+	 * Find out which incarnations of a process were removed.
+	 * @param id the process id
+	 * @param incarnations the incarnations in question
+	 * @return the incarnations whose removal the directory remembers
+	 */
+	public CompletionStage<List<Long>> removed(String id, List<Long> incarnations) {
+		int slot = Slots.of(id);
+		return execute(Map.of(slot, new SlotCommand.ReadRemoved(id, incarnations))).thenApply((replies) -> {
+			List<Outcome> outcomes = reply(replies, slot).outcomes();
+			return IntStream.range(0, incarnations.size())
+				.filter((i) -> outcomes.get(i).done())
+				.mapToObj(incarnations::get)
+				.toList();
+		});
+	}
+
+	/**
 	 * Send the same query to several slots.
 	 * @param slots the slots
 	 * @param question the query
@@ -206,7 +236,11 @@ public final class DirectoryClient {
 	}
 
 	private CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands) {
-		return this.directory.execute(commands).thenApply((replies) -> {
+		return checked(this.directory.execute(commands));
+	}
+
+	private CompletionStage<Map<Integer, SlotReply>> checked(CompletionStage<Map<Integer, SlotReply>> execution) {
+		return execution.thenApply((replies) -> {
 			// What another side says of what runs here is not to be acted on
 			Assert.state(this.witness.equals(this.membership.local()),
 					"This node has just joined another side of the cluster, and has not caught up with it yet");

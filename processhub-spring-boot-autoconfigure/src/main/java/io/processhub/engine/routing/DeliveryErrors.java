@@ -18,6 +18,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -38,11 +39,15 @@ public final class DeliveryErrors {
 
 	private final UnopenedStates unopened;
 
-	public DeliveryErrors(HubContext context, Registry registry, Nodes nodes, UnopenedStates unopened) {
+	private final UnreachableStates unreachable;
+
+	public DeliveryErrors(HubContext context, Registry registry, Nodes nodes, UnopenedStates unopened,
+			UnreachableStates unreachable) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
 		this.unopened = unopened;
+		this.unreachable = unreachable;
 	}
 
 	public ProcessHubException timedOut(String id) {
@@ -70,6 +75,11 @@ public final class DeliveryErrors {
 			return new ProcessUnavailableException(this.context.hubId(), id,
 					"Process '%s' in hub '%s' waits for node %s, which is not in the cluster. Start that node"
 						.formatted(id, this.context.hubId(), cluster.placeOf(record.spec())));
+		}
+		String unreachable = this.unreachable.whyWaiting(id);
+		if (unreachable != null) {
+			return new ProcessUnavailableException(this.context.hubId(), id,
+					"Process '%s' in hub '%s' waits because %s".formatted(id, this.context.hubId(), unreachable));
 		}
 		return new CallTimeoutException(this.context.hubId(), id,
 				"Process '%s' in hub '%s' did not answer in time".formatted(id, this.context.hubId()));

@@ -96,7 +96,22 @@ public final class CheckpointWriter {
 	 * is gone before
 	 */
 	public CompletionStage<Void> save(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state) {
-		return write(id, assignment, state, false);
+		return write(id, assignment, state, Mode.BACKED_UP);
+	}
+
+	/**
+	 * Write a state that is also replicated by other means, so that a backup of the
+	 * directory that does not reply need not hold up the process.
+	 * @param id the process id
+	 * @param assignment returns the current assignment of the instance, or {@code null}
+	 * once it has ended
+	 * @param state the state, or {@code null} if there is none
+	 * @return completes when the directory has the state; never if the instance is gone
+	 * before
+	 */
+	public CompletionStage<Void> saveSecondary(String id, Supplier<@Nullable Assignment> assignment,
+			byte @Nullable [] state) {
+		return write(id, assignment, state, Mode.SECONDARY);
 	}
 
 	/**
@@ -108,7 +123,7 @@ public final class CheckpointWriter {
 	 * get there
 	 */
 	CompletionStage<Void> saveUnrenewed(String id, Supplier<@Nullable Assignment> assignment, byte[] state) {
-		return write(id, assignment, state, true);
+		return write(id, assignment, state, Mode.UNRENEWED);
 	}
 
 	/**
@@ -121,7 +136,7 @@ public final class CheckpointWriter {
 	 * never if the instance is gone before
 	 */
 	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
-		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, false);
+		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, Mode.BACKED_UP);
 	}
 
 	/**
@@ -129,19 +144,19 @@ public final class CheckpointWriter {
 	 * @see #saveUnrenewed
 	 */
 	CompletionStage<Void> confirmUnrenewed(String id, Supplier<@Nullable Assignment> assignment) {
-		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, true);
+		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, Mode.UNRENEWED);
 	}
 
 	private CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state,
-			boolean unrenewed) {
+			Mode mode) {
 		long number = this.context.now();
 		return write(id, assignment, (epoch) -> new SlotOperation.Checkpoint(id, epoch, number, state),
-				(state != null) ? state.length : 0, unrenewed);
+				(state != null) ? state.length : 0, mode);
 	}
 
 	private CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment,
-			LongFunction<SlotOperation> operation, int size, boolean unrenewed) {
-		Write write = new Write(id, assignment, 0, operation, size, unrenewed, new CompletableFuture<>());
+			LongFunction<SlotOperation> operation, int size, Mode mode) {
+		Write write = new Write(id, assignment, 0, operation, size, mode, new CompletableFuture<>());
 		add(write);
 		return write.done();
 	}
@@ -195,7 +210,8 @@ public final class CheckpointWriter {
 		}
 		CompletionStage<Map<String, DirectoryClient.Answer>> written = this.clearance.isRecovering()
 				? CompletableFuture.failedStage(new IllegalStateException("The view of this node may be stale"))
-				: this.directory.change(operations);
+				: this.directory.change(operations,
+						current.stream().anyMatch((write) -> write.mode() != Mode.SECONDARY));
 		TimeLimit.answered(this.context, written, this.context.now() + DIRECTORY_LIMIT.toNanos())
 			.whenComplete((answers, failure) -> {
 				if (failure != null) {
@@ -235,7 +251,7 @@ public final class CheckpointWriter {
 		}
 		if (current != null && current.node().equals(this.context.node().id())
 				&& InstanceCheck.isContinued(here, current)) {
-			return write.unrenewed() ? null : write.under(current.epoch());
+			return (write.mode() == Mode.UNRENEWED) ? null : write.under(current.epoch());
 		}
 		InstanceCheck check = InstanceCheck.of(here, current, this.context.node().id());
 		if (current != null && check == InstanceCheck.AHEAD) {
@@ -257,15 +273,28 @@ public final class CheckpointWriter {
 	 * @param epoch the epoch that the directory knows, or 0
 	 * @param operation creates the operation for an expected epoch
 	 * @param size the size of the state in bytes
-	 * @param unrenewed whether to give up if the assignment goes on under another epoch
+	 * @param mode when the write counts as done
 	 * @param done completes when it is safe
 	 */
 	private record Write(String id, Supplier<@Nullable Assignment> assignment, long epoch,
-			LongFunction<SlotOperation> operation, int size, boolean unrenewed, CompletableFuture<Void> done) {
+			LongFunction<SlotOperation> operation, int size, Mode mode, CompletableFuture<Void> done) {
 
 		Write under(long epoch) {
-			return new Write(this.id, this.assignment, epoch, this.operation, this.size, this.unrenewed, this.done);
+			return new Write(this.id, this.assignment, epoch, this.operation, this.size, this.mode, this.done);
 		}
+
+	}
+
+	private enum Mode {
+
+		/** The backups must acknowledge the write. */
+		BACKED_UP,
+
+		/** In addition, the write is abandoned if the epoch of the assignment changes. */
+		UNRENEWED,
+
+		/** The owner of the slot must acknowledge the write. */
+		SECONDARY
 
 	}
 

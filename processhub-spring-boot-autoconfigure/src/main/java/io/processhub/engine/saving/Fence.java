@@ -22,7 +22,7 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 public record Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubMonitor monitor) {
 
-	void stop(String id, long epoch, StopReason reason) {
+	public void stop(String id, long epoch, StopReason reason) {
 		this.monitor.fenced();
 		this.supervisor.stop(Map.of(id, epoch), reason).thenRun(this.trigger::sweep);
 	}

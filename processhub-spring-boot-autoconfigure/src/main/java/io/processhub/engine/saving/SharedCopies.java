@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -53,9 +54,14 @@ public final class SharedCopies {
 
 	private final SharedStates states;
 
+	/**
+	 * Receives each state that an instance hands over, with the process id.
+	 */
+	private final BiConsumer<String, byte[]> handedOver;
+
 	public SharedCopies(HubContext context, Registry registry, Nodes nodes, ProcessSupervisor supervisor,
 			Map<String, ProcessType> types, StoredProcesses stored, OutageCopies outages, CheckpointWriter checkpoints,
-			SharedStates states) {
+			SharedStates states, BiConsumer<String, byte[]> handedOver) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
@@ -65,6 +71,7 @@ public final class SharedCopies {
 		this.outages = outages;
 		this.checkpoints = checkpoints;
 		this.states = states;
+		this.handedOver = handedOver;
 	}
 
 	/**
@@ -125,6 +132,9 @@ public final class SharedCopies {
 	 * the directory
 	 */
 	public byte @Nullable [] handover(String id, byte @Nullable [] state) {
+		if (state != null) {
+			this.handedOver.accept(id, state);
+		}
 		ProcessRecord process = this.registry.get(id);
 		ProcessType type = (process != null) ? this.types.get(process.spec().type()) : null;
 		if (type != null && areNeeded(this.nodes.cluster(), type)) {

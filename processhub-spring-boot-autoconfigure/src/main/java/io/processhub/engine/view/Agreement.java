@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
+import io.processhub.annotation.Durability;
 import io.processhub.cluster.Directory;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.RedundancyStrategy;
@@ -41,6 +43,11 @@ public record Agreement(Map<String, String> settings) {
 	private static final String WAKES = "wakes ";
 
 	/**
+	 * The prefix of the setting that says that the state of a type is replicated.
+	 */
+	private static final String REPLICATES = "replicates ";
+
+	/**
 	 * That of no other node.
 	 */
 	static final Agreement NONE = new Agreement(Map.of());
@@ -57,14 +64,18 @@ public record Agreement(Map<String, String> settings) {
 	 * Return a copy that says where processes of some types are while they do not run.
 	 * Nodes of earlier releases do not say so.
 	 * @param types the types that the node has
+	 * @param quorum whether the hub requires a quorum on the node
 	 * @return the changed copy
 	 */
-	public Agreement with(Collection<ProcessType> types) {
+	public Agreement with(Collection<ProcessType> types, boolean quorum) {
 		Map<String, String> settings = new LinkedHashMap<>(this.settings);
 		for (ProcessType type : types) {
 			OnDemand onDemand = type.onDemand();
 			if (type.form() != null) {
 				settings.put(STORES + type.name(), "");
+			}
+			if (quorum && type.durability() == Durability.CLUSTER) {
+				settings.put(REPLICATES + type.name(), "");
 			}
 			if (onDemand != null && onDemand.idle() != null) {
 				settings.put(WAKES + type.name(), onDemand.pattern());
@@ -92,11 +103,19 @@ public record Agreement(Map<String, String> settings) {
 	}
 
 	private static boolean isOfTypes(String setting) {
-		return setting.startsWith(STORES) || setting.startsWith(WAKES);
+		return setting.startsWith(STORES) || setting.startsWith(WAKES) || setting.startsWith(REPLICATES);
 	}
 
 	boolean stores(String type) {
 		return this.settings.containsKey(STORES + type);
+	}
+
+	Set<String> replicatedTypes() {
+		return this.settings.keySet()
+			.stream()
+			.filter((name) -> name.startsWith(REPLICATES))
+			.map((name) -> name.substring(REPLICATES.length()))
+			.collect(Collectors.toSet());
 	}
 
 	boolean wakes(String type) {

@@ -43,15 +43,16 @@ import io.processhub.strategy.HubView;
  * @param protocol the highest protocol version that all nodes speak
  * @param agreement the settings that are known to be the same on all nodes
  * @param topology the zones and labels of the nodes
+ * @param replication the process types whose state the nodes replicate
  * @since 0.1.0
  */
 public record Cluster(HubView view, Placement placement, int replicas, boolean quorum, Map<String, String> members,
 		Map<String, HubNode> foreign, boolean complete, int silent, Map<String, Set<String>> types, int protocol,
-		Agreement agreement, Topology topology) {
+		Agreement agreement, Topology topology, ReplicatedTypes replication) {
 
 	Cluster with(boolean quorum, int silent) {
 		return new Cluster(this.view, this.placement, this.replicas, quorum, this.members, this.foreign, this.complete,
-				silent, this.types, this.protocol, this.agreement, this.topology);
+				silent, this.types, this.protocol, this.agreement, this.topology, this.replication);
 	}
 
 	/**
@@ -61,7 +62,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 */
 	public Cluster with(Placement placement) {
 		return new Cluster(this.view, placement, this.replicas, this.quorum, this.members, this.foreign, this.complete,
-				this.silent, this.types, this.protocol, this.agreement, this.topology);
+				this.silent, this.types, this.protocol, this.agreement, this.topology, this.replication);
 	}
 
 	/**

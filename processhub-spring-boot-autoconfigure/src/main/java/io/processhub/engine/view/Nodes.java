@@ -7,6 +7,7 @@ package io.processhub.engine.view;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -96,6 +98,18 @@ public final class Nodes {
 		}
 	};
 
+	/**
+	 * The ids of the nodes whose hub is known to have stopped.
+	 */
+	private final Set<String> stopped = Collections.newSetFromMap(new LinkedHashMap<>() {
+
+		@Override
+		protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
+			return size() > MAX_DEPARTED;
+		}
+
+	});
+
 	private final Quorum quorum;
 
 	private final Heartbeats heartbeats;
@@ -150,7 +164,8 @@ public final class Nodes {
 		HubView view = new HubView(0, local, List.of(local), List.of());
 		this.cluster = new Cluster(view, distribution.placement(view), 1, false,
 				Map.of(local.id(), this.membership.local()), Map.of(), false, 0, Map.of(), Protocol.OLDEST,
-				Agreement.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()));
+				Agreement.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()),
+				ReplicatedTypes.NONE);
 		this.nodesById = Map.of(local.id(), local);
 	}
 
@@ -357,12 +372,14 @@ public final class Nodes {
 		}
 		if (before != null && !before.node().equals(record.node())) {
 			this.departed.putIfAbsent(before.node().id(), this.scheduler.nanoTime());
+			this.stopped.add(before.node().id());
 		}
 		this.known.put(member, record);
 		this.quorum.heard(member, this.scheduler.nanoTime());
 		this.silent.remove(member);
 		if (record.status() == Status.DOWN) {
 			this.departed.putIfAbsent(record.node().id(), this.scheduler.nanoTime());
+			this.stopped.add(record.node().id());
 		}
 		else {
 			this.departed.remove(record.node().id());
@@ -521,6 +538,36 @@ public final class Nodes {
 	 */
 	private boolean isExpected(String member) {
 		return this.scheduler.nanoTime() - this.asked.getOrDefault(member, 0L) < this.patience.toNanos();
+	}
+
+	/**
+	 * Return whether a node is known to have stopped, as opposed to being unreachable.
+	 * @param nodeId the node id
+	 * @return whether the node has lost its memory
+	 */
+	public synchronized boolean hasStopped(String nodeId) {
+		return this.stopped.contains(nodeId);
+	}
+
+	/**
+	 * Return whether some nodes would have a quorum if all others were lost.
+	 * @param nodeIds the ids of the nodes
+	 * @return whether they would
+	 */
+	public synchronized boolean isQuorum(Set<String> nodeIds) {
+		Cluster current = this.cluster;
+		List<NodeRecord> others = Stream.concat(Stream.of(this.self), this.known.values().stream())
+			.filter((record) -> !nodeIds.contains(record.node().id()) && current.member(record.node().id()) != null)
+			.toList();
+		return this.quorum.isThere(current.view(), current.foreign().values(), others, List.of());
+	}
+
+	/**
+	 * Return how often the quorum has been reset in the cluster.
+	 * @return the number of resets
+	 */
+	public synchronized int quorumResets() {
+		return this.quorum.resets();
 	}
 
 	/**

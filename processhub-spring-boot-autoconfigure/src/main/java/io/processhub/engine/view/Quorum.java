@@ -181,6 +181,10 @@ final class Quorum {
 		this.lost.clear();
 	}
 
+	int resets() {
+		return this.resets;
+	}
+
 	/**
 	 * Return what the others need to know. On a side without a quorum all losses count as
 	 * new, so that a node that joins it does not forget them.

@@ -75,14 +75,17 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			});
 		}
 		HubView last = before.view();
+		List<NodeRecord> compatible = records.values().stream().filter((record) -> !record.isForeign()).toList();
 		if (nodes.equals(last.nodes()) && targets.equals(last.targets())) {
 			return new Cluster(last, before.placement(), before.replicas(), false, memberOf, foreign, complete, 0,
-					before.types(), protocol, common, before.topology());
+					before.types(), protocol, common, before.topology(),
+					before.replication().next(compatible, protocol, before.replicas()));
 		}
 		HubView view = new HubView(last.version() + 1, self.node(), nodes, targets);
-		return new Cluster(view, this.distribution.placement(view), this.redundancy.replicas(view), false, memberOf,
-				foreign, complete, 0, (kinds.size() > 1) ? types : Map.of(), protocol, common,
-				new Topology(traits, targets, this.localTypes));
+		int replicas = this.redundancy.replicas(view);
+		return new Cluster(view, this.distribution.placement(view), replicas, false, memberOf, foreign, complete, 0,
+				(kinds.size() > 1) ? types : Map.of(), protocol, common, new Topology(traits, targets, this.localTypes),
+				before.replication().next(compatible, protocol, replicas));
 	}
 
 }

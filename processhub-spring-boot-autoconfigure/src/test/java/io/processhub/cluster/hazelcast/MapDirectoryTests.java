@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -152,6 +154,55 @@ class MapDirectoryTests {
 		assertThat(results)
 			.allSatisfy((result) -> assertThat(result.orTimeout(20, TimeUnit.SECONDS).join()).isNotEmpty());
 		assertThat(records(third)).hasSize(2000);
+	}
+
+	@Test
+	void backedUpChangeFailsWhileABackupDoesNotReply() {
+		Directory first = this.members.startAndOpen("hub").directory();
+		Directory second = this.members.startAndOpen("hub").directory();
+		Awaitility.await().until(() -> second.isSafe().toCompletableFuture().join());
+		this.members.awaitBackups();
+		int slot = first.ownedSlots().get(0);
+		Map<Integer, SlotCommand> change = Map.of(slot, new SlotCommand.Change(0, List.of()));
+		CompletableFuture<Void> blocked = new CompletableFuture<>();
+		CompletableFuture<Void> released = new CompletableFuture<>();
+		HazelcastInstance backup = this.members.instance(1);
+		((HazelcastInstanceProxy) backup).getOriginal().node.getNodeEngine()
+			.getOperationService()
+			.execute(new PartitionSpecificRunnable() {
+
+				@Override
+				public int getPartitionId() {
+					return backup.getPartitionService().getPartition(slot).getPartitionId();
+				}
+
+				@Override
+				public void run() {
+					blocked.complete(null);
+					released.join();
+				}
+
+			});
+		try {
+			blocked.join();
+			assertThat(execute(first, change)).as("an ordinary change").containsKey(slot);
+			assertThatExceptionOfType(CompletionException.class)
+				.isThrownBy(() -> first.executeBackedUp(change).toCompletableFuture().join())
+				.withCauseInstanceOf(ProcessUnavailableException.class);
+		}
+		finally {
+			released.complete(null);
+		}
+		Awaitility.await()
+			.ignoreExceptions()
+			.until(() -> first.executeBackedUp(change).toCompletableFuture().join().containsKey(slot));
+	}
+
+	@Test
+	void backedUpChangeSucceedsOnASingleMember() {
+		Directory directory = this.members.startAndOpen("hub").directory();
+		directory.executeBackedUp(claims(100, "a")).toCompletableFuture().join();
+		assertThat(records(directory)).hasSize(100);
 	}
 
 	@Test

@@ -1,0 +1,40 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.List;
+
+import io.processhub.directory.WireFields;
+import io.processhub.wire.WireException;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * The nodes that hold the state of a process from one term on.
+ *
+ * @param term the term in which the set was published
+ * @param type the name of the process type
+ * @param holders the node ids, beginning with the node that maintains the set
+ * @param incarnations the incarnations that have used the state. There is more than one
+ * if the directory lost a process and the process was started again
+ */
+record HolderSet(long term, String type, List<String> holders, List<Long> incarnations) {
+
+	void writeTo(WireWriter writer) {
+		writer.writeLong(this.term).writeString(this.type);
+		writer.writeAll(this.holders, WireWriter::writeString).writeAll(this.incarnations, WireWriter::writeLong);
+	}
+
+	static HolderSet readFrom(WireReader reader) {
+		HolderSet set = new HolderSet(WireFields.readEpoch(reader), WireFields.readName(reader),
+				List.copyOf(reader.readAll(WireFields::readName)), List.copyOf(reader.readAll(WireReader::readLong)));
+		if (set.holders.isEmpty() || set.incarnations.isEmpty()) {
+			throw new WireException("A holder set must have a holder and an incarnation");
+		}
+		return set;
+	}
+
+}

@@ -1,0 +1,256 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.logging.RateLimitedLog;
+
+/**
+ * Carries out the steps in which this node acquires a register. A step that fails with a
+ * {@link RegisterException} ends the attempt, and the next attempt uses a higher term.
+ */
+final class RegisterAcquirer {
+
+	private static final Log logger = LogFactory.getLog(RegisterAcquirer.class);
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final RegisterTable table;
+
+	private final RegisterChannels channels;
+
+	private final HolderSelector selector;
+
+	private final RemovedIncarnations removed;
+
+	private final RateLimitedLog warnings;
+
+	RegisterAcquirer(HubContext context, Nodes nodes, RegisterTable table, RegisterChannels channels,
+			HolderSelector selector, RemovedIncarnations removed) {
+		this.context = context;
+		this.nodes = nodes;
+		this.table = table;
+		this.channels = channels;
+		this.selector = selector;
+		this.removed = removed;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	/**
+	 * Obtain promises for a new term, and find the newest state.
+	 * @param incarnation the incarnation that is to use the state, or 0 if the state is
+	 * only to be copied to other holders
+	 */
+	CompletionStage<Promises> prepare(String id, long incarnation) {
+		if (!this.nodes.cluster().quorum()) {
+			return CompletableFuture.failedStage(RegisterException.retry("this node has no quorum"));
+		}
+		long term = this.table.nextTerm();
+		return this.channels.broadcast(RegisterCommand.prepare(id, term)).thenCompose((responses) -> {
+			Responders responders = responders(responses);
+			HolderSet newest = responses.values()
+				.stream()
+				.map((response) -> response.reply().holders())
+				.filter(Objects::nonNull)
+				.max(Comparator.comparingLong(HolderSet::term))
+				.orElse(null);
+			return withoutRemoved(id, newest, incarnation)
+				.thenApply((holders) -> promises(id, term, responses, responders, holders));
+		});
+	}
+
+	private Responders responders(Map<String, RegisterChannels.Response> responses) {
+		Map<String, RosterReport> reports = new LinkedHashMap<>();
+		responses.forEach((node, response) -> {
+			RosterReport report = response.report();
+			if (!response.reply().accepted()) {
+				throw RegisterException.retry("another node is acquiring its state");
+			}
+			if (report != null && report.present().contains(this.context.node().id())) {
+				reports.put(node, report);
+			}
+		});
+		Responders responders = new Responders(reports);
+		if (responders.knowAllHolderSets(this.nodes)) {
+			return responders;
+		}
+		if (!responders.isBlocked()) {
+			throw RegisterException.retry("too few nodes have replied");
+		}
+		throw unreachable(responders.missing());
+	}
+
+	/**
+	 * Remove the incarnations that were stopped from a holder set.
+	 * @return completes with {@code null} if none is left, so that the state is void
+	 */
+	private CompletionStage<@Nullable HolderSet> withoutRemoved(String id, @Nullable HolderSet holders,
+			long incarnation) {
+		if (holders == null || incarnation == 0 || holders.incarnations().equals(List.of(incarnation))) {
+			return CompletableFuture.completedStage(holders);
+		}
+		Set<Long> candidates = new LinkedHashSet<>(holders.incarnations());
+		candidates.add(incarnation);
+		return this.removed.among(id, candidates).thenApply((stopped) -> {
+			if (stopped.contains(incarnation)) {
+				throw new RegisterException(RegisterException.Reason.SUPERSEDED, "it was stopped");
+			}
+			List<Long> live = holders.incarnations().stream().filter((each) -> !stopped.contains(each)).toList();
+			return live.isEmpty() ? null : new HolderSet(holders.term(), holders.type(), holders.holders(), live);
+		});
+	}
+
+	private Promises promises(String id, long term, Map<String, RegisterChannels.Response> responses,
+			Responders responders, @Nullable HolderSet holders) {
+		String source = this.context.node().id();
+		StateCopy newest = null;
+		if (holders != null) {
+			if (holders.holders().stream().noneMatch(responses::containsKey)) {
+				checkHoldersAreGone(id, holders, responders);
+			}
+			for (Map.Entry<String, RegisterChannels.Response> response : responses.entrySet()) {
+				StateCopy copy = response.getValue().reply().copy();
+				if (copy != null && copy.term() >= holders.term() && copy.isNewerThan(newest)) {
+					newest = copy;
+					source = response.getKey();
+				}
+			}
+		}
+		return new Promises(id, term, responders.ids(), holders, newest, source);
+	}
+
+	private void checkHoldersAreGone(String id, HolderSet holders, Responders responders) {
+		if (responders.unresponsive().stream().anyMatch(holders.holders()::contains)) {
+			throw RegisterException.retry("the nodes that hold its state have not replied");
+		}
+		List<HubNode> missing = responders.missing()
+			.stream()
+			.filter((node) -> holders.holders().contains(node.id()))
+			.toList();
+		if (!missing.isEmpty()) {
+			throw unreachable(missing);
+		}
+		this.warnings.warn(() -> ("All nodes that held the state of process '%s' in hub '%s' have lost their memory or "
+				+ "were declared gone. The process continues from the checkpoint in the directory, which may be older "
+				+ "or absent. Raise 'processhub.cluster.backup-count' to survive such a loss")
+			.formatted(id, this.context.hubId()));
+	}
+
+	private static RegisterException unreachable(List<HubNode> missing) {
+		return new RegisterException(RegisterException.Reason.UNREACHABLE, UnreachableStates.describe(missing));
+	}
+
+	/**
+	 * Read the newest state.
+	 * @return completes with {@code null} if the process has no replicated state
+	 */
+	CompletionStage<@Nullable StateCopy> read(Promises promises) {
+		StateCopy newest = promises.newest();
+		if (newest == null) {
+			return CompletableFuture.completedStage(null);
+		}
+		RegisterTable.Register register = this.table.find(promises.id());
+		StateCopy local = (register != null) ? register.copy() : null;
+		if (local != null && local.session() == newest.session() && local.sequence() == newest.sequence()) {
+			return CompletableFuture.completedStage(local);
+		}
+		return this.channels
+			.send(List.of(promises.source()), RegisterCommand.read(promises.id(), promises.term(), newest))
+			.thenApply((responses) -> {
+				RegisterChannels.Response response = responses.get(promises.source());
+				if (response == null || response.reply().copy() == null) {
+					throw RegisterException.retry("its state could not be read");
+				}
+				return response.reply().copy();
+			});
+	}
+
+	/**
+	 * Write a state to new holders, and publish them.
+	 * @param running whether the process runs on this node
+	 * @return completes with the holder set once a quorum has accepted it
+	 */
+	CompletionStage<HolderSet> install(Promises promises, String type, List<Long> incarnations, boolean running,
+			StateCopy copy) {
+		Cluster cluster = this.nodes.cluster();
+		String id = promises.id();
+		HolderSet before = promises.holders();
+		List<String> holders = this.selector.select(cluster, id, promises.nodes(),
+				running ? this.context.node().id() : null, (before != null) ? before.holders() : List.of());
+		if (holders.size() < this.selector.required(cluster)) {
+			return CompletableFuture.failedStage(RegisterException.retry("too few nodes can hold its state"));
+		}
+		HolderSet set = new HolderSet(promises.term(), type, holders, incarnations);
+		return sendToAll(set, RegisterCommand.write(id, copy.withTerm(set.term())))
+			.thenCompose((written) -> this.channels.broadcast(RegisterCommand.publish(id, set)))
+			.thenApply((responses) -> {
+				if (!areAccepted(responses) || !this.nodes.isQuorum(responses.keySet())) {
+					throw RegisterException.retry("no quorum has accepted the holders of its state");
+				}
+				return set;
+			});
+	}
+
+	/**
+	 * Send a command that every holder must accept.
+	 */
+	CompletionStage<Void> sendToAll(HolderSet set, RegisterCommand command) {
+		return this.channels.send(set.holders(), command).thenAccept((responses) -> {
+			if (responses.size() < set.holders().size() || !areAccepted(responses)) {
+				throw RegisterException.retry("a holder of its state has not accepted a write");
+			}
+		});
+	}
+
+	private static boolean areAccepted(Map<String, RegisterChannels.Response> responses) {
+		return responses.values().stream().allMatch((response) -> response.reply().accepted());
+	}
+
+	/**
+	 * The result of the first step.
+	 *
+	 * @param id the process id
+	 * @param term the term that was promised
+	 * @param nodes the ids of the nodes that have promised it
+	 * @param holders the newest holder set, or {@code null} if there is none or it is
+	 * void
+	 * @param newest the header of the newest copy, or {@code null} if there is none
+	 * @param source the id of a node that has the newest copy
+	 */
+	record Promises(String id, long term, Set<String> nodes, @Nullable HolderSet holders, @Nullable StateCopy newest,
+			String source) {
+
+		/**
+		 * Return the incarnations that use the state, with one more.
+		 */
+		List<Long> incarnationsWith(long incarnation) {
+			Set<Long> all = new LinkedHashSet<>((this.holders != null) ? this.holders.incarnations() : List.of());
+			all.add(incarnation);
+			return List.copyOf(all);
+		}
+
+	}
+
+}

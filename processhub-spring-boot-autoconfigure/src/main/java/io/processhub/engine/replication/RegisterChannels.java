@@ -1,0 +1,236 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.wire.WireException;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * Sends register commands to other nodes, and executes the commands they send. Each node
+ * gets one request at a time, with all commands that have been queued meanwhile.
+ * Thread-safe.
+ */
+final class RegisterChannels {
+
+	static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	static final int MAX_BATCH_BYTES = 1024 * 1024;
+
+	/**
+	 * The time that a request may take in addition for each full batch of bytes.
+	 */
+	private static final Duration TRANSFER_TIME = Duration.ofSeconds(1);
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final Requests requests;
+
+	private final RegisterTable table;
+
+	private final Roster roster;
+
+	/**
+	 * The queued commands by node id. A node has an entry while a request is in flight.
+	 */
+	private final Map<String, Deque<Pending>> queues = new HashMap<>();
+
+	RegisterChannels(HubContext context, Nodes nodes, Requests requests, RegisterTable table, Roster roster) {
+		this.context = context;
+		this.nodes = nodes;
+		this.requests = requests;
+		this.table = table;
+		this.roster = roster;
+	}
+
+	/**
+	 * Send a command to several nodes, which may include this one.
+	 * @return completes with the responses by node id, once every node has replied or
+	 * timed out; never fails
+	 */
+	CompletableFuture<Map<String, Response>> send(Collection<String> nodeIds, RegisterCommand command) {
+		Round round = new Round(nodeIds.size());
+		for (String node : nodeIds) {
+			if (node.equals(this.context.node().id())) {
+				round.add(node, new Response(this.table.execute(command), this.roster.report()));
+			}
+			else {
+				enqueue(node, new Pending(command, round));
+			}
+		}
+		return round.result;
+	}
+
+	/**
+	 * Send a command to all nodes in the view.
+	 */
+	CompletableFuture<Map<String, Response>> broadcast(RegisterCommand command) {
+		return send(this.nodes.cluster().view().nodes().stream().map(HubNode::id).toList(), command);
+	}
+
+	private void enqueue(String node, Pending pending) {
+		synchronized (this.queues) {
+			Deque<Pending> queue = this.queues.get(node);
+			if (queue != null) {
+				queue.add(pending);
+				return;
+			}
+			this.queues.put(node, new ArrayDeque<>());
+		}
+		request(node, List.of(pending));
+	}
+
+	private void request(String node, List<Pending> batch) {
+		Cluster cluster = this.nodes.cluster();
+		String member = cluster.member(node);
+		if (member == null || !cluster.replication().isUsed()) {
+			fail(node, batch);
+			return;
+		}
+		int bytes = batch.stream().mapToInt((pending) -> pending.command().weight()).sum();
+		Duration timeout = TIMEOUT.plus(TRANSFER_TIME.multipliedBy(bytes / MAX_BATCH_BYTES));
+		this.requests
+			.ask(member, MessageKind.REGISTER_COMMANDS, Math.min(bytes, MAX_BATCH_BYTES), timeout,
+					(writer) -> writer.writeString(node).writeAll(batch, (to, each) -> each.command().writeTo(to)))
+			.thenApply((reply) -> read(reply, batch.size()))
+			.whenComplete((responses, failure) -> {
+				if (failure != null) {
+					// A timeout arrives on the scheduler's thread
+					this.context.background().execute(() -> fail(node, batch));
+					return;
+				}
+				requestNext(node);
+				for (int i = 0; i < batch.size(); i++) {
+					this.table.observeTerm(responses.get(i).reply().promised());
+					batch.get(i).round().add(node, responses.get(i));
+				}
+			});
+	}
+
+	private static List<Response> read(WireReader reader, int expected) {
+		RosterReport report = reader.readBoolean() ? RosterReport.readFrom(reader) : null;
+		List<Response> responses = reader.readAll((from) -> new Response(RegisterReply.readFrom(from), report));
+		if (responses.size() != expected) {
+			throw new WireException("Received " + responses.size() + " replies to " + expected + " register commands");
+		}
+		return responses;
+	}
+
+	private void requestNext(String node) {
+		List<Pending> batch = new ArrayList<>();
+		synchronized (this.queues) {
+			Deque<Pending> queue = Objects.requireNonNull(this.queues.get(node));
+			int bytes = 0;
+			while (!queue.isEmpty() && bytes < MAX_BATCH_BYTES) {
+				Pending next = queue.remove();
+				batch.add(next);
+				bytes += next.command().weight();
+			}
+			if (batch.isEmpty()) {
+				this.queues.remove(node);
+				return;
+			}
+		}
+		request(node, batch);
+	}
+
+	/**
+	 * Fail a batch together with the commands behind it, so that no command waits for
+	 * more than one timeout.
+	 */
+	private void fail(String node, List<Pending> batch) {
+		List<Pending> failed = new ArrayList<>(batch);
+		synchronized (this.queues) {
+			failed.addAll(Objects.requireNonNull(this.queues.remove(node)));
+		}
+		failed.forEach((pending) -> pending.round().add(node, null));
+	}
+
+	/**
+	 * Execute the commands of another node.
+	 * @return writes the reply
+	 */
+	Consumer<WireWriter> execute(WireReader request) {
+		// A hub that restarts on the same member must not reply for its predecessor
+		boolean addressed = request.readString().equals(this.context.node().id());
+		List<RegisterCommand> commands = request.readAll(RegisterCommand::readFrom);
+		List<RegisterReply> replies = addressed ? commands.stream().map(this.table::execute).toList() : List.of();
+		boolean preparing = commands.stream().anyMatch((command) -> command.kind() == RegisterCommand.Kind.PREPARE);
+		RosterReport report = this.roster.report();
+		return (writer) -> {
+			writer.writeBoolean(preparing);
+			if (preparing) {
+				report.writeTo(writer);
+			}
+			writer.writeAll(replies, (to, reply) -> reply.writeTo(to));
+		};
+	}
+
+	/**
+	 * The response of one node.
+	 *
+	 * @param reply the reply to the command
+	 * @param report the report of the node, which is always present for {@code PREPARE}
+	 */
+	record Response(RegisterReply reply, @Nullable RosterReport report) {
+	}
+
+	private record Pending(RegisterCommand command, Round round) {
+	}
+
+	/**
+	 * Collects the responses to one command.
+	 */
+	private static final class Round {
+
+		private final CompletableFuture<Map<String, Response>> result = new CompletableFuture<>();
+
+		private final Map<String, Response> responses = new LinkedHashMap<>(4);
+
+		private int outstanding;
+
+		Round(int nodes) {
+			this.outstanding = nodes;
+		}
+
+		void add(String node, @Nullable Response response) {
+			synchronized (this) {
+				if (response != null) {
+					this.responses.put(node, response);
+				}
+				if (--this.outstanding > 0) {
+					return;
+				}
+			}
+			this.result.complete(this.responses);
+		}
+
+	}
+
+}

@@ -1,0 +1,137 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Nodes;
+import io.processhub.registry.Registry;
+
+/**
+ * Frees the memory of registers that no process needs any more.
+ */
+final class RegisterCleaner {
+
+	private static final int MAX_QUERIES_PER_RUN = 2000;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final RegisterTable table;
+
+	private final RegisterChannels channels;
+
+	private final RemovedIncarnations removed;
+
+	private final StateLeases leases;
+
+	private final BusyIds busy;
+
+	/**
+	 * The terms of the registers that were irregular in the previous run, by process id.
+	 * Waiting for a second run keeps the cleaner away from operations in flight.
+	 */
+	private Map<String, Long> suspects = Map.of();
+
+	RegisterCleaner(HubContext context, Registry registry, Nodes nodes, RegisterTable table, RegisterChannels channels,
+			RemovedIncarnations removed, StateLeases leases, BusyIds busy) {
+		this.busy = busy;
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.table = table;
+		this.channels = channels;
+		this.removed = removed;
+		this.leases = leases;
+	}
+
+	/**
+	 * Delete the register of an incarnation that was stopped.
+	 */
+	void stopped(String id, long incarnation) {
+		RegisterTable.Register register = this.table.find(id);
+		HolderSet set = (register != null) ? register.holders() : null;
+		if (register != null && set != null && set.incarnations().equals(List.of(incarnation))) {
+			this.table.delete(id, register);
+		}
+	}
+
+	/**
+	 * Delete the registers of types that are no longer replicated. They would be stale
+	 * when the replication resumes.
+	 */
+	void deleteUnreplicated() {
+		this.table.forEach((id, register) -> {
+			HolderSet set = register.holders();
+			if (set != null && !this.nodes.cluster().replication().allows(set.type())) {
+				this.table.delete(id, register);
+			}
+		});
+	}
+
+	/**
+	 * Look for registers that events have left behind.
+	 */
+	synchronized void clean() {
+		Map<String, Long> found = new HashMap<>();
+		List<Map.Entry<String, RegisterTable.Register>> due = new ArrayList<>();
+		this.table.forEach((id, register) -> {
+			HolderSet set = register.holders();
+			if (set == null || set.incarnations().size() > 1 || !isRegistered(id, set)) {
+				found.put(id, register.promised());
+				if (Long.valueOf(register.promised()).equals(this.suspects.get(id))) {
+					due.add(Map.entry(id, register));
+				}
+			}
+		});
+		this.suspects = found;
+		due.stream().limit(MAX_QUERIES_PER_RUN).forEach((each) -> clean(each.getKey(), each.getValue()));
+	}
+
+	private boolean isRegistered(String id, HolderSet set) {
+		ProcessRecord record = this.registry.get(id);
+		return record != null && set.incarnations().contains(record.incarnation());
+	}
+
+	private void clean(String id, RegisterTable.Register register) {
+		HolderSet set = register.holders();
+		StateLease lease = this.leases.active(id);
+		StateCopy copy = register.copy();
+		if (set == null) {
+			this.table.delete(id, register);
+		}
+		else if (lease != null) {
+			if (!this.busy.contains(id)) {
+				lease.renew(true, () -> this.leases.active(id) == lease);
+			}
+		}
+		else if (!isRegistered(id, set) && (copy == null || copy.state() == null)
+				&& this.context.node().id().equals(RegisterMaintenance.responsibleNode(this.nodes.cluster(), set))) {
+			// The process was passivated, or its start failed. Deleting the local copy
+			// first makes any later write of this term fail
+			if (this.table.delete(id, register)) {
+				this.channels.broadcast(RegisterCommand.delete(id, register.promised()));
+			}
+		}
+		else {
+			this.removed.among(id, set.incarnations()).thenAccept((stopped) -> {
+				if (stopped.containsAll(set.incarnations())) {
+					this.table.delete(id, register);
+				}
+			});
+		}
+	}
+
+}

@@ -1,0 +1,222 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.Repeater;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+
+/**
+ * Keeps the registers of this node in good order: synchronizes them after a change of the
+ * view, replaces holders that have left or are leaving, and deletes unused registers.
+ */
+final class RegisterMaintenance {
+
+	private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
+
+	/**
+	 * How long after a change of the view the state of a process that does not run here
+	 * is left alone, because a failover is about to acquire it anyway.
+	 */
+	private static final Duration FAILOVER_GRACE = Duration.ofSeconds(1);
+
+	/**
+	 * For how long after a change of the view waiting processes are retried in every
+	 * round. Other nodes may notice the change later.
+	 */
+	private static final Duration RETRY_PERIOD = Duration.ofSeconds(3);
+
+	private static final int MAX_CONCURRENT_REPAIRS = 500;
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final RegisterTable table;
+
+	private final Roster roster;
+
+	private final RegisterSynchronizer synchronizer;
+
+	private final RegisterAcquirer acquirer;
+
+	private final HolderSelector selector;
+
+	private final StateLeases leases;
+
+	private final BusyIds busy;
+
+	private final Repeater rounds;
+
+	private final AtomicBoolean scheduled = new AtomicBoolean();
+
+	private volatile long changedAt;
+
+	private volatile boolean closed;
+
+	RegisterMaintenance(HubContext context, Nodes nodes, RegisterTable table, Roster roster,
+			RegisterSynchronizer synchronizer, RegisterAcquirer acquirer, HolderSelector selector, StateLeases leases,
+			BusyIds busy) {
+		this.busy = busy;
+		this.context = context;
+		this.nodes = nodes;
+		this.table = table;
+		this.roster = roster;
+		this.synchronizer = synchronizer;
+		this.acquirer = acquirer;
+		this.selector = selector;
+		this.leases = leases;
+		this.rounds = new Repeater(context.background(), "Replication of hub '" + context.hubId() + "'", this::round);
+	}
+
+	void viewChanged() {
+		this.changedAt = this.context.now();
+		wake();
+	}
+
+	void wake() {
+		this.rounds.wake();
+	}
+
+	void close() {
+		this.closed = true;
+	}
+
+	private CompletionStage<Void> round() {
+		if (this.closed || !isActive(this.nodes.cluster())) {
+			return CompletableFuture.completedStage(null);
+		}
+		CompletionStage<Void> synchronization = this.roster.isSynchronized() ? CompletableFuture.completedStage(null)
+				: this.synchronizer.synchronize();
+		List<String> degraded = degraded(true);
+		return synchronization.thenCombine(repair(degraded, 0), (first, second) -> null).thenRun(() -> {
+			boolean recent = !hasElapsed(RETRY_PERIOD);
+			if (recent) {
+				this.leases.retryWaiting();
+			}
+			if ((recent || !degraded.isEmpty() || !this.roster.isSynchronized())
+					&& this.scheduled.compareAndSet(false, true)) {
+				this.context.later(ROUND_INTERVAL, () -> {
+					this.scheduled.set(false);
+					wake();
+				});
+			}
+		});
+	}
+
+	private static boolean isActive(Cluster cluster) {
+		return cluster.quorum() && cluster.replication().isUsed();
+	}
+
+	private boolean hasElapsed(Duration duration) {
+		return this.context.now() - this.changedAt >= duration.toNanos();
+	}
+
+	/**
+	 * Return whether other nodes still have to take over copies from this node.
+	 */
+	boolean hasCopiesToHandOff() {
+		Cluster cluster = this.nodes.cluster();
+		return isActive(cluster) && !cluster.view().targets().isEmpty() && !degraded(false).isEmpty();
+	}
+
+	/**
+	 * Return the processes of which this node holds a copy, and whose holders should be
+	 * replaced.
+	 * @param ownOnly whether to return only those for which this node is responsible,
+	 * because it is the first of their holders that is present
+	 */
+	private List<String> degraded(boolean ownOnly) {
+		Cluster cluster = this.nodes.cluster();
+		String local = this.context.node().id();
+		Map<Placement, Boolean> optimal = new HashMap<>();
+		List<String> degraded = new ArrayList<>();
+		this.table.forEach((id, register) -> {
+			HolderSet set = register.holders();
+			if (set == null || register.copy() == null || !set.holders().contains(local)) {
+				return;
+			}
+			List<String> holders = set.holders();
+			boolean running = !holders.get(0).equals(local) || this.leases.active(id) != null;
+			if ((!ownOnly || local.equals(responsibleNode(cluster, set)))
+					&& !optimal.computeIfAbsent(new Placement(holders, running),
+							(key) -> this.selector.isOptimal(cluster, holders, running))) {
+				degraded.add(id);
+			}
+		});
+		return degraded;
+	}
+
+	/**
+	 * Return the node that maintains a holder set, or {@code null} if no holder is
+	 * present.
+	 */
+	static @Nullable String responsibleNode(Cluster cluster, HolderSet set) {
+		return set.holders().stream().filter((node) -> cluster.member(node) != null).findFirst().orElse(null);
+	}
+
+	private CompletionStage<Void> repair(List<String> ids, int from) {
+		if (from >= ids.size() || this.closed) {
+			return CompletableFuture.completedStage(null);
+		}
+		int to = Math.min(from + MAX_CONCURRENT_REPAIRS, ids.size());
+		CompletableFuture<?>[] repairs = ids.subList(from, to)
+			.stream()
+			.map((id) -> repair(id).exceptionally((failure) -> null).toCompletableFuture())
+			.toArray(CompletableFuture[]::new);
+		// A renewal never completes if its lease is superseded
+		return TimeLimit.bound(this.context, CompletableFuture.allOf(repairs), RegisterChannels.TIMEOUT, () -> null)
+			.thenComposeAsync((repaired) -> repair(ids, to), this.context.background());
+	}
+
+	private CompletionStage<Void> repair(String id) {
+		if (this.busy.contains(id)) {
+			// The process is starting or moving, which chooses new holders
+			return CompletableFuture.completedStage(null);
+		}
+		StateLease lease = this.leases.active(id);
+		if (lease != null) {
+			return lease.isRenewing() ? CompletableFuture.completedStage(null)
+					: lease.renew(false, () -> this.leases.active(id) == lease);
+		}
+		boolean leaving = !this.nodes.cluster().takesHere();
+		return (leaving || hasElapsed(FAILOVER_GRACE)) ? copyToNewHolders(id) : CompletableFuture.completedStage(null);
+	}
+
+	/**
+	 * Replace the holders of a process that does not run here. The session is preserved,
+	 * so an instance that runs elsewhere continues.
+	 */
+	private CompletionStage<Void> copyToNewHolders(String id) {
+		return this.acquirer.prepare(id, 0)
+			.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((copy) -> {
+				HolderSet before = promises.holders();
+				if (before == null || copy == null) {
+					return CompletableFuture.completedStage(null);
+				}
+				return this.acquirer.install(promises, before.type(), before.incarnations(), false, copy)
+					.thenApply((installed) -> null);
+			}));
+	}
+
+	private record Placement(List<String> holders, boolean running) {
+	}
+
+}

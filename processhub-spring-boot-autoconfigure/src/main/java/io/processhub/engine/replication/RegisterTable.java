@@ -1,0 +1,202 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.Slots;
+
+/**
+ * The registers of this node: the holder set of every replicated process, and a copy of
+ * the state of those for which this node is a holder. Thread-safe.
+ */
+final class RegisterTable {
+
+	private final Predicate<String> replicatedTypes;
+
+	private final List<Map<String, Register>> slots = new ArrayList<>(Slots.COUNT);
+
+	private final long[] digests = new long[Slots.COUNT];
+
+	private long highestTerm;
+
+	/**
+	 * The highest term of any deleted register. New terms must exceed it, because a node
+	 * that was unreachable may still have that register.
+	 */
+	private long floor;
+
+	/**
+	 * Create an empty table.
+	 * @param replicatedTypes tells whether the table may keep processes of a type
+	 */
+	RegisterTable(Predicate<String> replicatedTypes) {
+		this.replicatedTypes = replicatedTypes;
+		for (int slot = 0; slot < Slots.COUNT; slot++) {
+			this.slots.add(new HashMap<>(0));
+		}
+	}
+
+	synchronized long nextTerm() {
+		return ++this.highestTerm;
+	}
+
+	synchronized void observeTerm(long term) {
+		this.highestTerm = Math.max(this.highestTerm, term);
+	}
+
+	synchronized long floor() {
+		return this.floor;
+	}
+
+	synchronized void raiseFloor(long term) {
+		this.floor = Math.max(this.floor, term);
+		observeTerm(term);
+	}
+
+	synchronized RegisterReply execute(RegisterCommand command) {
+		String id = command.id();
+		long term = command.term();
+		observeTerm(term);
+		Register register = find(id);
+		long promised = (register != null) ? register.promised() : this.floor;
+		boolean current = register != null && promised == term;
+		return switch (command.kind()) {
+			case PREPARE -> prepare(id, term, (register != null) ? register : Register.EMPTY);
+			case READ ->
+				new RegisterReply(current, promised, null, (register != null && current) ? register.copy() : null);
+			case CONFIRM -> RegisterReply.of(current, promised);
+			case WRITE -> {
+				StateCopy copy = Objects.requireNonNull(command.copy());
+				if (register != null && current && copy.isNewerThan(register.copy())) {
+					put(id, new Register(promised, register.holders(), copy));
+				}
+				yield RegisterReply.of(current, promised);
+			}
+			case PUBLISH ->
+				RegisterReply.of(term >= promised && learn(id, Objects.requireNonNull(command.holders())), promised);
+			case DELETE -> RegisterReply.of(register != null && promised <= term && delete(id, register), promised);
+		};
+	}
+
+	private RegisterReply prepare(String id, long term, Register register) {
+		long promised = Math.max(register.promised(), this.floor);
+		if (term <= promised) {
+			return RegisterReply.of(false, promised);
+		}
+		StateCopy copy = register.copy();
+		put(id, new Register(term, register.holders(), copy));
+		return new RegisterReply(true, term, register.holders(), (copy != null) ? copy.header() : null);
+	}
+
+	/**
+	 * Store a holder set unless a newer one is known. An older copy is released, because
+	 * a set is published only after its holders have the state.
+	 * @return {@code false} if the type of the process is not replicated
+	 */
+	synchronized boolean learn(String id, HolderSet holders) {
+		if (!this.replicatedTypes.test(holders.type())) {
+			return false;
+		}
+		observeTerm(holders.term());
+		Register register = Objects.requireNonNullElse(find(id), Register.EMPTY);
+		if (holders.term() > register.term()) {
+			StateCopy copy = register.copy();
+			put(id, new Register(Math.max(register.promised(), holders.term()), holders,
+					(copy != null && copy.term() >= holders.term()) ? copy : null));
+		}
+		return true;
+	}
+
+	/**
+	 * Replace the local copy with a later state of the same session, whatever term has
+	 * been promised since.
+	 */
+	synchronized void advance(String id, long session, long sequence, byte @Nullable [] state) {
+		Register register = find(id);
+		StateCopy copy = (register != null) ? register.copy() : null;
+		if (register != null && copy != null && copy.session() == session && copy.sequence() < sequence) {
+			put(id, new Register(register.promised(), register.holders(),
+					StateCopy.of(copy.term(), session, sequence, state)));
+		}
+	}
+
+	synchronized @Nullable Register find(String id) {
+		return this.slots.get(Slots.of(id)).get(id);
+	}
+
+	/**
+	 * Delete a register unless it has changed.
+	 * @param expected the register as the caller has seen it
+	 * @return whether the register was deleted
+	 */
+	synchronized boolean delete(String id, Register expected) {
+		if (find(id) != expected) {
+			return false;
+		}
+		int slot = Slots.of(id);
+		this.slots.get(slot).remove(id);
+		this.digests[slot] -= digest(id, expected);
+		this.floor = Math.max(this.floor, expected.promised());
+		return true;
+	}
+
+	private void put(String id, Register register) {
+		int slot = Slots.of(id);
+		Register before = this.slots.get(slot).put(id, register);
+		this.digests[slot] += digest(id, register) - digest(id, before);
+	}
+
+	private static long digest(String id, @Nullable Register register) {
+		return (register != null && register.term() > 0) ? Slots.digest(id, register.term()) : 0;
+	}
+
+	/**
+	 * Return the digest over the holder sets of each slot.
+	 */
+	synchronized long[] digests() {
+		return this.digests.clone();
+	}
+
+	synchronized Map<String, Register> snapshot(int slot) {
+		return new HashMap<>(this.slots.get(slot));
+	}
+
+	/**
+	 * Visit all registers without holding the lock.
+	 */
+	void forEach(BiConsumer<String, Register> action) {
+		for (int slot = 0; slot < Slots.COUNT; slot++) {
+			snapshot(slot).forEach(action);
+		}
+	}
+
+	/**
+	 * What one node knows about the replicated state of one process.
+	 *
+	 * @param promised the highest term that the node has promised
+	 * @param holders the newest holder set, or {@code null} if none is known
+	 * @param copy the copy on the node, or {@code null} if the node holds none
+	 */
+	record Register(long promised, @Nullable HolderSet holders, @Nullable StateCopy copy) {
+
+		static final Register EMPTY = new Register(0, null, null);
+
+		long term() {
+			return (this.holders != null) ? this.holders.term() : 0;
+		}
+
+	}
+
+}

@@ -1,0 +1,297 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.records.InstanceCheck;
+import io.processhub.engine.saving.Fence;
+import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.registry.Registry;
+import io.processhub.registry.RegistryChange;
+import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.Assignment;
+import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * The entry point to the replication of {@code CLUSTER} state for the rest of the engine.
+ *
+ * @since 0.1.0
+ */
+public final class ReplicatedStates {
+
+	/**
+	 * The interval at which {@link #clean()} is to be called.
+	 */
+	public static final Duration CLEAN_INTERVAL = Duration.ofSeconds(15);
+
+	private static final Duration HAND_OFF_CHECK_INTERVAL = Duration.ofMillis(50);
+
+	private static final int BATCH = 500;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final BusyIds busy;
+
+	private final Fence fence;
+
+	private final Roster roster;
+
+	private final RegisterChannels channels;
+
+	private final RegisterSynchronizer synchronizer;
+
+	private final StateLeases leases;
+
+	private final RegisterMaintenance maintenance;
+
+	private final RegisterCleaner cleaner;
+
+	private final UnreachableStates unreachable;
+
+	public ReplicatedStates(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
+			Requests requests, BusyIds busy, Fence fence, int backupCount) {
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.busy = busy;
+		this.fence = fence;
+		RegisterTable table = new RegisterTable((type) -> nodes.cluster().replication().allows(type));
+		HolderSelector selector = new HolderSelector(backupCount);
+		RemovedIncarnations removed = new RemovedIncarnations(context, registry, directory);
+		this.roster = new Roster(nodes);
+		this.channels = new RegisterChannels(context, nodes, requests, table, this.roster);
+		this.synchronizer = new RegisterSynchronizer(context, nodes, requests, table, this.roster);
+		RegisterAcquirer acquirer = new RegisterAcquirer(context, nodes, table, this.channels, selector, removed);
+		this.leases = new StateLeases(context, registry, nodes, table, acquirer, fence);
+		this.maintenance = new RegisterMaintenance(context, nodes, table, this.roster, this.synchronizer, acquirer,
+				selector, this.leases, busy);
+		this.cleaner = new RegisterCleaner(context, registry, nodes, table, this.channels, removed, this.leases, busy);
+		this.unreachable = new UnreachableStates(table, this.roster);
+	}
+
+	public UnreachableStates unreachable() {
+		return this.unreachable;
+	}
+
+	/**
+	 * Return whether the state of a process type is replicated at the moment.
+	 * @param type the name of the type
+	 * @return whether this node and all others that have the type replicate it
+	 */
+	public boolean isReplicated(String type) {
+		return isReplicated(this.nodes.cluster(), type);
+	}
+
+	private boolean isReplicated(Cluster cluster, String type) {
+		return cluster.replication().isReplicated(type) && this.context.types().containsKey(type);
+	}
+
+	/**
+	 * Acquire the registers of processes batch by batch, and start the processes with
+	 * their newest state.
+	 * @param activations processes of replicated types that are to run here
+	 * @param start passes activations to the supervisor
+	 * @return completes with the failures by process id
+	 */
+	public CompletionStage<Map<String, Throwable>> acquireAndStart(List<Activation> activations,
+			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
+		Map<String, Throwable> failures = new ConcurrentHashMap<>();
+		List<CompletableFuture<?>> starts = new ArrayList<>();
+		CompletionStage<?> previous = CompletableFuture.completedStage(null);
+		// Otherwise a sweep would take the processes for missing while they wait
+		this.busy.mark(ids(activations));
+		for (int from = 0; from < activations.size(); from += BATCH) {
+			List<Activation> batch = activations.subList(from, Math.min(from + BATCH, activations.size()));
+			CompletionStage<List<Activation>> acquired = previous.thenCompose((done) -> acquire(batch, failures));
+			starts.add(acquired.thenCompose((ready) -> start(batch, ready, start))
+				.thenAccept(failures::putAll)
+				.toCompletableFuture());
+			previous = acquired;
+		}
+		return CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new)).thenApply((all) -> failures);
+	}
+
+	private CompletionStage<List<Activation>> acquire(List<Activation> batch, Map<String, Throwable> failures) {
+		List<CompletableFuture<@Nullable Activation>> results = new ArrayList<>(batch.size());
+		for (Activation activation : batch) {
+			CompletionStage<Activation> acquired = isRunning(activation)
+					? CompletableFuture.completedStage(activation.continuing()) : this.leases.acquire(activation);
+			results.add(acquired.<@Nullable Activation>handle((ready, failure) -> {
+				if (failure != null) {
+					failures.put(activation.spec().id(), FailureCode.unwrap(failure));
+				}
+				return ready;
+			}).toCompletableFuture());
+		}
+		return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
+			.thenApplyAsync((all) -> results.stream().map(CompletableFuture::join).filter(Objects::nonNull).toList(),
+					this.context.background());
+	}
+
+	/**
+	 * Return whether an instance runs under the assignment already, and keeps its state.
+	 */
+	private boolean isRunning(Activation activation) {
+		ProcessSupervisor supervisor = this.fence.supervisor();
+		String id = activation.spec().id();
+		return InstanceCheck.isContinued(supervisor.assignment(id), activation.token())
+				&& !supervisor.isSuspended(id, activation.replica().number());
+	}
+
+	private CompletionStage<Map<String, Throwable>> start(List<Activation> batch, List<Activation> ready,
+			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
+		CompletionStage<Map<String, Throwable>> started;
+		try {
+			started = ready.isEmpty() ? CompletableFuture.completedStage(Map.of()) : start.apply(ready);
+		}
+		finally {
+			batch.forEach(this.leases::activated);
+			this.busy.unmark(ids(batch));
+		}
+		return started.thenApply((failures) -> {
+			ready.stream().filter((each) -> !failures.containsKey(each.spec().id())).forEach(this.leases::started);
+			return failures;
+		});
+	}
+
+	private static List<String> ids(List<Activation> activations) {
+		return activations.stream().map((activation) -> activation.spec().id()).toList();
+	}
+
+	/**
+	 * Write the state of a process whose type is replicated.
+	 * @param id the process id
+	 * @param assignment returns the assignment of the instance, or {@code null} once it
+	 * has ended
+	 * @param state the serialized state, or {@code null} if there is none
+	 * @return completes when all holders have the state; never if another instance has
+	 * started
+	 */
+	public CompletionStage<Void> save(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state) {
+		return this.leases.write(id, assignment, state);
+	}
+
+	/**
+	 * Return whether the ownership of a process is to be checked with {@link #confirm}.
+	 * @param id the process id
+	 * @return {@code false} if the instance has never used its register
+	 */
+	public boolean hasLease(String id) {
+		return this.leases.contains(id);
+	}
+
+	/**
+	 * Check that an instance is still the owner of its process.
+	 * @param id the process id
+	 * @param assignment returns the assignment of the instance, or {@code null} once it
+	 * has ended
+	 * @return completes when all holders have confirmed it; never if another instance has
+	 * started
+	 */
+	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
+		return this.leases.confirm(id, assignment);
+	}
+
+	/**
+	 * Record the state that a suspended instance leaves to its successor. For a
+	 * background process, that state is newer than its last checkpoint.
+	 * @param id the process id
+	 * @param state the state, or {@code null} if the next instance is to start empty
+	 */
+	public void leave(String id, byte @Nullable [] state) {
+		this.leases.leave(id, state);
+	}
+
+	public Consumer<WireWriter> executeCommands(WireReader request) {
+		return this.channels.execute(request);
+	}
+
+	public Consumer<WireWriter> serveHolderSets(WireReader request) {
+		return this.synchronizer.serve(request);
+	}
+
+	public void clusterChanged(Cluster before, Cluster after) {
+		boolean switched = !before.replication().equals(after.replication());
+		if (switched) {
+			this.leases.closeUnreplicated();
+			this.cleaner.deleteUnreplicated();
+			this.fence.supervisor()
+				.states()
+				.copyAgain(this.registry.onNode(this.context.node().id())
+					.stream()
+					.filter((record) -> isReplicated(before, record.spec().type()) != isReplicated(after,
+							record.spec().type()))
+					.map(ProcessRecord::id)
+					.toList());
+		}
+		boolean changed = this.roster.update() || before.view() != after.view() || before.quorum() != after.quorum();
+		if ((changed || switched) && after.replication().isUsed()) {
+			this.maintenance.viewChanged();
+		}
+	}
+
+	public void registryChanged(RegistryChange change) {
+		if (change.record() == null && change.incarnation() != 0) {
+			this.cleaner.stopped(change.id(), change.incarnation());
+		}
+	}
+
+	/**
+	 * Release what is no longer needed, and replace holders that events have missed.
+	 */
+	public void clean() {
+		Cluster cluster = this.nodes.cluster();
+		if (cluster.replication().isUsed() && cluster.quorum()) {
+			this.leases.forgetGone();
+			this.cleaner.clean();
+			this.maintenance.wake();
+		}
+	}
+
+	/**
+	 * Wait until other nodes hold the copies of this node, which is leaving.
+	 * @param deadline the reading of the clock at which to give up
+	 * @return completes then, or at the deadline
+	 */
+	public CompletionStage<Void> handOff(long deadline) {
+		if (this.context.now() - deadline > 0 || !this.maintenance.hasCopiesToHandOff()) {
+			return CompletableFuture.completedStage(null);
+		}
+		this.maintenance.wake();
+		return this.context.after(HAND_OFF_CHECK_INTERVAL, () -> handOff(deadline));
+	}
+
+	public void close() {
+		this.maintenance.close();
+	}
+
+}

@@ -1,0 +1,86 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.processhub.HubNode;
+import io.processhub.engine.view.Nodes;
+
+/**
+ * The nodes that have replied in one round, with their reports.
+ *
+ * @param reports the reports by node id
+ */
+record Responders(Map<String, RosterReport> reports) {
+
+	Set<String> ids() {
+		return this.reports.keySet();
+	}
+
+	/**
+	 * Return whether the responders are certain to know every holder set that a quorum
+	 * has accepted. A quorum is not enough, because its only overlap with the earlier
+	 * quorum may be a node that has restarted since. One of the following must hold, too:
+	 * <ul>
+	 * <li>the informed responders are a quorum by themselves</li>
+	 * <li>one responder has been in contact with all others since it was synchronized, so
+	 * no quorum can have worked without it</li>
+	 * <li>every node that could know more has replied or has lost its memory</li>
+	 * </ul>
+	 */
+	boolean knowAllHolderSets(Nodes nodes) {
+		if (!nodes.isQuorum(ids())) {
+			return false;
+		}
+		Set<String> informed = new HashSet<>();
+		for (Map.Entry<String, RosterReport> responder : this.reports.entrySet()) {
+			RosterReport report = responder.getValue();
+			if (report.uninterrupted() && ids().containsAll(report.present())) {
+				return true;
+			}
+			if (report.informed()) {
+				informed.add(responder.getKey());
+			}
+		}
+		return (!informed.isEmpty() && nodes.isQuorum(informed))
+				|| (nodes.cluster().complete() && missing().isEmpty() && unresponsive().isEmpty());
+	}
+
+	/**
+	 * Return the ids of the nodes that a responder sees, but that have not replied.
+	 */
+	Set<String> unresponsive() {
+		Set<String> unresponsive = new HashSet<>();
+		this.reports.values().forEach((report) -> unresponsive.addAll(report.present()));
+		unresponsive.removeAll(ids());
+		return unresponsive;
+	}
+
+	/**
+	 * Return the nodes that a responder has lost, and that have not replied.
+	 */
+	List<HubNode> missing() {
+		return this.reports.values()
+			.stream()
+			.flatMap((report) -> report.missing().stream())
+			.filter((node) -> !this.reports.containsKey(node.id()))
+			.distinct()
+			.toList();
+	}
+
+	/**
+	 * Return whether asking again would not help, because all present nodes have replied
+	 * and others are missing.
+	 */
+	boolean isBlocked() {
+		return unresponsive().isEmpty() && !missing().isEmpty();
+	}
+
+}

@@ -1,0 +1,156 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.processhub.HubNode;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+
+/**
+ * Tracks the nodes that may hold registers, including those that have disappeared. A node
+ * stays missing until it returns, is known to have lost its memory, or the quorum is
+ * reset. Time alone never removes it, because it may be running on another side of a
+ * partition. Thread-safe.
+ */
+final class Roster {
+
+	private static final int MAX_MISSING = 1000;
+
+	private final Nodes nodes;
+
+	private final Map<String, HubNode> missing = new LinkedHashMap<>() {
+
+		@Override
+		protected boolean removeEldestEntry(Map.Entry<String, HubNode> eldest) {
+			return size() > MAX_MISSING;
+		}
+
+	};
+
+	private List<HubNode> present = List.of();
+
+	private int resets;
+
+	private long version;
+
+	private long synchronizedVersion = -1;
+
+	private long blockedVersion = -1;
+
+	private boolean informed;
+
+	private boolean uninterrupted;
+
+	private volatile RosterReport report = new RosterReport(false, false, Set.of(), List.of());
+
+	Roster(Nodes nodes) {
+		this.nodes = nodes;
+	}
+
+	RosterReport report() {
+		return this.report;
+	}
+
+	/**
+	 * Return a number that changes whenever nodes join or leave, or the quorum is reset.
+	 */
+	synchronized long version() {
+		return this.version;
+	}
+
+	/**
+	 * Return whether this node has copied the holder sets since the last change.
+	 */
+	synchronized boolean isSynchronized() {
+		return this.synchronizedVersion == this.version;
+	}
+
+	/**
+	 * Apply the current view.
+	 * @return whether the roster has changed
+	 */
+	synchronized boolean update() {
+		Cluster cluster = this.nodes.cluster();
+		int currentResets = this.nodes.quorumResets();
+		List<HubNode> current = cluster.replication().isUsed() ? cluster.view().nodes() : List.of();
+		if (current.equals(this.present) && currentResets == this.resets) {
+			return false;
+		}
+		for (HubNode node : this.present) {
+			if (cluster.member(node.id()) == null && !this.nodes.hasStopped(node.id())) {
+				this.missing.put(node.id(), node);
+				this.uninterrupted = false;
+			}
+		}
+		if (currentResets != this.resets || current.isEmpty()) {
+			this.missing.clear();
+		}
+		this.informed &= !current.isEmpty();
+		this.uninterrupted &= this.informed;
+		this.resets = currentResets;
+		this.present = current;
+		this.version++;
+		publish();
+		return true;
+	}
+
+	/**
+	 * Record that this node has copied the holder sets of nodes that know all of them.
+	 * @param began the version at which the copying began
+	 * @param missingElsewhere the nodes that those nodes have lost
+	 */
+	synchronized void synchronizedWith(long began, Collection<HubNode> missingElsewhere) {
+		if (began != this.version) {
+			return;
+		}
+		if (!this.informed) {
+			missingElsewhere.forEach((node) -> this.missing.put(node.id(), node));
+		}
+		this.informed = true;
+		this.uninterrupted = true;
+		this.synchronizedVersion = began;
+		publish();
+	}
+
+	/**
+	 * Record that the present nodes may not know all holder sets.
+	 * @param began the version at which the copying began
+	 */
+	synchronized void blocked(long began) {
+		this.blockedVersion = began;
+	}
+
+	/**
+	 * Return whether no register can be acquired until missing nodes return.
+	 */
+	synchronized boolean isBlocked() {
+		return this.blockedVersion == this.version && !isSynchronized();
+	}
+
+	private void publish() {
+		Set<String> ids = new LinkedHashSet<>();
+		this.present.forEach((node) -> ids.add(node.id()));
+		this.missing.values().removeIf((node) -> ids.contains(node.id()) || hasRestarted(node));
+		this.report = new RosterReport(this.informed, this.uninterrupted, ids, List.copyOf(this.missing.values()));
+	}
+
+	/**
+	 * Return whether another node has taken the name of a node. A name that several nodes
+	 * share proves nothing.
+	 */
+	private boolean hasRestarted(HubNode node) {
+		List<HubNode> successors = this.present.stream().filter((each) -> each.name().equals(node.name())).toList();
+		return successors.size() == 1 && !this.nodes.cluster().isHere(successors.get(0));
+	}
+
+}

@@ -1,0 +1,40 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.processhub.HubNode;
+import io.processhub.directory.WireFields;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * What a node reports about the completeness of its registers.
+ *
+ * @param informed whether the node has copied the holder sets of the cluster since it
+ * started
+ * @param uninterrupted whether, in addition, it has lost no node since it last did so
+ * @param present the ids of the nodes in its view
+ * @param missing the nodes that it has lost, and that may still be running
+ */
+record RosterReport(boolean informed, boolean uninterrupted, Set<String> present, List<HubNode> missing) {
+
+	void writeTo(WireWriter writer) {
+		writer.writeBoolean(this.informed).writeBoolean(this.uninterrupted);
+		writer.writeAll(this.present, WireWriter::writeString);
+		writer.writeAll(this.missing, (to, node) -> to.writeString(node.id()).writeString(node.name()));
+	}
+
+	static RosterReport readFrom(WireReader reader) {
+		return new RosterReport(reader.readBoolean(), reader.readBoolean(),
+				new LinkedHashSet<>(reader.readAll(WireFields::readName)),
+				reader.readAll((from) -> new HubNode(WireFields.readName(from), WireFields.readName(from))));
+	}
+
+}

@@ -1,0 +1,286 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.support.HubContext;
+
+/**
+ * The right of one activation of a process to write its register. The lease has no time
+ * limit: it lasts until another activation starts. It runs one operation at a time, which
+ * serves all writes and ownership checks that have been requested before. Thread-safe.
+ */
+final class StateLease {
+
+	private final HubContext context;
+
+	private final RegisterAcquirer acquirer;
+
+	private final ProcessRecord process;
+
+	private final long token;
+
+	private final long session;
+
+	private final Consumer<StateLease> whenSuperseded;
+
+	private List<Request> requests = new ArrayList<>(1);
+
+	private @Nullable HolderSet holders;
+
+	private boolean renewalNeeded;
+
+	private boolean soleIncarnation;
+
+	private byte @Nullable [] state;
+
+	private long sequence;
+
+	private long replicatedSequence;
+
+	private boolean busy;
+
+	private boolean renewing;
+
+	private Status status = Status.OPEN;
+
+	private int failures;
+
+	/**
+	 * Create a lease that has not acquired the register yet.
+	 * @param token the token of the assignment that the instance runs under
+	 * @param whenSuperseded called when another activation has taken the register
+	 */
+	StateLease(HubContext context, RegisterAcquirer acquirer, ProcessRecord process, long token,
+			Consumer<StateLease> whenSuperseded) {
+		this.context = context;
+		this.acquirer = acquirer;
+		this.process = process;
+		this.token = token;
+		this.session = context.token();
+		this.whenSuperseded = whenSuperseded;
+	}
+
+	String id() {
+		return this.process.id();
+	}
+
+	String type() {
+		return this.process.spec().type();
+	}
+
+	long token() {
+		return this.token;
+	}
+
+	long session() {
+		return this.session;
+	}
+
+	/**
+	 * Make one attempt to acquire the register for an instance that is about to start.
+	 * @param fallback the state to use if the register has none
+	 * @return completes with the newest copy as it was found, or else with the fallback
+	 * in a copy of session 0
+	 */
+	CompletionStage<StateCopy> acquire(byte @Nullable [] fallback) {
+		long incarnation = this.process.incarnation();
+		return this.acquirer.prepare(id(), incarnation)
+			.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((newest) -> {
+				StateCopy found = (newest != null) ? newest : StateCopy.of(promises.term(), 0, 0, fallback);
+				StateCopy own = StateCopy.of(promises.term(), this.session, 0, found.state());
+				return this.acquirer.install(promises, type(), promises.incarnationsWith(incarnation), true, own)
+					.thenApply((installed) -> {
+						synchronized (this) {
+							this.holders = installed;
+							this.state = found.state();
+						}
+						return found;
+					});
+			}));
+	}
+
+	/**
+	 * Write a state.
+	 * @param alive tells whether the instance still waits for the result
+	 * @return completes when all holders have the state; never if the lease is superseded
+	 */
+	CompletionStage<Void> write(byte @Nullable [] state, BooleanSupplier alive) {
+		stage(state);
+		return confirm(alive);
+	}
+
+	/**
+	 * Set the state that the next operation replicates.
+	 * @return the sequence number of the state
+	 */
+	synchronized long stage(byte @Nullable [] state) {
+		this.state = state;
+		return ++this.sequence;
+	}
+
+	/**
+	 * Check that no other activation has started.
+	 * @param alive tells whether the caller still waits for the result
+	 * @return completes when all holders have confirmed it; never if the lease is
+	 * superseded
+	 */
+	CompletionStage<Void> confirm(BooleanSupplier alive) {
+		Request request = new Request(alive, new CompletableFuture<>());
+		Status current;
+		synchronized (this) {
+			current = this.status;
+			if (current == Status.OPEN) {
+				this.requests.add(request);
+				if (this.busy) {
+					return request.done();
+				}
+				this.busy = true;
+			}
+		}
+		switch (current) {
+			case OPEN -> run();
+			case SUPERSEDED -> this.whenSuperseded.accept(this);
+			case UNREPLICATED -> request.done().complete(null);
+		}
+		return request.done();
+	}
+
+	/**
+	 * Acquire the register again, to replace holders.
+	 * @param soleIncarnation whether the other incarnations that have used the state are
+	 * to be forgotten
+	 */
+	CompletionStage<Void> renew(boolean soleIncarnation, BooleanSupplier alive) {
+		synchronized (this) {
+			this.renewalNeeded = true;
+			this.renewing = true;
+			this.soleIncarnation = soleIncarnation;
+		}
+		return confirm(alive);
+	}
+
+	synchronized boolean isRenewing() {
+		return this.renewing;
+	}
+
+	/**
+	 * Stop using the register.
+	 * @param completing whether pending requests succeed, because the state is no longer
+	 * replicated
+	 */
+	void close(boolean completing) {
+		List<Request> pending;
+		synchronized (this) {
+			this.status = completing ? Status.UNREPLICATED : Status.SUPERSEDED;
+			pending = List.copyOf(this.requests);
+			this.requests.clear();
+		}
+		if (completing) {
+			pending.forEach((request) -> request.done().complete(null));
+		}
+	}
+
+	private void run() {
+		List<Request> served;
+		HolderSet current;
+		StateCopy copy;
+		boolean written;
+		synchronized (this) {
+			if (this.requests.isEmpty()) {
+				this.renewing = false;
+				this.busy = false;
+				return;
+			}
+			served = List.copyOf(this.requests);
+			current = this.renewalNeeded ? null : this.holders;
+			this.renewalNeeded = false;
+			copy = StateCopy.of((current != null) ? current.term() : 0, this.session, this.sequence, this.state);
+			written = this.sequence == this.replicatedSequence;
+		}
+		CompletionStage<HolderSet> operation = (current == null) ? reacquire(copy)
+				: this.acquirer
+					.sendToAll(current,
+							written ? RegisterCommand.confirm(id(), current.term()) : RegisterCommand.write(id(), copy))
+					.thenApply((accepted) -> current);
+		operation.whenComplete((holders, failure) -> {
+			if (failure == null) {
+				succeeded(served, holders, copy);
+			}
+			else {
+				failed(served, failure);
+			}
+		});
+	}
+
+	private CompletionStage<HolderSet> reacquire(StateCopy copy) {
+		long incarnation = this.process.incarnation();
+		return this.acquirer.prepare(id(), incarnation).thenCompose((promises) -> {
+			StateCopy newest = promises.newest();
+			if (newest != null && newest.session() != this.session) {
+				throw new RegisterException(RegisterException.Reason.SUPERSEDED, "another instance has started");
+			}
+			return this.acquirer.install(promises, type(),
+					isSoleIncarnation() ? List.of(incarnation) : promises.incarnationsWith(incarnation), true, copy);
+		});
+	}
+
+	private synchronized boolean isSoleIncarnation() {
+		return this.soleIncarnation;
+	}
+
+	private void succeeded(List<Request> served, HolderSet holders, StateCopy copy) {
+		boolean more;
+		synchronized (this) {
+			this.holders = holders;
+			this.replicatedSequence = copy.sequence();
+			this.failures = 0;
+			this.requests.removeAll(served);
+			more = !this.requests.isEmpty();
+			this.busy = more;
+			this.renewing &= this.renewalNeeded;
+		}
+		served.forEach((request) -> request.done().complete(null));
+		if (more) {
+			this.context.background().execute(this::run);
+		}
+	}
+
+	private void failed(List<Request> served, Throwable failure) {
+		if (RegisterException.reasonOf(failure) == RegisterException.Reason.SUPERSEDED) {
+			close(false);
+			this.whenSuperseded.accept(this);
+			return;
+		}
+		List<Request> abandoned = served.stream().filter((request) -> !request.alive().getAsBoolean()).toList();
+		int attempts;
+		synchronized (this) {
+			this.requests.removeAll(abandoned);
+			this.renewalNeeded = true;
+			attempts = ++this.failures;
+		}
+		this.context.later(RetryDelay.after(attempts, this.context), this::run);
+	}
+
+	private record Request(BooleanSupplier alive, CompletableFuture<Void> done) {
+	}
+
+	private enum Status {
+
+		OPEN, SUPERSEDED, UNREPLICATED
+
+	}
+
+}

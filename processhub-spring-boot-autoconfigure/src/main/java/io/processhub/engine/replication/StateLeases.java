@@ -1,0 +1,332 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.replication;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessUnavailableException;
+import io.processhub.StopReason;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.saving.Fence;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.registry.Registry;
+import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.Assignment;
+
+/**
+ * The leases of the instances on this node: acquires one before an instance starts, and
+ * routes the writes of the instance to it. Thread-safe.
+ */
+final class StateLeases {
+
+	private static final Log logger = LogFactory.getLog(StateLeases.class);
+
+	private static final long ANY_EPOCH = 0;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final RegisterTable table;
+
+	private final RegisterAcquirer acquirer;
+
+	private final Fence fence;
+
+	private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+
+	/**
+	 * The processes that are assigned to this node and wait for missing nodes.
+	 */
+	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+
+	private final RateLimitedLog warnings;
+
+	StateLeases(HubContext context, Registry registry, Nodes nodes, RegisterTable table, RegisterAcquirer acquirer,
+			Fence fence) {
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.table = table;
+		this.acquirer = acquirer;
+		this.fence = fence;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	/**
+	 * Acquire the register for an instance that is about to start. The caller must call
+	 * {@link #activated} afterwards.
+	 * @return completes with the activation that has the newest state, or fails with a
+	 * {@link ProcessUnavailableException}
+	 */
+	CompletionStage<Activation> acquire(Activation activation) {
+		String id = activation.spec().id();
+		ProcessRecord record = this.registry.get(id);
+		if (record == null) {
+			return CompletableFuture.failedStage(unavailable(id, "it was stopped"));
+		}
+		Entry entry = new Entry(newLease(record, activation.token()), new CompletableFuture<>());
+		Entry before = this.entries.put(id, entry);
+		long previousSession = 0;
+		if (before != null) {
+			boolean repeated = before.activating && before.lease.token() == activation.token()
+					&& !before.acquired.isCompletedExceptionally();
+			if (repeated && this.entries.replace(id, entry, before)) {
+				return before.acquired;
+			}
+			before.lease.close(false);
+			previousSession = (before.started && before.lease.token() == activation.token()) ? before.lease.session()
+					: 0;
+		}
+		attempt(entry, activation, previousSession, 1);
+		return entry.acquired;
+	}
+
+	private StateLease newLease(ProcessRecord record, long token) {
+		return new StateLease(this.context, this.acquirer, record, token, this::superseded);
+	}
+
+	private void attempt(Entry entry, Activation activation, long previousSession, int number) {
+		String id = entry.lease.id();
+		ProcessRecord record = this.registry.get(id);
+		if (this.entries.get(id) != entry || record == null || !record.node().equals(this.context.node().id())
+				|| record.token() != activation.token()) {
+			entry.acquired.completeExceptionally(unavailable(id, "it was stopped or moved"));
+		}
+		else if (!this.nodes.cluster().quorum()) {
+			entry.acquired.completeExceptionally(this.context.refusal(id));
+		}
+		else if (!this.nodes.cluster().replication().allows(entry.lease.type())) {
+			this.entries.remove(id, entry);
+			entry.acquired.complete(activation);
+		}
+		else {
+			entry.lease.acquire(activation.handover()).whenComplete((copy, failure) -> {
+				if (failure == null) {
+					this.waiting.remove(id);
+					// A state that the previous instance has left on this node is valid
+					// only
+					// if no other instance has run since
+					boolean continued = previousSession != 0 && copy.session() == previousSession;
+					entry.acquired.complete((continued || copy.session() == 0) ? activation.withHandover(copy.state())
+							: activation.taken(copy.state()));
+				}
+				else if (RegisterException.reasonOf(failure) == RegisterException.Reason.TRANSIENT) {
+					this.context.later(RetryDelay.after(number, this.context),
+							() -> attempt(entry, activation, previousSession, number + 1));
+				}
+				else {
+					refused(entry, failure);
+				}
+			});
+		}
+	}
+
+	private void refused(Entry entry, Throwable failure) {
+		String id = entry.lease.id();
+		ProcessUnavailableException error = unavailable(id, ErrorText.message(FailureCode.unwrap(failure)));
+		if (RegisterException.reasonOf(failure) == RegisterException.Reason.UNREACHABLE && this.waiting.add(id)) {
+			this.warnings.warn(() -> ErrorText.message(error));
+		}
+		entry.acquired.completeExceptionally(error);
+	}
+
+	private ProcessUnavailableException unavailable(String id, String reason) {
+		return new ProcessUnavailableException(this.context.hubId(), id,
+				"Process '%s' in hub '%s' cannot start because %s".formatted(id, this.context.hubId(), reason));
+	}
+
+	/**
+	 * Record that an activation has been passed to the supervisor, or has failed.
+	 */
+	void activated(Activation activation) {
+		String id = activation.spec().id();
+		Entry entry = this.entries.get(id);
+		if (entry != null && entry.lease.token() == activation.token() && entry.acquired.isDone()) {
+
+			entry.activating = false;
+			if (entry.acquired.isCompletedExceptionally()) {
+				this.entries.remove(id, entry);
+			}
+			closeIfUnreplicated(id, entry);
+		}
+	}
+
+	/**
+	 * Record that an instance has started.
+	 */
+	void started(Activation activation) {
+		Entry entry = this.entries.get(activation.spec().id());
+		if (entry != null && entry.lease.token() == activation.token() && !entry.activating) {
+			entry.started = true;
+		}
+	}
+
+	/**
+	 * Write the state of an instance.
+	 * @return completes when all holders have it; never if the instance is superseded
+	 */
+	CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state) {
+		Assignment current = assignment.get();
+		ProcessRecord record = this.registry.get(id);
+		if (current != null && record != null && !this.entries.containsKey(id)) {
+			// The instance started before its type was replicated. Its first write
+			// succeeds only if the register is empty
+			Entry entry = new Entry(newLease(record, current.token()), new CompletableFuture<>());
+			entry.activating = false;
+			if (this.entries.putIfAbsent(id, entry) == null && closeIfUnreplicated(id, entry)) {
+				return CompletableFuture.completedStage(null);
+			}
+		}
+		StateLease lease = leaseOf(id, current);
+		return (lease != null) ? lease.write(state, () -> assignment.get() != null) : new CompletableFuture<>();
+	}
+
+	/**
+	 * Check that an instance is still the owner of its process.
+	 * @return completes when all holders have confirmed it; never if the instance is
+	 * superseded
+	 */
+	CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
+		StateLease lease = leaseOf(id, assignment.get());
+		return (lease != null) ? lease.confirm(() -> assignment.get() != null) : new CompletableFuture<>();
+	}
+
+	/**
+	 * Return the lease of an instance. An instance without one has not read the register,
+	 * so it is stopped, and its successor starts with the newest state.
+	 */
+	private @Nullable StateLease leaseOf(String id, @Nullable Assignment assignment) {
+		Entry entry = this.entries.get(id);
+		if (assignment == null) {
+			return null;
+		}
+		if (entry == null || entry.lease.token() != assignment.token() || entry.isAcquiring()) {
+			stop(id, assignment.epoch());
+			return null;
+		}
+		return entry.lease;
+	}
+
+	private void superseded(StateLease lease) {
+		Entry entry = this.entries.get(lease.id());
+		Assignment assignment = this.fence.supervisor().assignment(lease.id());
+		// A suspended instance is moving. If it resumes, its next write stops it
+		if (entry != null && entry.lease == lease && assignment != null && assignment.token() == lease.token()
+				&& !this.fence.supervisor().isSuspended(lease.id(), assignment.replica())) {
+			stop(lease.id(), ANY_EPOCH);
+		}
+	}
+
+	private void stop(String id, long epoch) {
+		StopReason reason = (this.registry.get(id) != null) ? StopReason.FENCED
+				: this.fence.supervisor().reasonWithoutEntry(id);
+		this.fence.stop(id, epoch, reason);
+	}
+
+	boolean contains(String id) {
+		return this.entries.containsKey(id);
+	}
+
+	/**
+	 * Return the lease of a process that runs or is starting on this node.
+	 */
+	@Nullable StateLease active(String id) {
+		Entry entry = this.entries.get(id);
+		return (entry != null && (entry.activating || this.fence.supervisor().contains(id))) ? entry.lease : null;
+	}
+
+	/**
+	 * Store the last state of a suspended instance in the local copy, where the next
+	 * activation finds it.
+	 */
+	void leave(String id, byte @Nullable [] state) {
+		Entry entry = this.entries.get(id);
+		Assignment assignment = this.fence.supervisor().assignment(id);
+		if (entry != null && assignment != null && assignment.token() == entry.lease.token() && !entry.isAcquiring()) {
+			this.table.advance(id, entry.lease.session(), entry.lease.stage(state), state);
+		}
+	}
+
+	void retryWaiting() {
+		if (!this.waiting.isEmpty()) {
+			this.fence.trigger().sweep();
+		}
+	}
+
+	/**
+	 * Close the leases of types that are no longer replicated. Their pending writes
+	 * succeed, because the directory receives the same states.
+	 */
+	void closeUnreplicated() {
+		this.entries.forEach(this::closeIfUnreplicated);
+	}
+
+	private boolean closeIfUnreplicated(String id, Entry entry) {
+		if (this.nodes.cluster().replication().allows(entry.lease.type()) || entry.isAcquiring()) {
+			return false;
+		}
+		this.entries.remove(id, entry);
+		entry.lease.close(true);
+		return true;
+	}
+
+	/**
+	 * Forget the processes that are no longer on this node.
+	 */
+	void forgetGone() {
+		String local = this.context.node().id();
+		this.waiting.removeIf((id) -> this.registry.on(local, id) == null);
+		this.entries.forEach((id, entry) -> {
+			if (active(id) == null && this.registry.on(local, id) == null && this.entries.remove(id, entry)) {
+				entry.lease.close(false);
+			}
+		});
+	}
+
+	private static final class Entry {
+
+		private final StateLease lease;
+
+		private final CompletableFuture<Activation> acquired;
+
+		/**
+		 * Whether the supervisor has not received the activation yet.
+		 */
+		private volatile boolean activating = true;
+
+		/**
+		 * Whether an instance has started with the lease.
+		 */
+		private volatile boolean started;
+
+		Entry(StateLease lease, CompletableFuture<Activation> acquired) {
+			this.lease = lease;
+			this.acquired = acquired;
+		}
+
+		boolean isAcquiring() {
+			return this.activating && (!this.acquired.isDone() || this.acquired.isCompletedExceptionally());
+		}
+
+	}
+
+}

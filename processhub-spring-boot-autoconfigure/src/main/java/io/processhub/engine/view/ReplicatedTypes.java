@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+import io.processhub.engine.protocol.Protocol;
+
+/**
+ * The process types whose state the nodes of a view replicate among themselves.
+ *
+ * @param isUsed whether the nodes keep registers. They begin to when one of them
+ * replicates a type, and stop when one of them cannot take part
+ * @param offered the types that at least one node replicates
+ * @param excluded the types that at least one node has, but does not replicate
+ * @since 0.1.0
+ */
+public record ReplicatedTypes(boolean isUsed, Set<String> offered, Set<String> excluded) {
+
+	static final ReplicatedTypes NONE = new ReplicatedTypes(false, Set.of(), Set.of());
+
+	ReplicatedTypes next(Collection<NodeRecord> nodes, int protocol, int replicas) {
+		if (protocol < Protocol.REPLICATED_STATE || replicas > 1) {
+			return NONE;
+		}
+		Set<String> offered = new HashSet<>();
+		Set<String> excluded = new HashSet<>();
+		for (NodeRecord node : nodes) {
+			Set<String> replicated = node.agreement().replicatedTypes();
+			offered.addAll(replicated);
+			node.types().stream().filter((type) -> !replicated.contains(type)).forEach(excluded::add);
+		}
+		return (offered.isEmpty() && !this.isUsed) ? NONE : new ReplicatedTypes(true, offered, excluded);
+	}
+
+	/**
+	 * Return whether the registers of a type stay valid.
+	 * @param type the name of the type
+	 * @return {@code false} if a node could run a process without updating its register
+	 */
+	public boolean allows(String type) {
+		return isUsed() && !this.excluded.contains(type);
+	}
+
+	/**
+	 * Return whether all nodes that have a type replicate it.
+	 * @param type the name of the type
+	 * @return {@code false} if no node has the type
+	 */
+	public boolean isReplicated(String type) {
+		return this.offered.contains(type) && !this.excluded.contains(type);
+	}
+
+}

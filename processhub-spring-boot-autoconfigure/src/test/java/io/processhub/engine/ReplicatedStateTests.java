@@ -1,0 +1,366 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import org.springframework.test.util.ReflectionTestUtils;
+
+import io.processhub.HubNode;
+import io.processhub.ProcessSpec;
+import io.processhub.ProcessState;
+import io.processhub.ProcessUnavailableException;
+import io.processhub.annotation.Durability;
+import io.processhub.directory.Slot;
+import io.processhub.directory.SlotCommand;
+import io.processhub.directory.SlotOperation;
+import io.processhub.directory.Slots;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.strategy.partition.Divergence;
+import io.processhub.strategy.partition.MajorityQuorum;
+import io.processhub.supervisor.OnDemand;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for the replication of {@code CLUSTER} state under a quorum. Most tests erase the
+ * checkpoints in the directory, as a merge can, so that only the registers have the
+ * state.
+ */
+class ReplicatedStateTests {
+
+	private static final Duration MOMENT = Duration.ofSeconds(3);
+
+	private final TestCluster cluster = new TestCluster();
+
+	private boolean trackMaxSize;
+
+	ReplicatedStateTests() {
+		this.cluster.durability = Durability.CLUSTER;
+		// The processes of m1 have their backup on m2, the only node in another zone
+		this.cluster.placement = (name) -> new HubEnginePlacement(name.equals("m2") ? "b" : "a", Map.of(), null);
+	}
+
+	@Test
+	void failoverContinuesWithTheAcknowledgedState() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 3);
+		eraseCheckpoints();
+		kill(nodes[0]);
+		assertThat(call(nodes[2], id, "get")).isEqualTo(3L);
+	}
+
+	@Test
+	void replyWaitsForTheBackup() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 1);
+		this.cluster.lost.add(MessageKind.REGISTER_COMMANDS);
+		CompletableFuture<Object> reply = nodes[0].hub.call(id, "add");
+		this.cluster.advance(MOMENT);
+		assertThat(reply).isNotDone();
+		this.cluster.lost.clear();
+		assertThat(this.cluster.await(reply)).isEqualTo(2L);
+	}
+
+	@Test
+	void replyOfACallThatChangesNothingWaitsForTheBackup() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 1);
+		this.cluster.lost.add(MessageKind.REGISTER_COMMANDS);
+		CompletableFuture<Object> reply = nodes[0].hub.call(id, "get");
+		this.cluster.advance(MOMENT);
+		assertThat(reply).isNotDone();
+		this.cluster.lost.clear();
+		assertThat(this.cluster.await(reply)).isEqualTo(1L);
+	}
+
+	@Test
+	void unresponsiveBackupIsReplacedBeforeItIsDeclaredDead() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 1);
+		this.cluster.unreachable.add(nodes[1]);
+		assertThat(this.cluster.await(nodes[0].hub.call(id, "add", Long.class, Duration.ofSeconds(10)))).isEqualTo(2L);
+	}
+
+	@Test
+	void lostBackupIsReplacedWithoutAnotherWrite() {
+		Member[] nodes = join(5);
+		String id = startWithCount(nodes[0], 3);
+		kill(nodes[1]);
+		eraseCheckpoints();
+		kill(nodes[0]);
+		assertThat(call(nodes[2], id, "get")).isEqualTo(3L);
+	}
+
+	@Test
+	void processWaitsUntilItsHoldersReturn() {
+		Member[] nodes = join(5);
+		String id = startWithCount(nodes[0], 3);
+		String other = startWithCount(nodes[2], 2);
+		eraseCheckpoints();
+		cutOff(nodes[0], nodes[1]);
+		assertThat(nodes).filteredOn((node) -> !node.alone)
+			.extracting((node) -> state(node, id))
+			.containsOnly(ProcessState.WAITING);
+		assertThatThrownBy(() -> call(nodes[3], id, "get")).hasCauseInstanceOf(ProcessUnavailableException.class)
+			.hasMessageContainingAll("address of m1", "address of m2", "reset the quorum");
+		assertThat(call(nodes[3], other, "add")).as("a process with a reachable holder").isEqualTo(3L);
+		this.cluster.joinAgain(nodes[1], "m2 again");
+		assertThat(call(nodes[3], id, "get")).isEqualTo(3L);
+		assertThat(state(nodes[3], id)).isEqualTo(ProcessState.RUNNING);
+	}
+
+	@Test
+	void processContinuesWhenItsHoldersAreDeclaredGone() {
+		Member[] nodes = join(5);
+		String id = startWithCount(nodes[0], 3);
+		kill(nodes[0], nodes[1]);
+		this.cluster.advance(Duration.ofMinutes(5));
+		assertThat(state(nodes[2], id)).isEqualTo(ProcessState.WAITING);
+		this.cluster.await(nodes[2].hub.resetQuorum());
+		assertThat(call(nodes[3], id, "get")).as("the checkpoint in the directory").isEqualTo(3L);
+	}
+
+	@Test
+	void processContinuesWhenAllItsHoldersHaveRestarted() {
+		Member[] nodes = join(5);
+		String id = startWithCount(nodes[0], 3);
+		kill(nodes[0], nodes[1]);
+		restart("m1");
+		assertThat(state(nodes[2], id)).isEqualTo(ProcessState.WAITING);
+		restart("m2");
+		assertThat(call(nodes[3], id, "get")).as("the checkpoint in the directory").isEqualTo(3L);
+	}
+
+	@Test
+	void restartedNodeDoesNotCompleteTheQuorumOfAStaleNode() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 1);
+		cutOff(nodes[1]);
+		assertThat(call(nodes[0], id, "add")).isEqualTo(2L);
+		eraseCheckpoints();
+		this.cluster.cutOff(nodes[0]);
+		kill(nodes[2]);
+		this.cluster.joinAgain(nodes[1], "m2 again");
+		restart("m3");
+		assertThat(nodes[1].hub.isPartitioned()).isFalse();
+		assertThat(state(nodes[1], id)).isEqualTo(ProcessState.WAITING);
+		assertThatThrownBy(() -> call(nodes[1], id, "get")).hasMessageContaining("address of m1");
+		this.cluster.joinAgain(nodes[0], "m1 again");
+		assertThat(call(nodes[1], id, "get")).isEqualTo(2L);
+	}
+
+	@Test
+	void staleNodeDoesNotResumeItsOwnStateWhenItsDirectoryWins() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 1);
+		Map<Integer, Slot> stale = this.cluster.copyOfSlots();
+		cutOff(nodes[0]);
+		assertThat(call(nodes[1], id, "add")).isEqualTo(2L);
+		cutOff(nodes[1], nodes[2]);
+		this.cluster.slots.putAll(stale);
+		this.cluster.joinAgain(nodes[0], "m1");
+		this.cluster.joinAgain(nodes[2], "m3 again");
+		assertThat(call(nodes[0], id, "get")).isEqualTo(2L);
+	}
+
+	@Test
+	void stateSurvivesTheReplacementOfAllNodes() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 3);
+		Member last = null;
+		for (int i = 0; i < nodes.length; i++) {
+			last = this.cluster.join("new" + i);
+			this.cluster.leave(nodes[i]);
+		}
+		this.cluster.advance(MOMENT);
+		eraseCheckpoints();
+		Member owner = memberOf(last, id);
+		kill(owner);
+		assertThat(call(anyMember(), id, "get")).isEqualTo(3L);
+	}
+
+	@Test
+	void leavingBackupHandsOffItsCopyFirst() {
+		Member[] nodes = join(5);
+		String id = startWithCount(nodes[0], 3);
+		eraseCheckpoints();
+		this.cluster.await(nodes[1].engine.stop(Duration.ofSeconds(10)));
+		kill(nodes[0], nodes[1]);
+		assertThat(call(nodes[2], id, "get")).isEqualTo(3L);
+	}
+
+	@Test
+	void stateOfAFailedProcessSurvivesTheLossOfOneHolderAfterTheOther() {
+		Member[] nodes = join(5);
+		String id = startWithCount(nodes[0], 3);
+		this.cluster.giveUp(nodes[0], id);
+		assertThat(state(nodes[2], id)).isEqualTo(ProcessState.FAILED);
+		eraseCheckpoints();
+		kill(nodes[0]);
+		kill(nodes[1]);
+		this.cluster.await(nodes[2].hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow();
+		assertThat(call(nodes[2], id, "get")).isEqualTo(3L);
+	}
+
+	@Test
+	void clusterGrowsBeyondItsQuorumAfterANodeWasLost() {
+		this.trackMaxSize = true;
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 3);
+		kill(nodes[2]);
+		List<Member> added = IntStream.range(0, 5).mapToObj((i) -> this.cluster.begin("new" + i)).toList();
+		added.forEach((node) -> node.engine.start());
+		this.cluster.advance(MOMENT);
+		assertThat(call(added.get(0), id, "add")).isEqualTo(4L);
+		assertThat(call(added.get(0), startWithCount(added.get(1), 1), "get")).isEqualTo(1L);
+	}
+
+	@Test
+	void processStartsEmptyAfterAStopThatAHolderHasMissed() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 3);
+		cutOff(nodes[1]);
+		this.cluster.await(nodes[0].hub.stop(id)).orThrow();
+		this.cluster.advance(Duration.ofHours(1));
+		this.cluster.joinAgain(nodes[1], "m2 again");
+		this.cluster.await(nodes[0].hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow();
+		assertThat(call(nodes[0], id, "get")).isEqualTo(0L);
+	}
+
+	@Test
+	void passivatedProcessStartsEmpty() {
+		this.cluster.onDemand = new OnDemand("p*", Duration.ofSeconds(2));
+		Member[] nodes = join(3);
+		assertThat(call(nodes[0], "p1", "add")).isEqualTo(1L);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(nodes[0].hub.lookup("p1")).isEmpty();
+		assertThat(call(nodes[0], "p1", "get")).isEqualTo(0L);
+	}
+
+	@Test
+	void registersOfStoppedAndPassivatedProcessesAreDeleted() {
+		this.cluster.onDemand = new OnDemand("idle*", Duration.ofSeconds(2));
+		Member[] nodes = join(3);
+		String stopped = startWithCount(nodes[0], 1);
+		call(nodes[0], "idle1", "add");
+		assertThat(nodes).extracting(this::registers).containsOnly(2);
+		this.cluster.lost.add(MessageKind.CHANGES);
+		this.cluster.await(nodes[0].hub.stop(stopped)).orThrow();
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(nodes).extracting(this::registers).containsOnly(0);
+	}
+
+	@Test
+	void changesOnANodeThatDoesNotReplicateAreKept() {
+		Member[] nodes = join(3);
+		List<String> ids = IntStream.range(0, 20).mapToObj((i) -> "p" + i).toList();
+		ids.forEach((id) -> this.cluster.await(nodes[0].hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow());
+		ids.forEach((id) -> call(nodes[0], id, "add"));
+		this.cluster.partitionTolerance = new Divergence();
+		Member other = this.cluster.join("other");
+		assertThat(ids).anyMatch((id) -> memberOf(other, id) == other);
+		ids.forEach((id) -> call(nodes[0], id, "add"));
+		kill(other);
+		eraseCheckpoints();
+		kill(nodes[0]);
+		assertThat(ids).extracting((id) -> call(nodes[1], id, "get")).containsOnly(2L);
+	}
+
+	@Test
+	void hubWithoutAQuorumKeepsNoRegisters() {
+		Member first = this.cluster.join("m1");
+		this.cluster.join("m2");
+		startWithCount(first, 1);
+		assertThat(this.cluster.sent(MessageKind.REGISTER_COMMANDS)).isEmpty();
+		assertThat(this.cluster.sent(MessageKind.REGISTER_SYNC)).isEmpty();
+	}
+
+	private Member[] join(int count) {
+		this.cluster.partitionTolerance = new MajorityQuorum(count, this.trackMaxSize);
+		Member[] nodes = new Member[count];
+		Arrays.setAll(nodes, (i) -> this.cluster.join("m" + (i + 1)));
+		this.cluster.advance(MOMENT);
+		return nodes;
+	}
+
+	private void restart(String name) {
+		this.cluster.nodeName = "address of " + name;
+		this.cluster.join(name + " restarted");
+		this.cluster.nodeName = null;
+		this.cluster.advance(MOMENT);
+	}
+
+	/**
+	 * Kill nodes at the same instant.
+	 */
+	private void kill(Member... nodes) {
+		this.cluster.unreachable.addAll(List.of(nodes));
+		Arrays.stream(nodes).forEach(this.cluster::kill);
+		this.cluster.advance(MOMENT);
+	}
+
+	/**
+	 * Isolate nodes at the same instant.
+	 */
+	private void cutOff(Member... nodes) {
+		this.cluster.unreachable.addAll(List.of(nodes));
+		Arrays.stream(nodes).forEach(this.cluster::cutOff);
+		this.cluster.advance(MOMENT);
+		this.cluster.unreachable.clear();
+	}
+
+	private String startWithCount(Member node, int count) {
+		String id = this.cluster.startOn(node);
+		for (int i = 0; i < count; i++) {
+			call(node, id, "add");
+		}
+		return id;
+	}
+
+	private Object call(Member node, String id, String message) {
+		return this.cluster.await(node.hub.call(id, message));
+	}
+
+	private void eraseCheckpoints() {
+		this.cluster.directory()
+			.forEach((id, record) -> this.cluster.slots.get(Slots.of(id))
+				.execute(new SlotCommand.Change(0,
+						List.of(new SlotOperation.Checkpoint(id, record.epoch(), Long.MAX_VALUE, null)))));
+	}
+
+	private static ProcessState state(Member node, String id) {
+		return node.hub.lookup(id).orElseThrow().instance().state();
+	}
+
+	private Member memberOf(Member observer, String id) {
+		HubNode node = observer.hub.lookup(id).orElseThrow().node();
+		return this.cluster.members.values()
+			.stream()
+			.filter((each) -> each.hub.localNode().equals(node))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private Member anyMember() {
+		return this.cluster.members.values().iterator().next();
+	}
+
+	private int registers(Member node) {
+		Object table = ReflectionTestUtils.getField(node.parts().hub().replicated.unreachable(), "table");
+		List<?> slots = (List<?>) ReflectionTestUtils.getField(table, "slots");
+		return slots.stream().mapToInt((slot) -> ((Map<?, ?>) slot).size()).sum();
+	}
+
+}
