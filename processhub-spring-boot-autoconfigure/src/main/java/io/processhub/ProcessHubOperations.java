@@ -579,7 +579,8 @@ public interface ProcessHubOperations {
 	/**
 	 * Make all nodes forget the nodes that are absent, so that quorum strategies count
 	 * only those that are there. Use it when nodes are gone for good; while a cluster is
-	 * split, it lets both sides work.
+	 * split, it lets both sides work. {@code CLUSTER} processes that wait for state on
+	 * those nodes continue without it.
 	 * @return completes once every node has been told
 	 * @throws HubNotRunningException if the hub does not run on this node
 	 */

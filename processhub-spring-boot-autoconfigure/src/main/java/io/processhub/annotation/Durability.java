@@ -46,7 +46,8 @@ public enum Durability {
 	 * An answer is given only when the state is in the memory of as many other members as
 	 * {@code processhub.cluster.backup-count} says, so that nothing that anybody has seen
 	 * is lost. A call that is repeated because a node was lost changes the state once.
-	 * States are lost when all members stop.
+	 * States are lost when all members stop. A network partition loses no acknowledged
+	 * change only if the hub requires a quorum.
 	 */
 	CLUSTER,
 
