@@ -53,10 +53,10 @@ final class ArchitectureRules {
 			"strategy.partition", "time", "logging", "wire", "directory", "registry", "cluster", "cluster.direct",
 			"cluster.tls", "cluster.netty", "cluster.hazelcast", "observation", "propagation", "work", "store",
 			"store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler", "supervisor.state", "engine",
-			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.saving", "engine.placement",
-			"engine.events", "engine.routing", "engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal",
-			"engine.control", "engine.durable", "engine.streams", "core", "health", "metrics", "context",
-			"actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
+			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.saving", "engine.replication",
+			"engine.placement", "engine.events", "engine.routing", "engine.lifecycle", "engine.move",
+			"engine.reconcile", "engine.heal", "engine.control", "engine.durable", "engine.streams", "core", "health",
+			"metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
 			"autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics", "autoconfigure.store",
 			"autoconfigure.web", "test");
 

@@ -39,6 +39,8 @@ final class StateLeases {
 
 	private static final long ANY_EPOCH = 0;
 
+	private static final int ATTEMPTS_BEFORE_WARNING = 20;
+
 	private final HubContext context;
 
 	private final Registry registry;
@@ -130,6 +132,10 @@ final class StateLeases {
 							: activation.taken(copy.state()));
 				}
 				else if (RegisterException.reasonOf(failure) == RegisterException.Reason.TRANSIENT) {
+					if (number == ATTEMPTS_BEFORE_WARNING) {
+						this.warnings.warn(() -> "Process '%s' in hub '%s' has not started yet because %s".formatted(id,
+								this.context.hubId(), ErrorText.message(FailureCode.unwrap(failure))));
+					}
 					this.context.later(RetryDelay.after(number, this.context),
 							() -> attempt(entry, activation, previousSession, number + 1));
 				}

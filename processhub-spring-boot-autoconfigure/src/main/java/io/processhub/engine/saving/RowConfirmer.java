@@ -32,6 +32,8 @@ import io.processhub.supervisor.Assignment;
  * of the row before it handles a message, so reading the epoch is enough. Confirmations
  * that accumulate while queries are in flight share the next query, and failed queries
  * are retried. An instance whose row has another epoch is stopped.
+ *
+ * @since 0.1.0
  */
 public final class RowConfirmer {
 
