@@ -206,7 +206,9 @@ final class RegisterAcquirer {
 		return sendToAll(set, RegisterCommand.write(id, copy.withTerm(set.term())))
 			.thenCompose((written) -> this.channels.broadcast(RegisterCommand.publish(id, set)))
 			.thenApply((responses) -> {
-				if (!areAccepted(responses) || !this.nodes.isQuorum(responses.keySet())) {
+				// A holder that does not know the set would delete its copy as unused
+				if (!areAccepted(responses) || !responses.keySet().containsAll(holders)
+						|| !this.nodes.isQuorum(responses.keySet())) {
 					throw RegisterException.retry("no quorum has accepted the holders of its state");
 				}
 				return set;

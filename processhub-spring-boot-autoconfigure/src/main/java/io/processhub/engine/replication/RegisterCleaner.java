@@ -122,7 +122,7 @@ final class RegisterCleaner {
 			// The process was passivated, or its start failed. Deleting the local copy
 			// first makes any later write of this term fail
 			if (this.table.delete(id, register)) {
-				this.channels.broadcast(RegisterCommand.delete(id, register.promised()));
+				this.channels.broadcast(RegisterCommand.delete(id, set.term()));
 			}
 		}
 		else {

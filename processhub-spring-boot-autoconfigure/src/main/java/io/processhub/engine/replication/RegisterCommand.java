@@ -91,7 +91,7 @@ record RegisterCommand(Kind kind, String id, long term, @Nullable HolderSet hold
 		/** Store the holder set. */
 		PUBLISH,
 
-		/** Delete the register, unless a higher term has been promised. */
+		/** Delete the register, unless it has a newer holder set. */
 		DELETE
 
 	}

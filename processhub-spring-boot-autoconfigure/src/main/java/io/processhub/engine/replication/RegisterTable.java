@@ -23,6 +23,10 @@ import io.processhub.directory.Slots;
  */
 final class RegisterTable {
 
+	private static final long MAX_EPOCH_SECOND = (1L << 32) - 2;
+
+	private static final int TERM_BITS_PER_SECOND = 28;
+
 	private final Predicate<String> replicatedTypes;
 
 	private final List<Map<String, Register>> slots = new ArrayList<>(Slots.COUNT);
@@ -38,10 +42,15 @@ final class RegisterTable {
 	private long floor;
 
 	/**
-	 * Create an empty table.
+	 * Create an empty table. The later a node starts, the lower its terms begin. If it
+	 * works alone before it finds the cluster, the state of the cluster therefore wins
+	 * over its own. The clock has no other influence.
+	 * @param startMillis the time at which this node started
 	 * @param replicatedTypes tells whether the table may keep processes of a type
 	 */
-	RegisterTable(Predicate<String> replicatedTypes) {
+	RegisterTable(long startMillis, Predicate<String> replicatedTypes) {
+		long second = Math.max(0, Math.min(startMillis / 1000, MAX_EPOCH_SECOND));
+		this.highestTerm = (MAX_EPOCH_SECOND - second) << TERM_BITS_PER_SECOND;
 		this.replicatedTypes = replicatedTypes;
 		for (int slot = 0; slot < Slots.COUNT; slot++) {
 			this.slots.add(new HashMap<>(0));
@@ -86,7 +95,8 @@ final class RegisterTable {
 			}
 			case PUBLISH ->
 				RegisterReply.of(term >= promised && learn(id, Objects.requireNonNull(command.holders())), promised);
-			case DELETE -> RegisterReply.of(register != null && promised <= term && delete(id, register), promised);
+			case DELETE ->
+				RegisterReply.of(register != null && register.term() <= term && delete(id, register), promised);
 		};
 	}
 

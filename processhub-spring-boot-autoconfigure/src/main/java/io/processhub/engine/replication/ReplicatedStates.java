@@ -84,7 +84,8 @@ public final class ReplicatedStates {
 		this.nodes = nodes;
 		this.busy = busy;
 		this.fence = fence;
-		RegisterTable table = new RegisterTable((type) -> nodes.cluster().replication().allows(type));
+		RegisterTable table = new RegisterTable(context.scheduler().currentTimeMillis(),
+				(type) -> nodes.cluster().replication().allows(type));
 		HolderSelector selector = new HolderSelector(backupCount);
 		RemovedIncarnations removed = new RemovedIncarnations(context, registry, directory);
 		this.roster = new Roster(nodes);

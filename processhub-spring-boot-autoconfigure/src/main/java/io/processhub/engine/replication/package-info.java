@@ -22,7 +22,8 @@
  * promised, so the previous instance can no longer complete a write. If no holder is
  * reachable, the process waits.</li>
  * <li>It writes the copy to the new holders.</li>
- * <li>It publishes the new holder set to all nodes, of which a quorum must accept.</li>
+ * <li>It publishes the new holder set to all nodes, of which the holders and a quorum
+ * must accept.</li>
  * </ol>
  * After that, a write or an ownership check is one round trip to all holders
  * ({@code StateLease}). When a holder leaves or fails, the node acquires the register
