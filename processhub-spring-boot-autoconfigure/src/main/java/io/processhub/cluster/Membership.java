@@ -69,6 +69,16 @@ public interface Membership {
 	Duration maxSilence();
 
 	/**
+	 * Leave the cluster and join it again under a new name, in the background. The other
+	 * members see this member fail and a new one join.
+	 * @return whether the rejoin has started; {@code false} if it is not supported, or
+	 * not possible at the moment
+	 */
+	default boolean rejoin() {
+		return false;
+	}
+
+	/**
 	 * Be told when members came or went, or have said that they lack the hub, on a thread
 	 * of the cluster library: the listener must return at once.
 	 * @param listener told after {@link #members()} or {@link #lacksHub} has changed

@@ -72,6 +72,15 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	 */
 	boolean alone;
 
+	/**
+	 * Whether messages to this member are lost, while its own messages arrive.
+	 */
+	boolean deaf;
+
+	int rejoins;
+
+	CompletionStage<Boolean> safe = CompletableFuture.completedStage(true);
+
 	@Nullable MessageReceiver receiver;
 
 	@Nullable NewsReceiver newsReceiver;
@@ -166,6 +175,18 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	}
 
 	@Override
+	public boolean rejoin() {
+		if (this.cluster.rejoinSupported) {
+			String next = this.name + "-" + ++this.rejoins;
+			this.cluster.scheduler.schedule(Duration.ofSeconds(1), () -> {
+				this.cluster.renameUnheard(this, next);
+				this.cluster.members.values().forEach(Member::tell);
+			});
+		}
+		return this.cluster.rejoinSupported;
+	}
+
+	@Override
 	public Registration listen(Runnable listener) {
 		this.listener = listener;
 		return () -> this.listener = null;
@@ -180,7 +201,8 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 		}
 		this.cluster.executor.execute(() -> {
 			Member target = this.cluster.members.get(member);
-			if (target != null && Collections.disjoint(this.cluster.unreachable, List.of(this, target))) {
+			if (target != null && !target.deaf
+					&& Collections.disjoint(this.cluster.unreachable, List.of(this, target))) {
 				target.take(this.name, lane, (target.otherVersion == this.otherVersion) ? bytes : foreign(bytes));
 			}
 		});
@@ -239,7 +261,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 
 	@Override
 	public CompletionStage<Boolean> isSafe() {
-		return CompletableFuture.completedStage(true);
+		return this.safe;
 	}
 
 	@Override

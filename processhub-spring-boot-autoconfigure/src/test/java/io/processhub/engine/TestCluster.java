@@ -136,6 +136,17 @@ final class TestCluster {
 	boolean mapLosesAll;
 
 	/**
+	 * Whether members leave and join again when their hubs request it.
+	 */
+	boolean rejoinSupported;
+
+	/**
+	 * Called when a starting node first queries the store for its processes.
+	 */
+	Runnable beforeRestore = () -> {
+	};
+
+	/**
 	 * The name of the nodes that join from now on, or {@code null} for their addresses.
 	 */
 	@Nullable String nodeName;
@@ -249,6 +260,12 @@ final class TestCluster {
 				TestCluster.this.refusals++;
 				throw new EntryRefusedException("too long: " + id, null);
 			});
+		}
+
+		@Override
+		public synchronized Map<Integer, Long> epochs(String hub, Collection<Integer> slots) {
+			TestCluster.this.beforeRestore.run();
+			return super.epochs(hub, slots);
 		}
 
 		@Override

@@ -51,6 +51,10 @@ public final class HazelcastClusterConfig {
 	 */
 	private static final long MIN_CLAIM_ATTEMPTS = 120;
 
+	private static final long MIN_CONNECT_TIMEOUT_SECONDS = 5;
+
+	private static final long MAX_CONNECT_TIMEOUT_SECONDS = 120;
+
 	private HazelcastClusterConfig() {
 	}
 
@@ -144,7 +148,9 @@ public final class HazelcastClusterConfig {
 		if (networkInterface != null || settings.discovery() == Discovery.KUBERNETES) {
 			config.setProperty("hazelcast.socket.bind.any", "false");
 		}
-		config.setProperty("hazelcast.socket.connect.timeout.seconds", "5");
+		// The advanced network configuration ignores the property for this timeout.
+		// Without one, an attempt blocks all others to its address for up to two minutes.
+		endpoint.setSocketConnectTimeoutSeconds(connectTimeoutSeconds(settings.detection()));
 		// Hazelcast does not close a connection that it cannot bind, and tries thousands
 		// of times a second once the address is gone, as it is when a network is taken
 		// away
@@ -165,6 +171,15 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
+	 * Return the timeout of a connection attempt. Each timeout counts as a fault of the
+	 * other member, and these must not add up to its removal sooner than silence does.
+	 */
+	private static int connectTimeoutSeconds(Detection detection) {
+		long share = detection.maxNoHeartbeat().toSeconds() / (detection.connectionMonitorMaxFaults() + 1L);
+		return (int) Math.min(MAX_CONNECT_TIMEOUT_SECONDS, Math.max(MIN_CONNECT_TIMEOUT_SECONDS, share));
+	}
+
+	/**
 	 * Let a member listen at an address, which may be one of IPv6: Hazelcast passes over
 	 * these otherwise.
 	 */
@@ -181,6 +196,9 @@ public final class HazelcastClusterConfig {
 			.getDiscoveryConfig()
 			.addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(discovery));
 		config.setProperty("hazelcast.discovery.enabled", "true");
+		// If two members suspect each other for one more heartbeat, the oldest member
+		// removes one. Only this discovery keeps it from returning: see MergePrecheck.
+		config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "1");
 	}
 
 	private static @Nullable String networkInterface(ClusterSettings settings) {
@@ -229,6 +247,9 @@ public final class HazelcastClusterConfig {
 		config.setProperty("hazelcast.merge.next.run.delay.seconds", seconds(detection.mergeNextRunDelay()));
 		config.setProperty("hazelcast.mastership.claim.timeout.seconds",
 				String.valueOf(claimAttempts(detection.heartbeatInterval())));
+		// A joining member waits for its connections to all others. After this time the
+		// failure detection has removed either this member or the unreachable one.
+		config.setProperty("hazelcast.connect.all.wait.seconds", seconds(detection.maxNoHeartbeat().multipliedBy(2)));
 		// A change whose backup died with it must not wait for the backup
 		config.setProperty("hazelcast.operation.backup.timeout.millis", "1000");
 		config.setProperty("hazelcast.invocation.retry.pause.millis", String.valueOf(RETRY_PAUSE.toMillis()));

@@ -6,12 +6,14 @@
 package io.processhub.cluster.hazelcast;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Cluster;
@@ -160,6 +162,10 @@ final class InstanceMembership implements Membership {
 		return address.getHost() + ":" + address.getPort();
 	}
 
+	static String text(Collection<Address> addresses) {
+		return addresses.stream().map(InstanceMembership::text).sorted().collect(Collectors.joining(", "));
+	}
+
 	/**
 	 * Return the member with a name, or {@code null} if it is not there.
 	 */
@@ -185,6 +191,11 @@ final class InstanceMembership implements Membership {
 	@Override
 	public Duration maxSilence() {
 		return time(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS);
+	}
+
+	@Override
+	public boolean rejoin() {
+		return MemberRejoin.start(this.instance, maxSilence());
 	}
 
 	private Duration time(HazelcastProperty property) {

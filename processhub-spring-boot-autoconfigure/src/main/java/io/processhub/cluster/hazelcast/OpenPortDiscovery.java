@@ -8,7 +8,6 @@ package io.processhub.cluster.hazelcast;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +53,8 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 
 	private final ConcurrentMap<Address, Cluster> clusters = new ConcurrentHashMap<>();
 
+	private final ConcurrentMap<Address, MergePrecheck> prechecks = new ConcurrentHashMap<>();
+
 	private final ConcurrentMap<Address, Strategy> strategies = new ConcurrentHashMap<>();
 
 	private final @Nullable String property;
@@ -87,6 +88,7 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		Cluster cluster = instance.getCluster();
 		for (OpenPortDiscovery discovery : of(config)) {
 			Address local = cluster.getLocalMember().getAddress();
+			discovery.prechecks.put(local, new MergePrecheck(cluster));
 			if (discovery.clusters.put(local, cluster) == null) {
 				discovery.warnIfAlone(local, cluster, config.getClusterName());
 			}
@@ -106,6 +108,14 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	 */
 	void check() {
 		this.hosts.names().check();
+	}
+
+	/**
+	 * Return the addresses at which a member has last found an open port.
+	 */
+	Set<Address> openAddresses(Address local) {
+		Strategy strategy = this.strategies.get(local);
+		return (strategy != null) ? Set.copyOf(strategy.openSince.keySet()) : Set.of();
 	}
 
 	boolean asksKubernetes() {
@@ -218,13 +228,16 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 			this.openSince.values().removeIf((since) -> now - since > OPEN_FOR.toNanos());
 			candidates.removeAll(this.openSince.keySet());
 			OpenPorts.among(candidates, CONNECT_TIMEOUT).forEach((address) -> this.openSince.put(address, now));
-			List<DiscoveryNode> nodes = new ArrayList<>();
 			String name = OpenPortDiscovery.this.cluster;
-			this.openSince.keySet()
+			Collection<Address> found = this.openSince.keySet()
 				.stream()
 				.filter((address) -> name == null || mayBeOf(name, address))
-				.forEach((address) -> nodes.add(new SimpleDiscoveryNode(address)));
-			return nodes;
+				.toList();
+			MergePrecheck precheck = (this.local != null) ? OpenPortDiscovery.this.prechecks.get(this.local) : null;
+			if (precheck != null) {
+				found = precheck.filter(found);
+			}
+			return found.stream().<DiscoveryNode>map(SimpleDiscoveryNode::new).toList();
 		}
 
 	}

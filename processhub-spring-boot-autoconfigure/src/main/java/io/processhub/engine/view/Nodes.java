@@ -114,6 +114,8 @@ public final class Nodes {
 
 	private final Heartbeats heartbeats;
 
+	private final Withdrawal withdrawal;
+
 	private final boolean demandsQuorum;
 
 	/**
@@ -150,6 +152,7 @@ public final class Nodes {
 		this.listener = listener;
 		this.quorum = new Quorum(partitionTolerance);
 		this.heartbeats = new Heartbeats(this.membership, requests);
+		this.withdrawal = new Withdrawal(this.hub, membership);
 		this.demandsQuorum = partitionTolerance.demandsQuorum();
 		this.patience = membership.maxSilence().plus(membership.heartbeatInterval());
 		Set<String> types = context.types()
@@ -287,6 +290,9 @@ public final class Nodes {
 	}
 
 	private CompletableFuture<Boolean> announceTo(String member) {
+		if (this.withdrawal.isActive()) {
+			return CompletableFuture.completedFuture(false);
+		}
 		Announcement current;
 		NodeRecord before;
 		synchronized (this) {
@@ -392,8 +398,14 @@ public final class Nodes {
 	 */
 	public boolean beat() {
 		Cluster current = this.cluster;
-		boolean found = this.heartbeats
-			.beat(current.others().stream().map((node) -> current.member(node.id())).filter(Objects::nonNull).toList());
+		this.withdrawal.beat(current);
+		// Nodes that have all withdrawn find each other by these beats
+		boolean found = this.heartbeats.beat(this.withdrawal.isActive()
+				? this.membership.members()
+					.stream()
+					.filter((member) -> !member.equals(this.membership.local()))
+					.toList()
+				: current.others().stream().map((node) -> current.member(node.id())).filter(Objects::nonNull).toList());
 		this.heartbeats.mute().forEach(this::announceTo);
 		return found;
 	}
@@ -416,8 +428,12 @@ public final class Nodes {
 	 * @param member the member
 	 */
 	public void heard(String member) {
-		if (this.heartbeats.heard(member)) {
+		boolean withdrawn = this.withdrawal.end();
+		if (this.heartbeats.heard(member) || withdrawn) {
 			refresh();
+		}
+		if (withdrawn) {
+			announce();
 		}
 	}
 
@@ -427,6 +443,7 @@ public final class Nodes {
 	 * @return completes when all have been told, or did not answer
 	 */
 	public CompletableFuture<Boolean> resetQuorum() {
+		this.withdrawal.end();
 		synchronized (this) {
 			this.quorum.reset(this.cluster.view().nodes());
 		}
@@ -529,7 +546,7 @@ public final class Nodes {
 		boolean quorum = (this.self.status() == Status.DOWN) ? before.quorum() : this.quorum.isThere(cluster.view(),
 				cluster.foreign().values(), silent,
 				before.quorum() ? unknown.stream().filter((member) -> isExpected(member.id())).toList() : List.of());
-		return cluster.with(quorum, silent.size());
+		return cluster.with(quorum && !this.withdrawal.isActive(), silent.size());
 	}
 
 	/**

@@ -18,7 +18,8 @@
  * <b>Quorum.</b> Hazelcast removes several silent members slowly, so a hub with a quorum
  * sends its own heartbeats. A silent node does not count towards the quorum, but its
  * processes are taken over only when Hazelcast has removed it. Without a quorum
- * everything stops but directory and registry.
+ * everything stops but directory and registry. A node that has lost its quorum although
+ * Hazelcast removes no member leaves and joins again ({@code Withdrawal}).
  */
 @NullMarked
 package io.processhub.engine.view;

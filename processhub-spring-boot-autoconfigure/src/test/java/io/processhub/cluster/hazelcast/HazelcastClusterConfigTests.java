@@ -116,6 +116,18 @@ class HazelcastClusterConfigTests {
 		assertThat(Duration.ofMillis(attempts * pause)).isGreaterThan(detection.heartbeatInterval().multipliedBy(2));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "FAST, 5", "BALANCED, 5", "WAN, 12" })
+	void connectionAttemptsTimeOutButDoNotPreemptTheFailureDetection(FailureDetection preset, int seconds) {
+		Config config = HazelcastClusterConfig
+			.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, Detection.of(preset),
+					null, List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
+		assertThat(config.getAdvancedNetworkConfig()
+			.getEndpointConfigs()
+			.get(EndpointQualifier.MEMBER)
+			.getSocketConnectTimeoutSeconds()).isEqualTo(seconds);
+	}
+
 	@Test
 	void discoveryAndInterfaceGoTogether() {
 		Config multicast = HazelcastClusterConfig.create(settings(5701, "10.3.*.*", List.of(), Discovery.MULTICAST));

@@ -89,8 +89,13 @@ final class TestMembers implements AutoCloseable {
 	}
 
 	HazelcastInstance startApart(Config config, @Nullable NodeTls tls) {
-		HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls)
-				: Hazelcast.newHazelcastInstance(config);
+		return register((tls != null) ? TlsMember.start(config, tls) : Hazelcast.newHazelcastInstance(config));
+	}
+
+	/**
+	 * Take responsibility for a member that was started from {@link #config()}.
+	 */
+	HazelcastInstance register(HazelcastInstance instance) {
 		this.instances.add(instance);
 		return instance;
 	}

@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast;
+
+import java.time.Duration;
+import java.util.Map;
+
+import com.hazelcast.cluster.ClusterState;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Makes a member leave its cluster and join it again under a new UUID, by the procedure
+ * that Hazelcast uses to merge the smaller side of a partition into the larger one.
+ */
+final class MemberRejoin {
+
+	private static final Log logger = LogFactory.getLog(MemberRejoin.class);
+
+	/**
+	 * The key in the user context that marks a rejoin in progress, for all hubs.
+	 */
+	private static final String IN_PROGRESS = "processhub.rejoining";
+
+	private MemberRejoin() {
+	}
+
+	/**
+	 * Start a rejoin in the background. A member that the application has configured is
+	 * left alone, because a rejoin affects the application's own data. So is a member
+	 * that misses heartbeats of Hazelcast, whose failure detection is about to act.
+	 * @param instance the member
+	 * @param maxSilence the timeout of the failure detection
+	 * @return whether a rejoin is in progress
+	 */
+	static boolean start(HazelcastInstance instance, Duration maxSilence) {
+		try {
+			Map<String, Object> userContext = instance.getUserContext();
+			if (userContext.containsKey(IN_PROGRESS)) {
+				return true;
+			}
+			if (OpenPortDiscovery.of(instance.getConfig()).isEmpty()
+					|| !(instance.getCluster() instanceof ClusterServiceImpl cluster)
+					|| !isStable(cluster, maxSilence)) {
+				return false;
+			}
+			if (userContext.putIfAbsent(IN_PROGRESS, true) == null) {
+				Thread thread = new Thread(() -> rejoin(cluster, userContext), "processhub-rejoin");
+				// Hazelcast's I/O threads are restarted from here, and inherit the flag
+				thread.setDaemon(false);
+				thread.start();
+			}
+			return true;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Could not start to rejoin the cluster", ex);
+			return false;
+		}
+	}
+
+	private static boolean isStable(ClusterServiceImpl cluster, Duration maxSilence) {
+		long oldest = cluster.getClusterTime() - maxSilence.toMillis();
+		return cluster.isJoined() && cluster.getSize() > 1 && cluster.getClusterState() == ClusterState.ACTIVE
+				&& cluster.getMembers()
+					.stream()
+					.allMatch((member) -> member.localMember()
+							|| cluster.getClusterHeartbeatManager().getLastHeartbeatTime(member) > oldest);
+	}
+
+	private static void rejoin(ClusterServiceImpl cluster, Map<String, Object> userContext) {
+		try {
+			// Without a target, the member finds the cluster by its discovery
+			cluster.merge(null);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.warn("This node could not rejoin the cluster", ex);
+		}
+		finally {
+			userContext.remove(IN_PROGRESS);
+		}
+	}
+
+}
