@@ -55,6 +55,8 @@ final class NodeSession {
 
 	private final ConfiguredProcesses configured;
 
+	private final StartupSteps startup;
+
 	private volatile Status status = Status.JOINING;
 
 	private volatile boolean joined;
@@ -77,6 +79,7 @@ final class NodeSession {
 				: ports.membership().address(ports.membership().local());
 		this.hub = new HubParts(new HubNode(id, name), settings, strategies, ports, types, hooks, this::startMissing);
 		this.configured = new ConfiguredProcesses(this.hub, this::isUp);
+		this.startup = new StartupSteps(this.hub.context);
 		MessageDispatcher receiver = new MessageDispatcher(this.hub);
 		this.changes = switch (strategies.synchronization().channel()) {
 			case MESSAGES -> () -> {
@@ -123,9 +126,10 @@ final class NodeSession {
 			beatAfter(this.hub.ports.membership().heartbeatInterval());
 		}
 		return this.hub.nodes.announce()
-			.thenCompose((announced) -> surely(() -> this.hub.synchronizer.load()))
-			.thenCompose((loaded) -> surely(
-					() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty())))
+			.thenCompose((announced) -> this.startup.require("the directory of its processes to load from the cluster",
+					surely(() -> this.hub.synchronizer.load())))
+			.thenCompose((loaded) -> this.startup.require("its stored processes to be restored from the database",
+					surely(() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()))))
 			.thenCompose((loaded) -> safe(from + SAFETY_PATIENCE.toNanos()))
 			.thenCompose((safe) -> {
 				this.hub.supervisor.watch();
@@ -154,7 +158,7 @@ final class NodeSession {
 					this.hub.durable.start();
 				}
 				this.hub.trigger.sweep();
-				return taking ? this.configured.start() : CompletableFuture.completedStage(null);
+				return taking ? startConfigured() : CompletableFuture.completedStage(null);
 			})
 			.thenAccept((started) -> logger
 				.debug("Hub '%s' runs on %s".formatted(this.hub.context.hubId(), this.hub.context.node())));
@@ -177,8 +181,13 @@ final class NodeSession {
 		this.taking = true;
 		return this.hub.nodes.become(Status.UP).thenCompose((announced) -> {
 			this.hub.trigger.sweep();
-			return this.configured.start();
+			return startConfigured();
 		});
+	}
+
+	private CompletionStage<Void> startConfigured() {
+		return this.startup.attempt("its configured processes to start", this.configured.start())
+			.thenApply((started) -> null);
 	}
 
 	/**
@@ -201,11 +210,13 @@ final class NodeSession {
 	 * loss of any member, including this one.
 	 */
 	private CompletionStage<Void> safe(long deadline) {
-		return this.hub.ports.directory().isSafe().exceptionally((failure) -> false).thenCompose((safe) -> {
+		CompletionStage<Boolean> check = TimeLimit.bound(this.hub.context, this.hub.ports.directory().isSafe(),
+				SAFETY_PATIENCE, () -> false);
+		return check.exceptionally((failure) -> false).thenCompose((safe) -> {
 			if (safe) {
 				return CompletableFuture.completedStage(null);
 			}
-			if (this.hub.context.now() - deadline > 0) {
+			if (this.hub.context.now() - deadline >= 0) {
 				logger.warn("Hub '%s' starts on %s although the directory does not have all its backup copies yet"
 					.formatted(this.hub.context.hubId(), this.hub.context.node()));
 				return CompletableFuture.completedStage(null);

@@ -31,6 +31,7 @@ import io.processhub.autoconfigure.ApplicationName;
 import io.processhub.autoconfigure.ProcessHubProperties;
 import io.processhub.autoconfigure.StoreProperties;
 import io.processhub.context.ManagedProcessHubs;
+import io.processhub.logging.StartupWatchdog;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
 import io.processhub.store.jackson.JacksonStoreCodec;
@@ -64,8 +65,10 @@ public final class ProcessStoreAutoConfiguration {
 
 		@Bean
 		ProcessStoreSchema processHubStoreSchema(DataSource dataSource, ProcessHubProperties properties) {
-			JdbcStores.reach(dataSource);
-			return new ProcessStoreSchema(dataSource, properties.store().jdbc());
+			return StartupWatchdog.call("a connection to the database of the process store", () -> {
+				JdbcStores.reach(dataSource);
+				return new ProcessStoreSchema(dataSource, properties.store().jdbc());
+			});
 		}
 
 		@Bean
@@ -81,11 +84,13 @@ public final class ProcessStoreAutoConfiguration {
 			StoreProperties store = properties.store();
 			String application = StringUtils.hasText(store.application()) ? store.application()
 					: ApplicationName.of(beanFactory, environment);
-			ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), schema, store.jdbc(),
-					application, clock.getIfUnique(Clock::systemUTC));
-			new NameColumns(dataSource, store.jdbc().tablePrefix()).check(properties,
-					NameColumns.storedHubs(properties, beanFactory, environment));
-			return created;
+			return StartupWatchdog.call("the database, to check the tables of the process store", () -> {
+				ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), schema, store.jdbc(),
+						application, clock.getIfUnique(Clock::systemUTC));
+				new NameColumns(dataSource, store.jdbc().tablePrefix()).check(properties,
+						NameColumns.storedHubs(properties, beanFactory, environment));
+				return created;
+			});
 		}
 
 	}

@@ -30,6 +30,7 @@ import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.util.StringUtils;
 
 import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.logging.StartupWatchdog;
 
 /**
  * Creates the tables of the store, unless they are there.
@@ -118,9 +119,12 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	protected void runScripts(Scripts scripts) {
 		List<Resource> adapted = new ArrayList<>();
 		scripts.forEach((script) -> adapted.add(withPrefix(script)));
-		super.runScripts(new Scripts(adapted).continueOnError(!this.strict)
-			.separator(scripts.getSeparator())
-			.encoding(scripts.getEncoding()));
+		StartupWatchdog.call("the database, to create the tables of the process store", () -> {
+			super.runScripts(new Scripts(adapted).continueOnError(!this.strict)
+				.separator(scripts.getSeparator())
+				.encoding(scripts.getEncoding()));
+			return true;
+		});
 	}
 
 	private Resource withPrefix(Resource script) {

@@ -19,6 +19,7 @@ import io.processhub.cluster.direct.Contacts.Contact;
 import io.processhub.cluster.direct.FallbackMessaging;
 import io.processhub.cluster.direct.DirectMessaging;
 import io.processhub.cluster.direct.DirectSettings;
+import io.processhub.logging.StartupWatchdog;
 
 /**
  * Gives hubs their ports to the cluster that a Hazelcast instance is in. The instance may
@@ -93,6 +94,11 @@ public final class HazelcastCluster implements AutoCloseable {
 	 */
 	public HazelcastClusterPorts open(String hubId) {
 		Assert.hasText(hubId, "'hubId' must not be empty");
+		return StartupWatchdog.call("all cluster members to create the Hazelcast objects of hub '%s'".formatted(hubId),
+				() -> createPorts(hubId));
+	}
+
+	private HazelcastClusterPorts createPorts(String hubId) {
 		OpenPortDiscovery.attach(this.instance);
 		CompletionThreads.reuse();
 		HubObjects.configure(this.instance.getConfig(), hubId);

@@ -5,6 +5,7 @@
 
 package io.processhub.cluster.hazelcast;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
 
@@ -23,6 +24,7 @@ import org.springframework.util.Assert;
 
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.tls.NodeTls;
+import io.processhub.logging.StartupWatchdog;
 
 /**
  * Starts a member of the cluster, and says why if it is not let in.
@@ -79,9 +81,15 @@ public final class HazelcastClusterMember {
 	public static HazelcastInstance start(Config config, @Nullable NodeTls tls, Runnable refused) {
 		Assert.notNull(config, "'config' must not be null");
 		Assert.notNull(refused, "'refused' must not be null");
+		return start(config, tls, refused, StartupWatchdog.INTERVAL);
+	}
+
+	static HazelcastInstance start(Config config, @Nullable NodeTls tls, Runnable refused, Duration reportInterval) {
 		JoinRefusal refusal = new JoinRefusal(refused);
-		ListenerConfig listener = new ListenerConfig(refusal);
-		config.addListenerConfig(listener);
+		JoinProgress progress = new JoinProgress();
+		List<ListenerConfig> listeners = List.of(new ListenerConfig(refusal), new ListenerConfig(progress));
+		listeners.forEach(config::addListenerConfig);
+		StartupWatchdog watchdog = StartupWatchdog.watch(reportInterval, progress::describe);
 		try {
 			HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls)
 					: Hazelcast.newHazelcastInstance(config);
@@ -89,10 +97,16 @@ public final class HazelcastClusterMember {
 			return instance;
 		}
 		catch (IllegalStateException ex) {
-			throw refusal.explain(ex);
+			RuntimeException explained = refusal.explain(ex);
+			String awaited = watchdog.lastReported();
+			throw (explained == ex && awaited != null)
+					? new IllegalStateException("This node could not join the cluster '%s'. It was waiting for %s"
+						.formatted(config.getClusterName(), awaited), ex)
+					: explained;
 		}
 		finally {
-			config.getListenerConfigs().remove(listener);
+			watchdog.close();
+			config.getListenerConfigs().removeAll(listeners);
 		}
 	}
 

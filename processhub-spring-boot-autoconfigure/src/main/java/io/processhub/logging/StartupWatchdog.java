@@ -1,0 +1,116 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.logging;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Logs periodically what a blocking step of the startup is waiting for, until it is
+ * closed. The step stays on the calling thread, which may hold locks of the application
+ * context.
+ *
+ * @since 0.1.0
+ */
+public final class StartupWatchdog implements AutoCloseable {
+
+	/**
+	 * The time until a step of the startup is reported, and between two reports.
+	 */
+	public static final Duration INTERVAL = Duration.ofSeconds(30);
+
+	private static final Log logger = LogFactory.getLog(StartupWatchdog.class);
+
+	private final Thread starter = Thread.currentThread();
+
+	private final CountDownLatch closed = new CountDownLatch(1);
+
+	private volatile @Nullable String lastReported;
+
+	private StartupWatchdog() {
+	}
+
+	/**
+	 * Watch the step that the calling thread is about to run.
+	 * @param interval the time until the first report, and between two reports
+	 * @param awaited describes what the step is waiting for; called on another thread
+	 * @return the watchdog, to be closed when the step has ended
+	 */
+	public static StartupWatchdog watch(Duration interval, Supplier<String> awaited) {
+		StartupWatchdog watchdog = new StartupWatchdog();
+		Thread thread = new Thread(() -> watchdog.report(interval, awaited), "processhub-startup-watchdog");
+		thread.setDaemon(true);
+		thread.start();
+		return watchdog;
+	}
+
+	/**
+	 * Run a step, and report it while it takes longer than {@link #INTERVAL}.
+	 * @param <T> the type of the result
+	 * @param awaited what the step is waiting for
+	 * @param step the step
+	 * @return the result of the step
+	 */
+	public static <T> T call(String awaited, Supplier<T> step) {
+		StartupWatchdog watchdog = watch(INTERVAL, () -> awaited);
+		try {
+			return step.get();
+		}
+		finally {
+			watchdog.close();
+		}
+	}
+
+	private void report(Duration interval, Supplier<String> awaited) {
+		long start = System.nanoTime();
+		try {
+			while (!this.closed.await(interval.toNanos(), TimeUnit.NANOSECONDS)) {
+				String description = awaited.get();
+				this.lastReported = description;
+				logger.warn("After %d s, the start of this node is still waiting for %s (in %s)"
+					.formatted(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), description, location()));
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/**
+	 * Return the innermost frames of the starting thread outside of the JDK.
+	 */
+	private String location() {
+		return Arrays.stream(this.starter.getStackTrace())
+			.filter((frame) -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
+			.limit(3)
+			.map((frame) -> ClassUtils.getShortName(frame.getClassName()) + "." + frame.getMethodName())
+			.collect(Collectors.joining(" < "));
+	}
+
+	/**
+	 * Return what the step was waiting for at the last report.
+	 * @return the description, or {@code null} if nothing has been reported
+	 */
+	public @Nullable String lastReported() {
+		return this.lastReported;
+	}
+
+	@Override
+	public void close() {
+		this.closed.countDown();
+	}
+
+}
