@@ -116,6 +116,8 @@ public final class Nodes {
 
 	private final Withdrawal withdrawal;
 
+	private final MissingQuorumWarning missingQuorum;
+
 	private final boolean demandsQuorum;
 
 	/**
@@ -154,6 +156,7 @@ public final class Nodes {
 		this.heartbeats = new Heartbeats(this.membership, requests);
 		this.withdrawal = new Withdrawal(this.hub, membership);
 		this.demandsQuorum = partitionTolerance.demandsQuorum();
+		this.missingQuorum = new MissingQuorumWarning(context, this.demandsQuorum);
 		this.patience = membership.maxSilence().plus(membership.heartbeatInterval());
 		Set<String> types = context.types()
 			.values()
@@ -509,6 +512,7 @@ public final class Nodes {
 		if (this.demandsQuorum && !strangers.isEmpty()) {
 			this.scheduler.schedule(this.patience, this::refresh);
 		}
+		this.missingQuorum.clusterChanged(after);
 		this.listener.changed(before, after);
 		if (needed) {
 			announce();

@@ -1,0 +1,60 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.engine.support.HubContext;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Warns once if a hub with durable processes demands no quorum although it has enough
+ * nodes for one.
+ */
+final class MissingQuorumWarning {
+
+	private static final Log logger = LogFactory.getLog(MissingQuorumWarning.class);
+
+	/**
+	 * With fewer nodes, a quorum would not survive the loss of one.
+	 */
+	private static final int MIN_NODES = 3;
+
+	private final String hub;
+
+	private final List<String> types;
+
+	private final AtomicBoolean pending;
+
+	MissingQuorumWarning(HubContext context, boolean demandsQuorum) {
+		this.hub = context.hubId();
+		this.types = context.types()
+			.values()
+			.stream()
+			.filter(ProcessType::isSavedFirst)
+			.map(ProcessType::name)
+			.sorted()
+			.toList();
+		this.pending = new AtomicBoolean(!demandsQuorum && !this.types.isEmpty());
+	}
+
+	void clusterChanged(Cluster cluster) {
+		int nodes = cluster.view().nodes().size();
+		if (nodes >= MIN_NODES && this.pending.compareAndSet(true, false)) {
+			logger.warn(("Hub '%1$s' runs the durable process types %2$s on %3$d nodes without a quorum. In a network "
+					+ "partition, both sides run the same processes: with CLUSTER, the acknowledged changes of one "
+					+ "side are lost when the partition heals; with STORE, the sides take the processes from each "
+					+ "other, and calls fail or time out. Set 'processhub.hubs.%1$s.partition-tolerance.strategy' to "
+					+ "'static-quorum' or 'majority-quorum'")
+				.formatted(this.hub, this.types, nodes));
+		}
+	}
+
+}
