@@ -55,6 +55,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.nodeCommands.clusterChanged(before, after);
 		this.hub.loads.clusterChanged(before, after);
 		this.hub.sharedCopies.clusterChanged(before, after);
+		this.hub.orphanedRows.clusterChanged(before, after);
 		Set<String> left = before.membersLeft(after);
 		if (!left.isEmpty()) {
 			this.hub.outlets.left(left);

@@ -97,6 +97,7 @@ import io.processhub.engine.routing.WaitProbes;
 import io.processhub.engine.saving.CheckpointWriter;
 import io.processhub.engine.saving.Fence;
 import io.processhub.engine.saving.LostProcesses;
+import io.processhub.engine.saving.OrphanedRowRecovery;
 import io.processhub.engine.saving.OutageCopies;
 import io.processhub.engine.saving.RowConfirmer;
 import io.processhub.engine.saving.SavedStates;
@@ -237,6 +238,8 @@ final class HubParts {
 
 	final LostProcesses lost;
 
+	final OrphanedRowRecovery orphanedRows;
+
 	final OutageCopies outageCopies;
 
 	final SharedCopies sharedCopies;
@@ -322,6 +325,8 @@ final class HubParts {
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, types, requests,
 				this.busy, this::stateLeft, this.sleeping, states);
 		this.lost = new LostProcesses(this.context, this.registry, this.directory, types, requests);
+		this.orphanedRows = new OrphanedRowRecovery(this.context, this.registry, this.synchronizer, this.nodes,
+				clearance, this.trigger, requests, this.lost);
 		this.courier = new Courier(this.context, ports.membership(), ports.messaging(), payloads, ports.continuations(),
 				this::returned);
 		this.router = new Router(this.context, this.registry, this.directory, this.nodes, this.supervisor,

@@ -154,6 +154,7 @@ final class NodeSession {
 				this.hub.saver.start();
 				this.hub.idle.start();
 				this.hub.due.start();
+				this.hub.orphanedRows.start();
 				if (this.hub.durable != null) {
 					this.hub.durable.start();
 				}

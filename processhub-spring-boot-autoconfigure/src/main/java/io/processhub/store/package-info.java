@@ -18,6 +18,8 @@
  * <li>After all nodes were down, the directory continues with epochs above those in the
  * store. The node that looks after a slot puts its processes back as if their nodes had
  * just been lost, and a takeover starts them.</li>
+ * <li>Rows that are marked as running but have no record, as an isolated node leaves them
+ * when it ends, are found by regular scans ({@code OrphanedRowRecovery}).</li>
  * <li>Rows of removed processes are kept for a week, so that no late instance brings them
  * back. The time of the removal, plus some thousand years, is also in {@code WAKE_AT},
  * whose index finds the old ones.</li>

@@ -231,6 +231,11 @@ final class TestCluster {
 	};
 
 	/**
+	 * The number of slots whose running processes were read from the store.
+	 */
+	int slotsRead;
+
+	/**
 	 * The process ids of each query that has confirmed ownerships.
 	 */
 	final List<List<String>> confirmed = new ArrayList<>();
@@ -308,6 +313,12 @@ final class TestCluster {
 			check(requests.stream().map(TakeRequest::id));
 			requests.forEach((request) -> TestCluster.this.beforeTake.accept(request.id()));
 			return super.take(hub, requests);
+		}
+
+		@Override
+		public synchronized List<StoredProcess> processes(String hub, int fromSlot, int toSlot) {
+			TestCluster.this.slotsRead += toSlot - fromSlot + 1;
+			return super.processes(hub, fromSlot, toSlot);
 		}
 
 		@Override

@@ -488,9 +488,10 @@ public final class Synchronizer {
 	 * Restore the records of processes that run here and whose assignments the directory
 	 * has lost.
 	 * @param records the processes
+	 * @return completes when the registry has the reply of the directory
 	 */
-	public void bringAlong(Collection<ProcessRecord> records) {
-		this.directory.rejoin(records, this.membership.local()).thenAccept((answers) -> {
+	public CompletionStage<Void> bringAlong(Collection<ProcessRecord> records) {
+		return this.directory.rejoin(records, this.membership.local()).thenAccept((answers) -> {
 			bury(records, answers);
 			answers.forEach(this::learn);
 		});

@@ -251,12 +251,12 @@ public final class LostProcesses {
 	 * Return whether a process survives when all nodes are down. If its type is not
 	 * stored any more, it would run again without its state.
 	 */
-	private boolean isStored(ProcessRecord process) {
+	boolean isStored(ProcessRecord process) {
 		ProcessType type = this.types.get(process.spec().type());
 		return type == null || type.form() != null;
 	}
 
-	private CompletionStage<List<ProcessRecord>> missing(List<ProcessRecord> processes) {
+	CompletionStage<List<ProcessRecord>> missing(List<ProcessRecord> processes) {
 		return this.directory.read(processes.stream().map(ProcessRecord::id).toList())
 			.thenApply((answers) -> processes.stream().filter((process) -> {
 				DirectoryClient.Answer answer = answers.get(process.id());
@@ -268,7 +268,7 @@ public final class LostProcesses {
 	 * Return the record of a process on a node that is gone. That of any node which knows
 	 * better has a higher epoch.
 	 */
-	private ProcessRecord record(StoredProcess process) {
+	ProcessRecord record(StoredProcess process) {
 		return new ProcessRecord(this.specs.read(process.id(), process.spec()), process.node(), process.incarnation(),
 				process.epoch() - 1, process.epoch() - 1, ProcessState.RUNNING, 0, process.incarnation(), null);
 	}

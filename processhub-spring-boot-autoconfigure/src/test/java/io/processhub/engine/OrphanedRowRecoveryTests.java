@@ -1,0 +1,152 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import io.processhub.ProcessSpec;
+import io.processhub.annotation.Durability;
+import io.processhub.directory.SlotOperation;
+import io.processhub.directory.Slots;
+import io.processhub.engine.saving.OrphanedRowRecovery;
+import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredProcess;
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
+import io.processhub.supervisor.OnDemand;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link OrphanedRowRecovery}.
+ */
+class OrphanedRowRecoveryTests {
+
+	private static final String HUB = "test";
+
+	private static final String ID = "orphan";
+
+	private final TestCluster cluster = new TestCluster();
+
+	private Member first;
+
+	private Member second;
+
+	@BeforeEach
+	void start() {
+		this.cluster.durability = Durability.STORE;
+		this.first = this.cluster.join("m1");
+		this.second = this.cluster.join("m2");
+	}
+
+	@Test
+	void orphanContinuesWithItsStateAndItsReminderAfterANodeIsLost() {
+		Member third = this.cluster.join("m3");
+		this.cluster.advance(Duration.ofMinutes(2));
+		createOrphan();
+		this.cluster.kill(third);
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(count()).isEqualTo(1);
+		this.cluster.advance(Duration.ofMinutes(10));
+		assertThat(count()).isEqualTo(2);
+	}
+
+	@Test
+	void orphanIsFoundAlthoughTheNodesDoNotChange() {
+		this.cluster.advance(Duration.ofHours(1));
+		createOrphan();
+		this.cluster.advance(Duration.ofSeconds(310));
+		assertThat(count()).isEqualTo(1);
+	}
+
+	@Test
+	void orphanIsFoundSoonAfterAnOutageOfTheStore() {
+		createOrphan();
+		this.cluster.storeAway = true;
+		this.cluster.advance(Duration.ofMinutes(3));
+		this.cluster.storeAway = false;
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(count()).isEqualTo(1);
+	}
+
+	@Test
+	void stopThatDidNotReachTheStoreIsCompleted() {
+		this.cluster.await(this.first.hub.start(ProcessSpec.of(ID, TestCluster.TYPE)));
+		this.cluster.await(this.first.parts().directory().change(List.of(new SlotOperation.Remove(ID, 0))));
+		int made = this.cluster.made;
+		this.cluster.advance(Duration.ofMinutes(3));
+		assertThat(this.cluster.directory()).isEmpty();
+		assertThat(this.cluster.store.runningEpochs(HUB, List.of(ID))).isEmpty();
+		assertThat(this.cluster.made).isEqualTo(made);
+	}
+
+	@Test
+	void withdrawnProcessThatCanBePassivatedKeepsItsState() {
+		TestCluster sleepy = new TestCluster();
+		sleepy.durability = Durability.STORE;
+		sleepy.onDemand = new OnDemand(ID + "*", Duration.ofHours(1));
+		Member member = sleepy.join("m1");
+		sleepy.await(member.hub.call(ID, "add"));
+		sleepy.await(member.parts().directory().change(List.of(new SlotOperation.Remove(ID, 0))));
+		sleepy.advance(Duration.ofMinutes(3));
+		assertThat(sleepy.directory()).isEmpty();
+		assertThat(sleepy.store.asleep(HUB, List.of(ID))).hasSize(1);
+		assertThat(sleepy.<Object>await(member.hub.call(ID, "get"))).isEqualTo(1L);
+	}
+
+	@Test
+	void rowThatIsPassivatedDuringTheScanIsLeftAlone() {
+		StoredProcess row = createOrphan();
+		this.cluster.slotsRead = 0;
+		while (this.cluster.slotsRead < Slots.COUNT) {
+			this.cluster.advance(Duration.ofMillis(100));
+		}
+		this.cluster.store.sleep(HUB, List.of(new SleepRequest(ID, row.epoch(), null)));
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(this.cluster.directory()).isEmpty();
+	}
+
+	@Test
+	void stableClusterReadsEachSlotOnceInFiveMinutes() {
+		this.cluster.advance(Duration.ofMinutes(10));
+		this.cluster.slotsRead = 0;
+		this.cluster.advance(Duration.ofMinutes(30));
+		assertThat(this.cluster.slotsRead).isEqualTo(6 * Slots.COUNT);
+	}
+
+	/**
+	 * Leave a row with a count of 1 and a reminder, which a node that the directory does
+	 * not know has taken under a much higher epoch.
+	 */
+	private StoredProcess createOrphan() {
+		this.cluster.await(this.first.hub.start(ProcessSpec.of(ID, TestCluster.TYPE)));
+		this.cluster.await(this.first.hub.call(ID, "add"));
+		this.cluster.await(this.first.hub.call(ID, Map.of("later", Duration.ofMinutes(10))));
+		StoredProcess row = row();
+		this.cluster.await(this.first.parts().directory().change(List.of(new SlotOperation.Abandon(ID, row.epoch()))));
+		for (Member member : List.of(this.first, this.second)) {
+			this.cluster.await(member.parts().synchronizer().load());
+		}
+		this.cluster.store.take(HUB, List.of(new TakeRequest(ID, Slots.of(ID), row.incarnation(),
+				row.epoch() + (1L << 40), "isolated", row.spec(), TakeCause.CONTINUED)));
+		assertThat(this.cluster.directory()).isEmpty();
+		return row();
+	}
+
+	private StoredProcess row() {
+		return this.cluster.store.processes(HUB, Slots.of(ID), Slots.of(ID)).get(0);
+	}
+
+	private long count() {
+		return (Long) this.cluster.await(this.second.hub.call(ID, "get"));
+	}
+
+}
