@@ -80,6 +80,7 @@ import io.processhub.engine.reconcile.Gathering;
 import io.processhub.engine.reconcile.InstanceReview;
 import io.processhub.engine.reconcile.Recall;
 import io.processhub.engine.reconcile.Reconciler;
+import io.processhub.engine.reconcile.StoreFailover;
 import io.processhub.engine.reconcile.Sweep;
 import io.processhub.engine.reconcile.Takeover;
 import io.processhub.engine.records.DirectoryClient;
@@ -106,6 +107,7 @@ import io.processhub.engine.saving.SleepingProcesses;
 import io.processhub.engine.saving.StateSaver;
 import io.processhub.engine.saving.StoreAccess;
 import io.processhub.engine.saving.StoreCatalog;
+import io.processhub.engine.saving.StoreReachability;
 import io.processhub.engine.saving.StoreRequests;
 import io.processhub.engine.saving.StoreWriter;
 import io.processhub.engine.saving.StoredProcesses;
@@ -229,6 +231,8 @@ final class HubParts {
 	final ReplicatedStates replicated;
 
 	final StoreAccess store;
+
+	final StoreReachability storeReachability;
 
 	final SavedStates savedStates;
 
@@ -425,6 +429,10 @@ final class HubParts {
 				ports.membership(), durability.checkpointInterval());
 		this.parking = new Parking(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.supervisor, this.router, this.unopened, this.replicas, this.sharedCopies);
+		StoreFailover storeFailover = new StoreFailover(this.context, this.registry, this.supervisor, this.loads,
+				this.unopened, redirector);
+		this.storeReachability = new StoreReachability(this.context, this.nodes, this.requests, clearance, this.store,
+				storeFailover::handOver);
 		this.catalog = new StoreCatalog(this.context, requests);
 		this.durable = (store != null && store.messages() != null && HubEngineStore.whyNoMessages(store) == null)
 				? durableMessages(new MessageTable(this.context, requests, store.store().messages(), store.messages()),

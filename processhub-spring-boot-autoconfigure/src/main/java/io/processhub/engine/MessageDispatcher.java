@@ -198,6 +198,8 @@ final class MessageDispatcher implements MessageReceiver {
 					this.hub.replicated.executeCommands(frame.body()));
 			case REGISTER_SYNC -> this.hub.requests.answer(member, frame.correlation(),
 					this.hub.replicated.serveHolderSets(frame.body()));
+			case PROBE_STORE -> answer(member, frame, this.hub.storeReachability.probe()
+				.thenApply((reached) -> (writer) -> writer.writeBoolean(reached)));
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
 		}

@@ -155,6 +155,7 @@ final class NodeSession {
 				this.hub.idle.start();
 				this.hub.due.start();
 				this.hub.orphanedRows.start();
+				this.hub.storeReachability.start();
 				if (this.hub.durable != null) {
 					this.hub.durable.start();
 				}

@@ -20,6 +20,9 @@
  * just been lost, and a takeover starts them.</li>
  * <li>Rows that are marked as running but have no record, as an isolated node leaves them
  * when it ends, are found by regular scans ({@code OrphanedRowRecovery}).</li>
+ * <li>A node that cannot reach the store while others can announces that
+ * ({@code StoreReachability}), and its stored processes fail over
+ * ({@code StoreFailover}).</li>
  * <li>Rows of removed processes are kept for a week, so that no late instance brings them
  * back. The time of the removal, plus some thousand years, is also in {@code WAKE_AT},
  * whose index finds the old ones.</li>

@@ -73,7 +73,7 @@ final class Turn implements Runnable {
 
 	/**
 	 * Whether the store has accepted the state in a transaction of the current handler.
-	 * That confirms the ownership, whether or not the transaction commits.
+	 * The write confirms the ownership, whether or not the transaction commits.
 	 */
 	private volatile boolean ownershipConfirmed;
 

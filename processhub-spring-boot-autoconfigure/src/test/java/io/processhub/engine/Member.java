@@ -35,6 +35,7 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.TestCluster.Sent;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.wire.WireWriter;
 
 /**
  * A member of a {@link TestCluster} with its hub: all ports but the codec in one.
@@ -59,6 +60,11 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	 * it speaks.
 	 */
 	boolean released;
+
+	/**
+	 * Whether it announces itself as a node of protocol 4 does.
+	 */
+	boolean previousProtocol;
 
 	private final Set<Long> announced = new HashSet<>();
 
@@ -135,7 +141,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	void take(String from, Lane lane, byte[] message) {
 		MessageReceiver present = this.receiver;
 		if (present != null) {
-			if (this.released && Frame.read(message).kind() == MessageKind.ANNOUNCE) {
+			if ((this.released || this.previousProtocol) && Frame.read(message).kind() == MessageKind.ANNOUNCE) {
 				this.announced.add(Frame.read(message).correlation());
 			}
 			present.receive(from, lane, message, () -> {
@@ -195,7 +201,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	@Override
 	public void send(String member, Lane lane, int key, byte[] message) {
 		this.cluster.sent.add(new Sent(this.name, member, lane, message));
-		byte[] bytes = this.released ? withoutProtocol(message) : message;
+		byte[] bytes = (this.released || this.previousProtocol) ? withOlderProtocol(message) : message;
 		if (this.dead || this.cluster.lost.contains(Frame.read(message).kind())) {
 			return;
 		}
@@ -211,12 +217,18 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	/**
 	 * Cut off what an announcement, or the answer to one, ends with.
 	 */
-	private byte[] withoutProtocol(byte[] message) {
+	private byte[] withOlderProtocol(byte[] message) {
 		Frame frame = Frame.read(message);
 		boolean announcement = frame.kind() == MessageKind.ANNOUNCE
 				|| (frame.kind() == MessageKind.ANSWER && this.announced.contains(frame.correlation()));
-		// The protocol, whether it is drained, no zone, and no labels
-		return announcement ? Arrays.copyOf(message, message.length - 4) : message;
+		if (announcement && this.previousProtocol) {
+			byte[] previous = Arrays.copyOf(message, message.length - 1);
+			previous[previous.length - 4] = new WireWriter(1).writeInt(4).toByteArray()[0];
+			return previous;
+		}
+		// The protocol, whether it is drained, no zone, no labels, and no types without a
+		// store
+		return announcement ? Arrays.copyOf(message, message.length - 5) : message;
 	}
 
 	private static byte[] foreign(byte[] message) {

@@ -193,6 +193,16 @@ final class TestCluster {
 	boolean storeAway;
 
 	/**
+	 * The members for which the store is unavailable.
+	 */
+	final Set<Member> withoutStore = new HashSet<>();
+
+	/**
+	 * The member that has sent the last request to the store.
+	 */
+	private @Nullable Member storeClient;
+
+	/**
 	 * Gets the id of each process that is to be taken from the store.
 	 */
 	Consumer<String> beforeTake = (id) -> {
@@ -251,7 +261,14 @@ final class TestCluster {
 	 */
 	final InMemoryProcessStore store = new InMemoryProcessStore() {
 
+		private void connect() {
+			if (TestCluster.this.withoutStore.contains(TestCluster.this.storeClient)) {
+				throw new IllegalStateException("This member cannot reach the store");
+			}
+		}
+
 		private void reach() {
+			connect();
 			if (TestCluster.this.storeAway) {
 				throw new IllegalStateException("The store is away");
 			}
@@ -275,6 +292,7 @@ final class TestCluster {
 
 		@Override
 		public synchronized List<StoredProcess> due(String hub, Instant until, int limit) {
+			connect();
 			List<StoredProcess> due = super.due(hub, until, limit);
 			if (TestCluster.this.stoppedWhenDue) {
 				removeAsleep(hub, due.stream().map(StoredProcess::id).toList());
@@ -317,6 +335,7 @@ final class TestCluster {
 
 		@Override
 		public synchronized List<StoredProcess> processes(String hub, int fromSlot, int toSlot) {
+			connect();
 			TestCluster.this.slotsRead += toSlot - fromSlot + 1;
 			return super.processes(hub, fromSlot, toSlot);
 		}
@@ -456,6 +475,7 @@ final class TestCluster {
 				this.observations, Propagation.NONE, member::work,
 				new HubEngineStore(this.store, (task) -> this.executor.execute(() -> {
 					if (!member.dead) {
+						this.storeClient = member;
 						task.run();
 					}
 				}), null));

@@ -93,7 +93,9 @@ public final class DueProcesses {
 		return cluster.view()
 			.targets()
 			.stream()
-			.filter((node) -> this.sleeping.types().stream().anyMatch((type) -> cluster.knows(node, type)))
+			.filter((node) -> this.sleeping.types()
+				.stream()
+				.anyMatch((type) -> cluster.knows(node, type) && !cluster.topology().lacksStore(node, type)))
 			.findFirst()
 			.filter(cluster::isHere)
 			.isPresent();

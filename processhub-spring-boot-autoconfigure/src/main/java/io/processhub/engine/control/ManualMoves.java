@@ -119,6 +119,9 @@ public final class ManualMoves {
 			throw refusal(id,
 					"It may not run on node %s, or the node lacks its type or its labels".formatted(target.name()));
 		}
+		if (cluster.topology().lacksStore(target, process.spec().type())) {
+			throw refusal(id, "Node %s cannot reach the process store".formatted(target.name()));
+		}
 		if (this.unopened.isRefusedBy(target, id)) {
 			throw refusal(id, "Node %s cannot read its state".formatted(target.name()));
 		}

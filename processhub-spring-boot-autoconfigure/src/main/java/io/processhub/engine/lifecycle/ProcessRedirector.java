@@ -100,7 +100,7 @@ public final class ProcessRedirector {
 				stranded.add(record);
 			}
 		}
-		plan.forEach((node, passed) -> passOn(cluster, node, passed));
+		plan.forEach((node, passed) -> reassign(cluster, node, passed));
 		// The node of the first instance adds others, which begin without a state
 		this.removal.abandon(further);
 		if (!stranded.isEmpty()) {
@@ -111,10 +111,18 @@ public final class ProcessRedirector {
 		}
 	}
 
-	private void passOn(Cluster cluster, HubNode node, List<ProcessRecord> records) {
+	/**
+	 * Assign processes of this node to another one, without handing over any state but
+	 * the copy in the directory, and order that node to run them.
+	 * @param cluster the cluster
+	 * @param node the other node
+	 * @param records the processes
+	 * @return completes when the other node has replied
+	 */
+	public CompletionStage<Void> reassign(Cluster cluster, HubNode node, List<ProcessRecord> records) {
 		String member = cluster.member(node.id());
 		if (member == null) {
-			return;
+			return CompletableFuture.completedStage(null);
 		}
 		long token = this.context.token();
 		List<SlotOperation> assignments = new ArrayList<>();
@@ -123,7 +131,7 @@ public final class ProcessRedirector {
 			assignments.add(new SlotOperation.Assign(record.id(), record.epoch(), node.id(), token, null,
 					(there != null) ? there.id() : null));
 		}
-		this.directory.change(assignments).thenCompose((answers) -> run(member, answers)).thenAccept((back) -> {
+		return this.directory.change(assignments).thenCompose((answers) -> run(member, answers)).thenAccept((back) -> {
 			this.unopened.refuse(node.id(), back.reasons());
 			if (!back.reasons().isEmpty()) {
 				// They are this node's again

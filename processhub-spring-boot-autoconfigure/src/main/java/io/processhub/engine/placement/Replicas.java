@@ -202,7 +202,8 @@ public final class Replicas {
 	 */
 	public boolean mayGo(Cluster cluster, ProcessRecord here, HubNode node) {
 		String id = here.process();
-		if (this.pins.contains(id) || !cluster.mayRun(node, here.spec()) || this.unopened.isRefusedBy(node, id)) {
+		if (this.pins.contains(id) || !cluster.mayRun(node, here.spec())
+				|| cluster.topology().lacksStore(node, here.spec().type()) || this.unopened.isRefusedBy(node, id)) {
 			return false;
 		}
 		List<ProcessRecord> replicas = this.registry.replicas(id);

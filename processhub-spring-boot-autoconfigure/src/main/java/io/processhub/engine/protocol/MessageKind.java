@@ -124,7 +124,10 @@ public enum MessageKind {
 	REGISTER_COMMANDS,
 
 	/** Digests of registers; the reply has the holder sets of the slots that differ. */
-	REGISTER_SYNC;
+	REGISTER_SYNC,
+
+	/** Query the store; the reply is whether that has succeeded. */
+	PROBE_STORE;
 
 	private static final MessageKind[] KINDS = values();
 

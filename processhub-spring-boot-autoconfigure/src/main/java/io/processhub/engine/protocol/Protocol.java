@@ -47,6 +47,12 @@ public final class Protocol {
 	 */
 	public static final int REPLICATED_STATE = 5;
 
+	/**
+	 * The version from which a node that cannot reach the store hands its stored
+	 * processes over to other nodes.
+	 */
+	public static final int STORE_FAILOVER = 5;
+
 	private Protocol() {
 	}
 

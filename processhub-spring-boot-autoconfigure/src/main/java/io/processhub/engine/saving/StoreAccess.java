@@ -69,10 +69,13 @@ public final class StoreAccess {
 
 	private long lastFailure;
 
+	private long lastReply;
+
 	public StoreAccess(HubContext context, @Nullable ProcessStore store, Executor executor) {
 		this.context = context;
 		this.store = store;
 		this.executor = executor;
+		this.lastReply = context.now();
 	}
 
 	OpenCommits commits() {
@@ -140,6 +143,24 @@ public final class StoreAccess {
 	}
 
 	/**
+	 * Send a request that does not count for the {@linkplain #lag() lag}: a read that
+	 * succeeds must not hide that saves are failing.
+	 */
+	void askUntracked(Request<?> request) {
+		if (this.store != null) {
+			request.ask(this.store);
+		}
+	}
+
+	/**
+	 * Return whether the store has replied to a request since a time.
+	 * @param time a reading of the monotonic clock
+	 */
+	synchronized boolean hasRepliedSince(long time) {
+		return this.lastReply - time > 0;
+	}
+
+	/**
 	 * Return the transaction that the calling thread has open on the store.
 	 */
 	@Nullable StoreTransaction transaction() {
@@ -187,6 +208,7 @@ public final class StoreAccess {
 		this.underWay--;
 		if (answered) {
 			this.behind = this.underWay > 0;
+			this.lastReply = this.context.now();
 			this.since = this.context.now();
 		}
 		else {

@@ -66,18 +66,26 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return the node that a process belongs on: the first that may run it.
+	 * Return the node that a process belongs on: the first that may run it. A node that
+	 * cannot reach the store of the process is chosen only if there is no other.
 	 * @param spec the process
 	 * @return the node, or {@code null} if no node can run it
 	 */
 	public @Nullable HubNode target(StoredSpec spec) {
+		HubNode target = null;
 		for (HubNode node : this.placement.nodes(spec.id(), spec.nodes(), wanted(spec))) {
-			if (mayRun(node, spec)) {
-				this.placement.placed(node);
-				return node;
+			if (mayRun(node, spec) && !this.topology.lacksStore(node, spec.type())) {
+				target = node;
+				break;
+			}
+			if (target == null && mayRun(node, spec)) {
+				target = node;
 			}
 		}
-		return null;
+		if (target != null) {
+			this.placement.placed(target);
+		}
+		return target;
 	}
 
 	/**
@@ -119,7 +127,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 * Return how many nodes to ask the placement for.
 	 */
 	private int wanted(StoredSpec spec) {
-		return (this.types.isEmpty() && spec.labels().isEmpty()) ? this.replicas
+		return (this.types.isEmpty() && spec.labels().isEmpty() && !this.topology.isAnyWithoutStore()) ? this.replicas
 				: Math.max(1, this.view.targets().size());
 	}
 

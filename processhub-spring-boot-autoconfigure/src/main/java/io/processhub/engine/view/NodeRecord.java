@@ -19,8 +19,8 @@ import io.processhub.wire.WireWriter;
  *
  * @param node the node
  * @param status its status
- * @param version grows with each change of the status, and from one hub to the next on
- * the same member
+ * @param version grows with each change of the status or the traits, and from one hub to
+ * the next on the same member
  * @param types the names of the process types that it knows, and has the labels for
  * @param agreement its settings that should be the same on all nodes
  * @param protocol the newest protocol version that it speaks
@@ -36,6 +36,11 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	NodeRecord with(Status status) {
 		return new NodeRecord(this.node, status, this.version + 1, this.types, this.agreement, this.protocol, false,
 				this.traits);
+	}
+
+	NodeRecord withTraits(NodeTraits traits) {
+		return new NodeRecord(this.node, this.status, this.version + 1, this.types, this.agreement, this.protocol,
+				this.drained, traits);
 	}
 
 	NodeRecord withDrained(boolean drained) {

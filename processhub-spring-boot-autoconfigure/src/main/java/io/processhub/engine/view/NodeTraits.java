@@ -6,6 +6,7 @@
 package io.processhub.engine.view;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,11 @@ import io.processhub.wire.WireWriter;
  *
  * @param zone its zone, or {@code null} if that is not known
  * @param labels its labels, by name
+ * @param typesWithoutStore the stored process types that it cannot run at present,
+ * because it cannot reach the store while other nodes can
  * @since 0.1.0
  */
-public record NodeTraits(@Nullable String zone, Map<String, String> labels) {
+public record NodeTraits(@Nullable String zone, Map<String, String> labels, List<String> typesWithoutStore) {
 
 	/**
 	 * Those of a node that says nothing.
@@ -30,6 +33,15 @@ public record NodeTraits(@Nullable String zone, Map<String, String> labels) {
 
 	public NodeTraits {
 		labels = Map.copyOf(labels);
+		typesWithoutStore = List.copyOf(typesWithoutStore);
+	}
+
+	public NodeTraits(@Nullable String zone, Map<String, String> labels) {
+		this(zone, labels, List.of());
+	}
+
+	NodeTraits withTypesWithoutStore(List<String> types) {
+		return new NodeTraits(this.zone, this.labels, types);
 	}
 
 	boolean has(Collection<String> wanted) {
@@ -37,11 +49,17 @@ public record NodeTraits(@Nullable String zone, Map<String, String> labels) {
 	}
 
 	void writeTo(WireWriter writer) {
-		writer.writeOptionalString(this.zone).writeStrings(this.labels);
+		writer.writeOptionalString(this.zone)
+			.writeStrings(this.labels)
+			.writeAll(this.typesWithoutStore, WireWriter::writeString);
 	}
 
 	static NodeTraits readFrom(WireReader reader) {
-		return (reader.remaining() > 0) ? new NodeTraits(reader.readOptionalString(), reader.readStrings()) : NONE;
+		if (reader.remaining() == 0) {
+			return NONE;
+		}
+		return new NodeTraits(reader.readOptionalString(), reader.readStrings(),
+				(reader.remaining() > 0) ? reader.readAll(WireReader::readString) : List.of());
 	}
 
 }

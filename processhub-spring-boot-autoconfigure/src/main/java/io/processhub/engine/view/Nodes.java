@@ -266,6 +266,19 @@ public final class Nodes {
 	}
 
 	/**
+	 * Announce which stored process types this node cannot run at present.
+	 * @param types the names of the types, empty once the node reaches the store again
+	 * @return completes as {@link #announce()} does
+	 */
+	public CompletableFuture<Boolean> announceTypesWithoutStore(List<String> types) {
+		synchronized (this) {
+			this.self = this.self.withTraits(this.self.traits().withTypesWithoutStore(types));
+		}
+		refresh();
+		return announce();
+	}
+
+	/**
 	 * Announce this node to all others.
 	 * @return completes when all have been told, or did not answer, with whether all
 	 * nodes that are known to answer did

@@ -30,6 +30,8 @@ public final class Topology {
 
 	private final long zones;
 
+	private final boolean anyWithoutStore;
+
 	/**
 	 * Create a topology.
 	 * @param nodes the traits by node id
@@ -40,6 +42,7 @@ public final class Topology {
 		this.nodes = nodes;
 		this.types = types;
 		this.zones = countZones(targets);
+		this.anyWithoutStore = nodes.values().stream().anyMatch((traits) -> !traits.typesWithoutStore().isEmpty());
 	}
 
 	public NodeTraits of(HubNode node) {
@@ -48,6 +51,23 @@ public final class Topology {
 
 	private NodeTraits of(String nodeId) {
 		return this.nodes.getOrDefault(nodeId, NodeTraits.NONE);
+	}
+
+	/**
+	 * Return whether a node cannot reach the store that a process type needs.
+	 */
+	public boolean lacksStore(HubNode node, String type) {
+		return this.anyWithoutStore && of(node).typesWithoutStore().contains(type);
+	}
+
+	boolean isAnyWithoutStore() {
+		return this.anyWithoutStore;
+	}
+
+	boolean hasSameStoreAccess(Map<String, NodeTraits> traits) {
+		return traits.entrySet()
+			.stream()
+			.allMatch((node) -> of(node.getKey()).typesWithoutStore().equals(node.getValue().typesWithoutStore()));
 	}
 
 	/**

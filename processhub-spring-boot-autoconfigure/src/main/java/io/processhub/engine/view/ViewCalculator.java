@@ -74,9 +74,14 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 				types.put(record.node().id(), record.types());
 			});
 		}
+		if (protocol < Protocol.STORE_FAILOVER) {
+			// Older nodes would move the processes back
+			traits.replaceAll((node, each) -> each.withTypesWithoutStore(List.of()));
+		}
 		HubView last = before.view();
 		List<NodeRecord> compatible = records.values().stream().filter((record) -> !record.isForeign()).toList();
-		if (nodes.equals(last.nodes()) && targets.equals(last.targets())) {
+		if (nodes.equals(last.nodes()) && targets.equals(last.targets())
+				&& before.topology().hasSameStoreAccess(traits)) {
 			return new Cluster(last, before.placement(), before.replicas(), false, memberOf, foreign, complete, 0,
 					before.types(), protocol, common, before.topology(),
 					before.replication().next(compatible, protocol, before.replicas()));

@@ -1,0 +1,123 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.reconcile;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+import io.processhub.ProcessState;
+import io.processhub.StopReason;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.lifecycle.ProcessRedirector;
+import io.processhub.engine.placement.Loads;
+import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Cluster;
+import io.processhub.registry.Registry;
+import io.processhub.supervisor.ProcessSupervisor;
+
+/**
+ * Hands the stored processes of a node that cannot reach the store over to other nodes. A
+ * migration would wait for their last saves, so they fail over instead: the next instance
+ * starts from the row, or from the copy that the directory got during the outage. Calls
+ * whose replies are still buffered here are retried there, and deduplicated.
+ *
+ * @since 0.1.0
+ */
+public final class StoreFailover {
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Loads loads;
+
+	private final UnopenedStates unopened;
+
+	private final ProcessRedirector redirector;
+
+	private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+
+	public StoreFailover(HubContext context, Registry registry, ProcessSupervisor supervisor, Loads loads,
+			UnopenedStates unopened, ProcessRedirector redirector) {
+		this.context = context;
+		this.registry = registry;
+		this.supervisor = supervisor;
+		this.loads = loads;
+		this.unopened = unopened;
+		this.redirector = redirector;
+	}
+
+	/**
+	 * Hand over the processes whose types this node has announced that it cannot run.
+	 * Busy processes are included, because a start or a migration may be waiting for the
+	 * store.
+	 */
+	public void handOver() {
+		Cluster cluster = this.loads.batch();
+		HubNode local = this.context.node();
+		Map<HubNode, List<ProcessRecord>> plan = new LinkedHashMap<>();
+		for (ProcessRecord record : this.registry.onNode(local.id())) {
+			if (record.state() != ProcessState.FAILED && cluster.topology().lacksStore(local, record.spec().type())) {
+				HubNode target = target(cluster, record);
+				if (target != null && this.inFlight.add(record.id())) {
+					plan.computeIfAbsent(target, (node) -> new ArrayList<>()).add(record);
+				}
+			}
+		}
+		plan.forEach((target, records) -> {
+			for (int from = 0; from < records.size(); from += StoredProcesses.BATCH) {
+				handOver(cluster, target,
+						records.subList(from, Math.min(from + StoredProcesses.BATCH, records.size())));
+			}
+		});
+	}
+
+	private @Nullable HubNode target(Cluster cluster, ProcessRecord record) {
+		Predicate<HubNode> able = (node) -> !cluster.topology().lacksStore(node, record.spec().type())
+				&& !this.unopened.isRefusedBy(node, record.id());
+		HubNode preferred = cluster.target(record.spec());
+		return (preferred == null || able.test(preferred)) ? preferred : cluster.target(record.spec(), able);
+	}
+
+	private void handOver(Cluster cluster, HubNode target, List<ProcessRecord> records) {
+		CompletionStage<Void> reassigned = this.redirector.reassign(cluster, target, records);
+		TimeLimit.whileItAnswers(this.context, "processes to be handed over", reassigned)
+			.whenComplete((done, failure) -> {
+				records.forEach((record) -> this.inFlight.remove(record.id()));
+				stopReassigned(records);
+			});
+	}
+
+	/**
+	 * Stop the remaining instances. A change of the registry stops only those that are
+	 * not busy.
+	 */
+	private void stopReassigned(List<ProcessRecord> records) {
+		Map<String, Long> epochs = new HashMap<>();
+		for (ProcessRecord record : records) {
+			if (this.registry.on(record.node(), record.id()) == null) {
+				epochs.put(record.id(), record.epoch());
+			}
+		}
+		this.supervisor.stop(epochs, StopReason.FENCED);
+	}
+
+}
