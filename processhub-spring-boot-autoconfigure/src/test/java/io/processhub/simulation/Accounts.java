@@ -54,6 +54,11 @@ final class Accounts {
 	 */
 	private final Set<Integer> late = new HashSet<>();
 
+	/**
+	 * The payments that each account has handled.
+	 */
+	private final Map<String, Set<Integer>> handledBy = new HashMap<>();
+
 	private int payments;
 
 	private final SimulatedCluster cluster;
@@ -109,9 +114,12 @@ final class Accounts {
 	}
 
 	@Nullable Violation problem() {
-		if (this.cluster.store().hasLostCommits()) {
-			return null;
-		}
+		Set<Integer> exempt = new HashSet<>();
+		this.handledBy.forEach((account, payments) -> {
+			if (this.cluster.store().hasLostCommits(account)) {
+				exempt.addAll(payments);
+			}
+		});
 		Map<Integer, List<Integer>> hops = new TreeMap<>();
 		this.committed.forEach((payment) -> hops.put(payment, new ArrayList<>()));
 		for (int account = 0; account < ACCOUNTS; account++) {
@@ -119,7 +127,7 @@ final class Accounts {
 			Map<String, Integer> last = new HashMap<>();
 			for (Hop hop : (state != null) ? (Hop[]) POLICY.codec().read(state, Hop[].class) : new Hop[0]) {
 				hops.computeIfAbsent(hop.payment(), (payment) -> new ArrayList<>()).add(hop.number());
-				if (!this.late.contains(hop.payment())
+				if (!this.late.contains(hop.payment()) && !exempt.contains(hop.payment())
 						&& last.merge(hop.sender(), hop.sequence(), Math::max) != hop.sequence()) {
 					return new Violation("D7", "overtaken: " + hop);
 				}
@@ -131,6 +139,7 @@ final class Accounts {
 				return new Violation("D7", "messages are left: " + left);
 			}
 		}
+		hops.keySet().removeAll(exempt);
 		hops.values().removeIf((numbers) -> numbers.size() == HOPS && Set.copyOf(numbers).size() == HOPS);
 		return hops.isEmpty() ? null : new Violation("D7", "hops that the states have of payments: " + hops);
 	}
@@ -158,6 +167,7 @@ final class Accounts {
 			SimulatedWorld world = Accounts.this.cluster.world();
 			boolean inTime = Accounts.this.late.add(hop.payment());
 			this.handled.add(hop);
+			Accounts.this.handledBy.computeIfAbsent(context.id(), (id) -> new HashSet<>()).add(hop.payment());
 			if (hop.number() + 1 < HOPS) {
 				this.member.hub()
 					.send(anyAccount(Concern.HANDLERS),

@@ -5,6 +5,7 @@
 
 package io.processhub.simulation;
 
+import java.util.List;
 import java.util.Random;
 
 /**
@@ -25,9 +26,19 @@ record Action(int millis, Kind kind, int first, int second, int length) {
 		return new Action(millis, kind, random.nextInt(1 << 20), random.nextInt(1 << 20), 1 + random.nextInt(10));
 	}
 
-	static Action fault(int millis, Random random) {
-		Kind[] kinds = Kind.values();
-		Kind kind = kinds[Kind.JOIN.ordinal() + random.nextInt(kinds.length - Kind.JOIN.ordinal())];
+	/**
+	 * Return a request of an application that mostly calls a few processes.
+	 */
+	static Action request(int millis, Random random) {
+		int dice = random.nextInt(200);
+		Kind kind = (dice < 4) ? Kind.START
+				: (dice < 5) ? Kind.STOP : (dice < 6) ? Kind.REBALANCE : (dice < 20) ? Kind.SEND : Kind.CALL;
+		return new Action(millis, kind, random.nextInt(1 << 20), random.nextInt(1 << 20),
+				(kind == Kind.STOP) ? 1 : 1 + random.nextInt(3));
+	}
+
+	static Action fault(int millis, List<Kind> kinds, Random random) {
+		Kind kind = kinds.get(random.nextInt(kinds.size()));
 		return new Action(millis, kind, random.nextInt(1 << 20), random.nextInt(1 << 20),
 				kind.shortest + random.nextInt(kind.longest - kind.shortest));
 	}
@@ -89,7 +100,24 @@ record Action(int millis, Kind kind, int first, int second, int length) {
 		SLOW_HANDLERS(500, 5000),
 
 		/** Handlers throw now and then. */
-		FAILING_HANDLERS(500, 5000);
+		FAILING_HANDLERS(500, 5000),
+
+		/** Two nodes cannot reach each other, while all others reach both. */
+		PARTIAL_SPLIT(3000, 15_000),
+
+		/**
+		 * A link is down in one direction, for long enough that a node may be removed.
+		 */
+		ONE_WAY_SPLIT(3000, 15_000),
+
+		/**
+		 * A node is isolated, then all others are. The first node, whose data is stale,
+		 * meets the others again before the last of them returns.
+		 */
+		COMEBACK(6000, 10_000),
+
+		/** All nodes are isolated, and return in any order. */
+		SHATTER(6000, 14_000);
 
 		private final int shortest;
 

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.processhub.annotation.Durability;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -71,7 +73,7 @@ class DeterminismTests {
 	private static List<String> fingerprints(LongStream seeds) {
 		List<String> fingerprints = new ArrayList<>();
 		seeds.forEach((seed) -> plans().forEach((name, plan) -> {
-			SimulationRun.Result result = SimulationRun.of(Course.standard(seed), plan);
+			SimulationRun.Result result = SimulationRun.of(plan.course(seed), plan);
 			fingerprints.add(PREFIX + "of %s, seed %d: %x, %d events, %d bytes".formatted(name, seed,
 					result.fingerprint(), result.steps(), result.bytes()));
 		}));
@@ -99,6 +101,7 @@ class DeterminismTests {
 			}
 
 		});
+		plans.put("CLUSTER", QuorumPlan.majority(Durability.CLUSTER, 5));
 		return plans;
 	}
 

@@ -6,6 +6,7 @@
 package io.processhub.simulation;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,13 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessRole;
+import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
 import io.processhub.process.ProcessContext;
+import io.processhub.process.ProcessStart;
+import io.processhub.simulation.Coverage.Check;
 
 /**
  * What really happens in the processes of a simulated cluster, seen from outside. What
@@ -28,63 +31,66 @@ import io.processhub.process.ProcessContext;
 final class Ledger {
 
 	/**
-	 * How long after a division it may take until a move that only the other side has
-	 * noted is found to be undone here.
+	 * How long after a merge the instances of the smaller side may still be there, and
+	 * one of two states may be replaced.
 	 */
-	private static final long AFTERMATH_MILLIS = 1000;
+	static final long AFTERMATH_MILLIS = 12_000;
+
+	/**
+	 * How long a cluster without faults may take to move the copies of a database outage
+	 * to the database.
+	 */
+	private static final long STORE_MILLIS = 3000;
+
+	private final SimulatedCluster cluster;
 
 	private final SimulatedWorld world;
+
+	private final SimulationPlan plan;
 
 	private final Map<String, Map<SimulatedMember, Entry>> running = new TreeMap<>();
 
 	private final Map<String, SimulatedMember> handlers = new HashMap<>();
 
-	private final Map<Long, List<SimulatedMember>> handled = new HashMap<>();
-
-	private final Map<String, Count> counts = new HashMap<>();
+	private final Map<Long, List<Handling>> handled = new HashMap<>();
 
 	/**
-	 * The highest epochs that instances were started under. What lives on under a lower
-	 * one is about to be stopped, and its state counts for nothing.
+	 * The latest instance of each process on each node, by id and node number.
+	 */
+	private final Map<String, Entry> latest = new HashMap<>();
+
+	/**
+	 * The highest epochs that instances were started under, by process id. A process is
+	 * removed from here when it is stopped.
 	 */
 	private final Map<String, Long> newest = new HashMap<>();
 
 	/**
-	 * The processes whose next instance may start without the state of the last.
+	 * The processes whose state is not checked until the cluster has been whole for a
+	 * while.
 	 */
-	private final Set<String> excused = new HashSet<>();
+	private final Set<String> exempt = new HashSet<>();
 
-	/**
-	 * The members whose states are on their way to the next instance, by process id.
-	 */
-	private final Map<String, SimulatedMember> exporters = new HashMap<>();
-
-	/**
-	 * The members that died, or were taken for dead, at any time.
-	 */
-	private final Set<SimulatedMember> doubted = new HashSet<>();
+	private final Coverage coverage = new Coverage();
 
 	private final AnsweredCalls answered;
 
-	/**
-	 * Whether states are in a store, so that what was not answered may be lost.
-	 */
-	private final boolean stored;
+	private final StateContinuity continuity;
 
-	private long unsettledUntil;
+	private int instances;
 
 	private @Nullable Violation violation;
 
-	/**
-	 * Whether processes have passive instances, whose states are their own.
-	 */
-	private final boolean replicated;
+	Ledger(SimulatedCluster cluster) {
+		this.cluster = cluster;
+		this.world = cluster.world();
+		this.plan = cluster.plan();
+		this.answered = new AnsweredCalls(cluster, this);
+		this.continuity = new StateContinuity(cluster, this);
+	}
 
-	Ledger(SimulatedWorld world, SimulationPlan plan, BooleanSupplier divided) {
-		this.world = world;
-		this.replicated = plan.isReplicated();
-		this.stored = plan.isStored();
-		this.answered = new AnsweredCalls(world, this, plan.isStored() && !plan.hasOutages(), divided);
+	Coverage coverage() {
+		return this.coverage;
 	}
 
 	/**
@@ -107,67 +113,135 @@ final class Ledger {
 		}
 	}
 
-	Entry started(SimulatedMember member, ProcessContext context, long count) {
+	/**
+	 * Record and check the start of an instance.
+	 * @param messages a live view of the messages that the instance has applied
+	 */
+	Entry started(SimulatedMember member, ProcessContext context, long count, Set<Long> messages) {
 		String id = context.id();
-		Entry entry = new Entry(member, context, count);
+		Entry entry = new Entry(member, context, count, messages);
 		Map<SimulatedMember, Entry> instances = this.running.computeIfAbsent(id, (key) -> new LinkedHashMap<>());
 		if (instances.put(member, entry) != null) {
 			violated("I1", "two instances of " + id + " on " + member.name());
 		}
-		this.exporters.remove(id);
-		if (this.replicated || this.stored) {
-			return entry;
-		}
-		boolean outdated = context.epoch() < this.newest.merge(id, context.epoch(), Math::max);
-		// One that has handed its state over may be kept until the next one is up
-		boolean alone = instances.values().stream().allMatch((each) -> each == entry || each.closed);
-		Count before = this.counts.getOrDefault(id, new Count(0, member.side()));
-		if (outdated || before.side() != member.side()) {
-			// Another side goes on with the process, too: which of the states lives is
-			// open
-			this.excused.add(id);
-			return entry;
-		}
-		if (alone && count != before.value() && !this.excused.contains(id)) {
-			violated("I4", "%s on %s, epoch %d, started with %d instead of %d".formatted(id, member.name(),
-					context.epoch(), count, before.value()));
-		}
-		if (alone) {
-			if (this.world.millis() > this.unsettledUntil) {
-				this.excused.remove(id);
+		boolean restart = this.newest.containsKey(id);
+		this.newest.merge(id, context.epoch(), Math::max);
+		boolean checked = checkCrashRestart(entry);
+		if (!this.plan.isReplicated()) {
+			boolean alone = isAlone(entry, instances.values());
+			if (!alone && !this.plan.isStored() && !this.cluster.wasDividedWithin(AFTERMATH_MILLIS)) {
+				violated("I1", "%s started on %s while another instance was running".formatted(id, member.name()));
 			}
-			count(id, count, member);
+			checked |= !this.plan.isStored() && this.continuity.started(entry, alone);
 		}
-		else {
-			this.excused.add(id);
+		if (this.plan.isSavedFirst()) {
+			this.answered.started(entry, restart);
+		}
+		else if (restart) {
+			this.coverage.count(Check.CONTINUITY, checked);
 		}
 		return entry;
 	}
 
-	private void count(String id, long count, SimulatedMember member) {
-		this.counts.put(id, new Count(count, member.side()));
+	/**
+	 * Check that an instance that replaces a crashed one has its state. This holds for
+	 * each replica, and on each side of a partition.
+	 * @return whether the start was of that kind
+	 */
+	private boolean checkCrashRestart(Entry entry) {
+		Entry crashed = this.latest.put(entry.id + "@" + entry.member.index(), entry);
+		if (crashed == null || this.plan.isSavedFirst() || entry.context.startCause() != ProcessStart.RESTARTED) {
+			return false;
+		}
+		if (entry.count != crashed.count) {
+			violated("I4", "%s on %s restarted with %d instead of %d".formatted(entry.id, entry.member.name(),
+					entry.count, crashed.count));
+		}
+		return true;
 	}
 
 	/**
-	 * Let the next instance of a process start with any state.
+	 * Return whether all other instances on the same side have handed their state over.
 	 */
-	void excuse(String id) {
+	private static boolean isAlone(Entry entry, Collection<Entry> instances) {
+		for (Entry other : instances) {
+			if (other != entry && !other.closed && other.member.side() == entry.member.side()) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Resume the checks whose exemptions have expired. To be called several times per
+	 * second.
+	 */
+	void observe() {
+		if (!this.cluster.wasDividedWithin(AFTERMATH_MILLIS) && this.cluster.isUndisturbed()) {
+			// Calls in flight were sent during the exemption
+			this.exempt.forEach(this.answered::forget);
+			this.exempt.clear();
+		}
+		if (this.cluster.calmMillis() > STORE_MILLIS) {
+			this.answered.copiesStored();
+		}
+		if (!this.plan.isReplicated() && !this.plan.isStored() && !this.cluster.isMerging()) {
+			this.running.values().forEach((instances) -> instances.values().forEach((entry) -> {
+				if (!entry.closed && isAlone(entry, instances.values())) {
+					this.continuity.observe(entry);
+				}
+			}));
+		}
+	}
+
+	/**
+	 * Check the last state of a process that a user is stopping, and expect nothing of it
+	 * afterwards.
+	 */
+	void stopping(String id) {
+		if (this.plan.isSavedFirst()) {
+			this.running.getOrDefault(id, Map.of()).values().forEach(this.answered::stopping);
+		}
+		stopped(id);
+	}
+
+	void stopped(String id) {
+		this.newest.remove(id);
 		this.answered.forget(id);
-		this.excused.add(id);
+		this.continuity.forget(id);
+		if (!this.plan.hasOneHistory() && !this.cluster.isUndisturbed()) {
+			// Another side may run the process until the merge
+			exempt(id);
+		}
 	}
 
 	/**
-	 * Let the states that waited in a slot be lost, as all its copies were.
+	 * Do not check the state of a process until the cluster has been whole for a while.
 	 */
-	void excuseSlot(int slot) {
-		this.counts.keySet().stream().filter((id) -> Slots.of(id) == slot).forEach((id) -> {
-			this.answered.slotLost(id);
-			this.excused.add(id);
-		});
+	void exempt(String id) {
+		this.exempt.add(id);
+		this.answered.forget(id);
+		this.continuity.forget(id);
+	}
+
+	boolean isExempt(String id) {
+		return this.exempt.contains(id);
+	}
+
+	/**
+	 * Record that a side has lost both copies of a slot.
+	 */
+	void slotLost(SimulatedSide side, int slot) {
+		for (String id : this.newest.keySet()) {
+			if (Slots.of(id) == slot) {
+				this.answered.slotLost(id, side);
+				this.continuity.slotLost(id, side);
+			}
+		}
 	}
 
 	void died(SimulatedMember member) {
-		doubted(member);
+		this.continuity.stateLost((entry) -> entry.member == member);
 		this.running.values().forEach((instances) -> instances.remove(member));
 		this.running.values().removeIf(Map::isEmpty);
 	}
@@ -182,38 +256,27 @@ final class Ledger {
 	}
 
 	/**
-	 * Note that a member is taken for dead by others, be it so or not.
-	 */
-	void doubted(SimulatedMember member) {
-		this.doubted.add(member);
-		partitioned(member);
-		this.running.forEach((id, instances) -> {
-			if (instances.containsKey(member)) {
-				this.excused.add(id);
-			}
-		});
-	}
-
-	/**
-	 * Note that a member has no quorum any more: the states that it was about to hand
-	 * over are lost, as are those of what runs on it.
+	 * Record that a member has lost its quorum, and with it the states that it was
+	 * handing over.
 	 */
 	void partitioned(SimulatedMember member) {
-		this.exporters.forEach((id, exporter) -> {
-			if (exporter == member) {
-				this.excused.add(id);
-			}
-		});
+		this.continuity.stateLost((entry) -> entry.member == member && entry.closed);
 	}
 
 	/**
-	 * Note that the sides of the cluster part, or come together: which of the states of a
-	 * process goes on is open.
+	 * Record that some members of a side have been removed from it, and form another one.
 	 */
-	void divided() {
-		this.answered.divided();
-		this.excused.addAll(this.counts.keySet());
-		this.unsettledUntil = this.world.millis() + AFTERMATH_MILLIS;
+	void forked(SimulatedSide side, SimulatedSide fork) {
+		this.answered.forked(side, fork);
+		this.continuity.forked(side, fork);
+	}
+
+	/**
+	 * Record that a side has merged into another one, or has lost all its members.
+	 */
+	void dissolved(SimulatedSide side) {
+		this.answered.dissolved(side);
+		this.continuity.dissolved(side);
 	}
 
 	int timesHandled(long message) {
@@ -221,14 +284,26 @@ final class Ledger {
 	}
 
 	/**
-	 * Return whether a message was handled again though the first to handle it was
-	 * healthy.
+	 * Check that an answered call has reached a handler once. A call is redelivered if
+	 * the caller takes the node of the process for dead before the reply arrives. For a
+	 * process that saves before it replies, {@link AnsweredCalls} checks that it is
+	 * applied once.
+	 * @param sent when the call was sent, in milliseconds
 	 */
-	boolean isHandledAgain(long message) {
-		List<SimulatedMember> members = this.handled.getOrDefault(message, List.of());
-		// If the state is in a store, what was handled and not saved counts for nothing
-		return !this.stored && members.size() > 1
-				&& members.subList(0, members.size() - 1).stream().anyMatch((each) -> !this.doubted.contains(each));
+	void checkHandledOnce(long message, SimulatedMember caller, long sent) {
+		List<Handling> handlings = this.handled.getOrDefault(message, List.of());
+		if (handlings.isEmpty()) {
+			violated("I4", "call " + message + " was answered, but never handled");
+		}
+		else if (!this.plan.isSavedFirst()) {
+			SimulatedMember first = handlings.get(0).member();
+			boolean checked = !first.wasSeparatedSince(sent) && !caller.wasSeparatedSince(sent);
+			this.coverage.count(Check.HANDLED_ONCE, checked);
+			if (checked && handlings.size() > 1) {
+				violated("I4",
+						"call %d from %s at %d ms was handled %s".formatted(message, caller.name(), sent, handlings));
+			}
+		}
 	}
 
 	/**
@@ -255,7 +330,7 @@ final class Ledger {
 				wrong.add("%s has %d active instances".formatted(id, active));
 			}
 			instances.values().forEach((entry) -> {
-				if (this.replicated && entry.context.role() != entry.told) {
+				if (this.plan.isReplicated() && entry.context.role() != entry.told) {
 					wrong.add("%s on %s is %s and was told %s".formatted(id, entry.member.name(), entry.context.role(),
 							entry.told));
 				}
@@ -280,13 +355,12 @@ final class Ledger {
 		return this.running.size();
 	}
 
-	/**
-	 * What a process has counted to.
-	 *
-	 * @param value the count
-	 * @param side the side of the cluster that it was counted on
-	 */
-	private record Count(long value, SimulatedSide side) {
+	private record Handling(SimulatedMember member, long millis) {
+
+		@Override
+		public String toString() {
+			return "on %s at %d ms".formatted(this.member.name(), this.millis);
+		}
 
 	}
 
@@ -301,6 +375,10 @@ final class Ledger {
 
 		private final ProcessContext context;
 
+		private final int number = Ledger.this.instances++;
+
+		private final Set<Long> messages;
+
 		private long count;
 
 		private @Nullable ProcessRole told;
@@ -309,11 +387,61 @@ final class Ledger {
 
 		private boolean closed;
 
-		private Entry(SimulatedMember member, ProcessContext context, long count) {
+		private Entry(SimulatedMember member, ProcessContext context, long count, Set<Long> messages) {
 			this.member = member;
 			this.id = context.id();
 			this.context = context;
 			this.count = count;
+			this.messages = messages;
+		}
+
+		String id() {
+			return this.id;
+		}
+
+		SimulatedMember member() {
+			return this.member;
+		}
+
+		int number() {
+			return this.number;
+		}
+
+		long epoch() {
+			return this.context.epoch();
+		}
+
+		long count() {
+			return this.count;
+		}
+
+		Set<Long> messages() {
+			return this.messages;
+		}
+
+		boolean isClosed() {
+			return this.closed;
+		}
+
+		/**
+		 * Return whether the directory of its side assigns the process to this instance.
+		 */
+		boolean isAssigned() {
+			ProcessRecord record = this.member.side().record(this.id);
+			return record != null && record.epoch() == epoch();
+		}
+
+		/**
+		 * Return whether this instance runs under an assignment that a partition or a
+		 * merge has made obsolete.
+		 */
+		boolean isLeftOver() {
+			return Ledger.this.cluster.wasDividedWithin(AFTERMATH_MILLIS) && !isAssigned();
+		}
+
+		AnsweredCalls.Reply reply() {
+			return new AnsweredCalls.Reply(this.number, epoch(), this.member, this.member.side(),
+					List.copyOf(this.messages));
 		}
 
 		private boolean isActive() {
@@ -330,9 +458,8 @@ final class Ledger {
 		void begin(long message) {
 			if (this.closed && mayGoOn()) {
 				this.closed = false;
-				Ledger.this.exporters.remove(this.id);
 			}
-			if (!isActive() || (Ledger.this.replicated && this.told != ProcessRole.ACTIVE)) {
+			if (!isActive() || (Ledger.this.plan.isReplicated() && this.told != ProcessRole.ACTIVE)) {
 				violated("I1",
 						"%s on %s handled a message before it was active".formatted(this.id, this.member.name()));
 			}
@@ -350,7 +477,8 @@ final class Ledger {
 				violated("I1", "%s handled messages on %s and %s under epoch %d".formatted(this.id, before.name(),
 						this.member.name(), epoch));
 			}
-			Ledger.this.handled.computeIfAbsent(message, (key) -> new ArrayList<>(1)).add(this.member);
+			Ledger.this.handled.computeIfAbsent(message, (key) -> new ArrayList<>(1))
+				.add(new Handling(this.member, Ledger.this.world.millis()));
 		}
 
 		/**
@@ -360,16 +488,14 @@ final class Ledger {
 		 */
 		private boolean mayGoOn() {
 			return this.context.epoch() >= Ledger.this.newest.getOrDefault(this.id, 0L)
-					|| Ledger.this.excused.contains(this.id);
+					|| Ledger.this.cluster.wasDividedWithin(AFTERMATH_MILLIS);
 		}
 
 		void end(boolean counted) {
 			this.busy = false;
 			if (counted) {
 				this.count++;
-				if (this.context.epoch() >= Ledger.this.newest.getOrDefault(this.id, 0L)) {
-					Ledger.this.count(this.id, this.count, this.member);
-				}
+				Ledger.this.continuity.changed(this);
 			}
 		}
 
@@ -379,16 +505,14 @@ final class Ledger {
 						"%s on %s merged a state while it handled a message".formatted(this.id, this.member.name()));
 			}
 			this.count = count;
-			if (this.context.epoch() >= Ledger.this.newest.getOrDefault(this.id, 0L)) {
-				Ledger.this.count(this.id, count, this.member);
-			}
+			Ledger.this.continuity.changed(this);
 		}
 
 		/**
 		 * Let the next instance begin with an earlier state.
 		 */
 		void excuse() {
-			Ledger.this.excused.add(this.id);
+			Ledger.this.continuity.stateLost(this);
 		}
 
 		/**
@@ -407,7 +531,7 @@ final class Ledger {
 						this.member.name()));
 			}
 			this.closed = true;
-			Ledger.this.exporters.put(this.id, this.member);
+
 		}
 
 		void stopped() {

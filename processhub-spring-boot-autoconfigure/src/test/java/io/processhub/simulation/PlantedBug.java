@@ -34,7 +34,9 @@ import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
+import io.processhub.strategy.partition.StaticQuorum;
 import io.processhub.supervisor.SavedStates;
+import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.MessageHandlers;
 
 /**
@@ -57,7 +59,7 @@ enum PlantedBug {
 	},
 
 	/** A node takes itself for the owner though the epoch was not the expected one. */
-	FORGET_THE_EPOCH_CHECK("I3") {
+	FORGET_THE_EPOCH_CHECK("I4") {
 		@Override
 		Directory directory(Directory directory, SimulatedCluster cluster) {
 			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> {
@@ -78,12 +80,12 @@ enum PlantedBug {
 			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> outcome) {
 
 				@Override
-				public CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands) {
+				CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands, boolean backedUp) {
 					boolean sweep = commands.values()
 						.stream()
 						.anyMatch((command) -> command instanceof SlotCommand.ReadOrphans
 								|| command instanceof SlotCommand.Digest);
-					return sweep ? CompletableFuture.completedFuture(Map.of()) : super.execute(commands);
+					return sweep ? CompletableFuture.completedFuture(Map.of()) : super.execute(commands, backedUp);
 				}
 
 			};
@@ -155,6 +157,23 @@ enum PlantedBug {
 		}
 	},
 
+	/** The copies of {@code AUTO} processes do not reach the directory. */
+	DROP_THE_COPIES("I4") {
+		@Override
+		Durability durability() {
+			return Durability.AUTO;
+		}
+
+		@Override
+		Directory directory(Directory directory, SimulatedCluster cluster) {
+			return new Rewriting(directory,
+					(operation) -> (operation instanceof SlotOperation.Checkpoint copy)
+							? new SlotOperation.Checkpoint(copy.id(), 1, copy.number(), copy.state()) : operation,
+					(operation, outcome) -> (operation instanceof SlotOperation.Checkpoint)
+							? new Outcome(true, 0, 0, null, null) : outcome);
+		}
+	},
+
 	/** Answers do not wait until the state is saved. */
 	ANSWER_BEFORE_THE_SAVE("D1") {
 		@Override
@@ -167,11 +186,11 @@ enum PlantedBug {
 			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> outcome) {
 
 				@Override
-				public CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands) {
+				CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands, boolean backedUp) {
 					if (!savesStates(commands)) {
-						return super.execute(commands);
+						return super.execute(commands, backedUp);
 					}
-					cluster.world().at(LATE_NANOS, () -> super.execute(commands));
+					cluster.world().at(LATE_NANOS, () -> super.execute(commands, backedUp));
 					Map<Integer, SlotReply> done = new HashMap<>();
 					commands.forEach((slot, command) -> done.put(slot,
 							new SlotReply(0, 0, 0,
@@ -181,6 +200,50 @@ enum PlantedBug {
 										.toList(),
 									List.of())));
 					return CompletableFuture.completedFuture(done);
+				}
+
+			};
+		}
+	},
+
+	/** A state counts as saved although the backup of its slot has not replied. */
+	IGNORE_A_SILENT_BACKUP("D1") {
+		@Override
+		Durability durability() {
+			return Durability.CLUSTER;
+		}
+
+		@Override
+		Directory directory(Directory directory, SimulatedCluster cluster) {
+			return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> outcome) {
+
+				@Override
+				CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands, boolean backedUp) {
+					return super.execute(commands, false);
+				}
+
+			};
+		}
+	},
+
+	/**
+	 * Under a quorum, a state is replicated to no other node than that of its process.
+	 */
+	REPLICATE_TO_NO_OTHER_NODE("D9") {
+		@Override
+		SimulationPlan plan() {
+			return new QuorumPlan(Durability.CLUSTER, 3, new StaticQuorum(2, true)) {
+
+				@Override
+				Directory directory(SimulatedCluster cluster, Directory directory) {
+					return new Rewriting(directory, UnaryOperator.identity(), (operation, outcome) -> outcome) {
+
+						@Override
+						public int backupCount() {
+							return 0;
+						}
+
+					};
 				}
 
 			};
@@ -204,8 +267,8 @@ enum PlantedBug {
 					(operation, outcome) -> outcome) {
 
 				@Override
-				public CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands) {
-					CompletionStage<Map<Integer, SlotReply>> replies = super.execute(commands);
+				CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands, boolean backedUp) {
+					CompletionStage<Map<Integer, SlotReply>> replies = super.execute(commands, backedUp);
 					if (!savesStates(commands)) {
 						return replies;
 					}
@@ -242,6 +305,30 @@ enum PlantedBug {
 				}
 
 			};
+		}
+	},
+
+	/**
+	 * A call that changes nothing is answered without a confirmation of the ownership.
+	 */
+	REPLY_WITHOUT_A_CONFIRMATION("D8") {
+		@Override
+		Course course(long seed) {
+			return Course.partitions(seed, 5);
+		}
+
+		@Override
+		Durability durability() {
+			return Durability.STORE;
+		}
+
+		@Override
+		MessageHandlers handlers(SimulatedMember member, Map<String, SimulatedTwin> latest) {
+			MessageHandler.Invoker invoker = (instance, message, context) -> ((SimulatedTwin) instance)
+				.handle((Long) message);
+			MessageHandler changing = new MessageHandler(invoker);
+			MessageHandler readOnly = new MessageHandler(invoker, true);
+			return (id, message) -> SimulatedTwin.isRead((Long) message) ? readOnly : changing;
 		}
 	},
 
@@ -342,6 +429,10 @@ enum PlantedBug {
 					&& change.operations().stream().anyMatch(SlotOperation.Checkpoint.class::isInstance));
 	}
 
+	Course course(long seed) {
+		return Course.standard(seed);
+	}
+
 	Durability durability() {
 		return hasRooms() ? Durability.STORE : Durability.NONE;
 	}
@@ -373,6 +464,11 @@ enum PlantedBug {
 		return new SimulationPlan() {
 
 			private final Map<SimulatedCluster, Map<String, SimulatedTwin>> latest = new WeakHashMap<>();
+
+			@Override
+			Course course(long seed) {
+				return PlantedBug.this.course(seed);
+			}
 
 			@Override
 			Durability durability() {
@@ -428,16 +524,26 @@ enum PlantedBug {
 
 		@Override
 		public CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands) {
+			return execute(commands, false);
+		}
+
+		@Override
+		public CompletionStage<Map<Integer, SlotReply>> executeBackedUp(Map<Integer, SlotCommand> commands) {
+			return execute(commands, true);
+		}
+
+		CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands, boolean backedUp) {
 			if (commands.isEmpty()) {
 				return CompletableFuture.completedFuture(new HashMap<>());
 			}
 			Map<Integer, SlotCommand> rewritten = new HashMap<>();
 			commands.forEach((slot, command) -> rewritten.put(slot, rewrite(command)));
-			return this.directory.execute(rewritten).thenApply((replies) -> {
-				Map<Integer, SlotReply> answered = new HashMap<>();
-				replies.forEach((slot, reply) -> answered.put(slot, rewrite(commands.get(slot), reply)));
-				return answered;
-			});
+			return (backedUp ? this.directory.executeBackedUp(rewritten) : this.directory.execute(rewritten))
+				.thenApply((replies) -> {
+					Map<Integer, SlotReply> answered = new HashMap<>();
+					replies.forEach((slot, reply) -> answered.put(slot, rewrite(commands.get(slot), reply)));
+					return answered;
+				});
 		}
 
 		SlotCommand rewrite(SlotCommand command) {

@@ -99,7 +99,7 @@ class PlantedBugTests {
 	static void assertFound(String invariant, SimulationPlan plan) {
 		List<String> symptoms = new ArrayList<>();
 		for (int seed = 0; seed < SEEDS && !symptoms.contains(invariant); seed++) {
-			symptoms.add(SimulationRun.of(Course.standard(seed), plan).symptom());
+			symptoms.add(SimulationRun.of(plan.course(seed), plan).symptom());
 		}
 		System.out.printf("Simulation: searched %d seeds for a violation of %s%n", symptoms.size(), invariant);
 		assertThat(symptoms).as("violated invariants by seed").contains(invariant);

@@ -168,15 +168,6 @@ final class QuietCheck {
 			return new Violation("I7", "requests that never ended: " + overdue);
 		}
 		Ledger ledger = this.cluster.ledger();
-		for (long message : this.workload.answered()) {
-			if (ledger.timesHandled(message) == 0) {
-				return new Violation("I4", "call " + message + " was answered, but never handled");
-			}
-			if (ledger.isHandledAgain(message)) {
-				return new Violation("I4",
-						"call %d was handled %d times".formatted(message, ledger.timesHandled(message)));
-			}
-		}
 		for (long message : this.workload.sent()) {
 			if (ledger.timesHandled(message) > 1) {
 				return new Violation("I4",

@@ -129,11 +129,12 @@ final class Rooms {
 		boolean wish = dice % 3 == 0;
 		long delay = this.world.random(Concern.WORKLOAD).nextInt(MAX_DELAY_MILLIS);
 		long number = this.messages++;
-		long message = wish ? WISH | (delay << DELAY_SHIFT) | number : number;
-		long since = this.world.millis();
+		long message = wish ? WISH | (delay << DELAY_SHIFT) | number
+				: (dice == 1) ? SimulatedTwin.READ | number : number;
+		long since = this.world.now();
 		caller.hub().call(id, message).whenComplete((answer, failure) -> {
 			if (failure == null && caller.isAlive()) {
-				this.cluster.ledger().answered().add(id, message, since);
+				this.cluster.ledger().answered().replied(id, message, since, answer);
 				if (wish) {
 					this.reminders.put(number, new Reminder(id, message, this.world.millis() + delay));
 				}

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -52,13 +53,13 @@ final class SimulatedCluster {
 
 	private final SimulatedBoard board;
 
-	private boolean quorumReset;
-
 	private final PayloadCodec codec = new ReferenceCodec();
 
 	private final SimulatedStore store;
 
 	private final Accounts accounts = new Accounts(this);
+
+	private final QuorumOutlook quorum = new QuorumOutlook(this);
 
 	private final Ledger ledger;
 
@@ -71,6 +72,10 @@ final class SimulatedCluster {
 	private long lastTrouble = Long.MIN_VALUE;
 
 	private long lastDivision = Long.MIN_VALUE;
+
+	private long lastFault;
+
+	private long lastWhole;
 
 	private long handlerDelayNanos;
 
@@ -92,6 +97,8 @@ final class SimulatedCluster {
 
 	private int disturbances;
 
+	private int unnoticedCrashes;
+
 	private final List<Split> splits = new ArrayList<>();
 
 	SimulatedCluster(SimulatedWorld world, SimulationPlan plan) {
@@ -101,7 +108,7 @@ final class SimulatedCluster {
 		this.network = new SimulatedNetwork(world);
 		this.board = new SimulatedBoard(this);
 		this.store = plan.store(world);
-		this.ledger = new Ledger(world, plan, () -> sides().size() > 1);
+		this.ledger = new Ledger(this);
 		world.at(MERGE_INTERVAL_NANOS, this::mergeNowAndThen);
 	}
 
@@ -113,16 +120,8 @@ final class SimulatedCluster {
 		return this.plan;
 	}
 
-	/**
-	 * Do what a user does who knows that the other nodes are gone for good.
-	 */
-	void resetQuorum(SimulatedMember member) {
-		this.quorumReset = true;
-		member.hub().resetQuorum();
-	}
-
-	boolean isQuorumReset() {
-		return this.quorumReset;
+	QuorumOutlook quorum() {
+		return this.quorum;
 	}
 
 	SimulatedNetwork network() {
@@ -193,11 +192,59 @@ final class SimulatedCluster {
 	}
 
 	/**
-	 * Return whether a member was dead, hanging or cut off at some time since then, give
-	 * or take what it takes to notice.
+	 * Return whether a member was paused or cut off at some time since then, give or take
+	 * what it takes to notice. A crash does not count, because it is noticed at once.
 	 */
 	boolean troubledSince(long millis) {
 		return this.disturbances > 0 || this.lastTrouble >= millis - 7000;
+	}
+
+	/**
+	 * Return whether there is more than one side, or a merge is in progress.
+	 */
+	boolean isDivided() {
+		return isMerging() || sides().size() > 1;
+	}
+
+	/**
+	 * Return the last time at which no partition had begun, and the previous one was
+	 * over.
+	 */
+	long lastWhole() {
+		return this.lastWhole;
+	}
+
+	boolean isMerging() {
+		return this.merging > 0;
+	}
+
+	boolean wasDividedWithin(long millis) {
+		return this.lastDivision >= this.world.millis() - millis || isDivided();
+	}
+
+	/**
+	 * Sample the condition of the cluster. To be called several times per second.
+	 */
+	void observe() {
+		if (!isUndisturbed() || !this.network.isReliable() || this.store.isAway()
+				|| !this.members.values()
+					.stream()
+					.allMatch((member) -> member.isUp() && !member.hub().isPartitioned())) {
+			this.lastFault = this.world.millis();
+		}
+		if (isUndisturbed() && !dividedSince(this.world.millis())) {
+			this.lastWhole = this.world.millis();
+		}
+		this.quorum.observe();
+		this.ledger.observe();
+	}
+
+	/**
+	 * Return for how long all members have been up, with a quorum, a reliable network and
+	 * the database.
+	 */
+	long calmMillis() {
+		return this.world.millis() - this.lastFault;
 	}
 
 	/**
@@ -211,7 +258,7 @@ final class SimulatedCluster {
 	 * Return whether the cluster is whole, and nothing is about to change that.
 	 */
 	boolean isUndisturbed() {
-		return isWhole() && this.disturbances == 0;
+		return isWhole() && this.disturbances == 0 && this.unnoticedCrashes == 0;
 	}
 
 	/**
@@ -277,7 +324,7 @@ final class SimulatedCluster {
 			}
 		}
 		if (side == null) {
-			side = new SimulatedSide(this.world, this.ledger::excuseSlot);
+			side = new SimulatedSide(this.world, this.ledger::slotLost);
 		}
 		SimulatedMember member = new SimulatedMember(this, this.made++, name, side,
 				(directory) -> this.plan.directory(this, directory));
@@ -285,10 +332,12 @@ final class SimulatedCluster {
 			List<SimulatedMember> members = side.members();
 			SimulatedMember host = members.stream().filter(SimulatedMember::isAwake).findFirst().orElse(members.get(0));
 			member.circle(host.circle());
-			this.splits.forEach((split) -> joinSplit(split, member, host));
+			this.splits.stream().filter((split) -> split.complete).forEach((split) -> joinSplit(split, member, host));
 		}
 		this.members.put(member.index(), member);
 		this.byUuid.put(member.local(), member);
+		this.quorum.joined();
+		this.lastFault = this.world.millis();
 		side.add(member);
 		member.start();
 		return member;
@@ -299,7 +348,7 @@ final class SimulatedCluster {
 	 */
 	private void joinSplit(Split split, SimulatedMember member, SimulatedMember host) {
 		boolean inPart = split.part.contains(host);
-		(inPart ? split.rest : split.part).forEach((other) -> link(member, other, false));
+		(inPart ? split.rest : split.part).forEach((other) -> link(member, other, Direction.BOTH, false));
 		(inPart ? split.part : split.rest).add(member);
 	}
 
@@ -307,12 +356,12 @@ final class SimulatedCluster {
 	 * End a member without warning. The others notice after a while.
 	 */
 	void crash(SimulatedMember member) {
-		this.disturbances++;
-		this.lastTrouble = this.world.millis();
+		this.unnoticedCrashes++;
+		this.quorum.crashed();
 		gone(member);
 		this.ledger.died(member);
 		this.world.at(this.random.between(10_000, 400_000), () -> {
-			this.disturbances--;
+			this.unnoticedCrashes--;
 			remove(member);
 		});
 	}
@@ -344,6 +393,7 @@ final class SimulatedCluster {
 
 	private void gone(SimulatedMember member) {
 		member.kill();
+		this.lastFault = this.world.millis();
 		// The store brings back what all nodes have lost, but not what one side of a
 		// split has started alone
 		boolean restored = this.plan.isStored() && this.members.values().stream().noneMatch(SimulatedMember::isAlive);
@@ -383,6 +433,9 @@ final class SimulatedCluster {
 		this.byUuid.remove(member.local());
 		for (SimulatedSide side : sides()) {
 			side.remove(List.of(member));
+		}
+		if (!sides().contains(member.side())) {
+			this.ledger.dissolved(member.side());
 		}
 	}
 
@@ -427,24 +480,37 @@ final class SimulatedCluster {
 	 * Take the links down between some members and all others, up again after a while.
 	 */
 	void split(List<SimulatedMember> part, Duration time) {
-		this.disturbances++;
 		List<SimulatedMember> rest = members();
 		rest.removeAll(part);
-		Split split = new Split(new ArrayList<>(part), rest);
+		split(new Split(new ArrayList<>(part), rest, true, Direction.BOTH), time);
+	}
+
+	/**
+	 * Take the link between two members down for a while. If that lasts, the first member
+	 * is removed from the cluster, and does not merge with the second until the link is
+	 * up again.
+	 */
+	void splitPair(SimulatedMember removed, SimulatedMember other, Direction direction, Duration time) {
+		split(new Split(List.of(removed), List.of(other), false, direction), time);
+	}
+
+	private void split(Split split, Duration time) {
+		this.disturbances++;
+
 		this.splits.add(split);
 		// Those who were cut off from each other before are so still
 		Set<Object> others = new HashSet<>();
-		rest.stream().filter(SimulatedMember::isAlive).forEach((member) -> others.add(member.circle()));
+		split.rest.stream().filter(SimulatedMember::isAlive).forEach((member) -> others.add(member.circle()));
 		Map<Object, Object> circles = new HashMap<>();
-		part.forEach((member) -> member.circle(
+		split.part.forEach((member) -> member.circle(
 				circles.computeIfAbsent(member.circle(), (before) -> others.contains(before) ? new Object() : before)));
-		links(split.part, split.rest, false);
-		this.world.at(this.random.nanosBetween(3_000_000, 5_000_000), () -> notice(split));
+		links(split, false);
+		this.world.at(this.random.nanosBetween(3_000_000, split.complete ? 5_000_000 : 9_000_000), () -> notice(split));
 		this.world.at(time, () -> {
 			this.splits.remove(split);
 			this.disturbances--;
 			this.lastTrouble = this.world.millis();
-			links(split.part, split.rest, true);
+			links(split, true);
 		});
 	}
 
@@ -459,7 +525,7 @@ final class SimulatedCluster {
 		for (SimulatedSide side : sides()) {
 			List<SimulatedMember> cut = new ArrayList<>(side.members());
 			cut.removeIf((member) -> !split.part.contains(member));
-			if (!cut.isEmpty() && cut.size() < side.members().size()) {
+			if (!cut.isEmpty() && side.members().stream().anyMatch(split.rest::contains)) {
 				if (isAware(side)) {
 					cutOff(side, cut);
 					this.world.at(this.random.between(1, this.plan.maxLateness()), () -> becomeAware(cut));
@@ -474,30 +540,29 @@ final class SimulatedCluster {
 		}
 	}
 
-	private void links(List<SimulatedMember> part, List<SimulatedMember> rest, boolean up) {
-		part.forEach((one) -> rest.forEach((other) -> link(one, other, up)));
+	private void links(Split split, boolean up) {
+		split.part.forEach((one) -> split.rest.forEach((other) -> link(one, other, split.direction, up)));
 	}
 
-	private void link(SimulatedMember one, SimulatedMember other, boolean up) {
-		if (up) {
-			this.network.up(one, other);
-			this.network.up(other, one);
+	private void link(SimulatedMember one, SimulatedMember other, Direction direction, boolean up) {
+		BiConsumer<SimulatedMember, SimulatedMember> change = up ? this.network::up : this.network::down;
+		if (direction != Direction.INBOUND) {
+			change.accept(one, other);
 		}
-		else {
-			this.network.down(one, other);
-			this.network.down(other, one);
+		if (direction != Direction.OUTBOUND) {
+			change.accept(other, one);
 		}
 	}
 
 	private void cutOff(SimulatedSide side, List<SimulatedMember> cut) {
 		note(names(cut) + " cut off");
-		this.ledger.divided();
+		this.lastDivision = this.world.millis();
 		SimulatedSide fork = side.fork();
 		cut.forEach((member) -> {
 			member.side(fork);
-			this.ledger.doubted(member);
+			member.separated();
 		});
-		side.members().stream().filter((each) -> !cut.contains(each)).forEach(this.ledger::doubted);
+		this.ledger.forked(side, fork);
 		side.remove(cut);
 	}
 
@@ -506,6 +571,7 @@ final class SimulatedCluster {
 		for (SimulatedMember member : cut) {
 			SimulatedSide side = member.side();
 			if (member.isAwake()) {
+				member.separated();
 				side.remove(side.members().stream().filter((each) -> each.side() != side).toList());
 			}
 			else if (member.isAlive() && !isAware(side)) {
@@ -557,9 +623,9 @@ final class SimulatedCluster {
 		note(names(smaller.members()) + " merges into " + names(greater.members()));
 		this.merges++;
 		this.outdated.accept(greater.begunAnew());
-		// Some may have joined after the sides had parted
-		smaller.members().forEach(this.ledger::doubted);
-		greater.members().forEach(this.ledger::doubted);
+		this.lastDivision = this.world.millis();
+		smaller.members().forEach(SimulatedMember::separated);
+		this.ledger.dissolved(smaller);
 		List<Runnable> arrivals = new ArrayList<>();
 		for (int slot = 0; slot < Slots.COUNT; slot++) {
 			SimulatedMember owner = smaller.owner(slot);
@@ -599,7 +665,6 @@ final class SimulatedCluster {
 			return;
 		}
 		this.merging--;
-		this.ledger.divided();
 		this.lastDivision = this.world.millis();
 		if (side.begunAnew().contains(slot) || !holder.isAlive()) {
 			this.outdated.accept(Set.of(slot));
@@ -652,6 +717,15 @@ final class SimulatedCluster {
 	}
 
 	/**
+	 * The packets that are blocked, as seen from the members that are cut off.
+	 */
+	enum Direction {
+
+		INBOUND, OUTBOUND, BOTH
+
+	}
+
+	/**
 	 * A split of the network: some members do not reach the rest. No two are the same,
 	 * though the same members may be parted twice.
 	 */
@@ -661,7 +735,16 @@ final class SimulatedCluster {
 
 		private final List<SimulatedMember> rest;
 
-		Split(List<SimulatedMember> part, List<SimulatedMember> rest) {
+		/**
+		 * Whether each member is in the part or in the rest.
+		 */
+		private final boolean complete;
+
+		private final Direction direction;
+
+		Split(List<SimulatedMember> part, List<SimulatedMember> rest, boolean complete, Direction direction) {
+			this.complete = complete;
+			this.direction = direction;
 			this.part = part;
 			this.rest = rest;
 		}

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.cluster.Directory;
 import io.processhub.directory.Slot;
 import io.processhub.directory.SlotCommand;
+import io.processhub.directory.SlotOperation;
 import io.processhub.directory.SlotReply;
 import io.processhub.directory.Slots;
 
@@ -69,6 +70,15 @@ final class SimulatedDirectory implements Directory {
 
 	@Override
 	public CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands) {
+		return execute(commands, false);
+	}
+
+	@Override
+	public CompletionStage<Map<Integer, SlotReply>> executeBackedUp(Map<Integer, SlotCommand> commands) {
+		return execute(commands, this.awaitingBackups);
+	}
+
+	private CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands, boolean strict) {
 		CompletableFuture<Map<Integer, SlotReply>> result = new CompletableFuture<>();
 		Map<Integer, SlotReply> replies = new HashMap<>();
 		if (commands.isEmpty()) {
@@ -76,13 +86,14 @@ final class SimulatedDirectory implements Directory {
 		}
 		List<Invocation> questions = new ArrayList<>();
 		new TreeMap<>(commands).forEach((slot, command) -> {
-			Invocation invocation = new Invocation(slot, command.toBytes(), command.isQuestion(), (reply) -> {
+			Invocation invocation = new Invocation(slot, command.toBytes(), command.isQuestion(), strict, (reply) -> {
 				replies.put(slot, SlotReply.fromBytes(reply));
 				if (replies.size() == commands.size()) {
 					result.complete(replies);
 				}
 			}, result);
 			this.pending.add(invocation);
+			recordCopies(command);
 			if (command.isQuestion()) {
 				questions.add(invocation);
 			}
@@ -92,6 +103,16 @@ final class SimulatedDirectory implements Directory {
 		});
 		ask(questions);
 		return result;
+	}
+
+	private void recordCopies(SlotCommand command) {
+		if (command instanceof SlotCommand.Change change) {
+			for (SlotOperation operation : change.operations()) {
+				if (operation instanceof SlotOperation.Checkpoint) {
+					this.member.cluster().ledger().answered().copied(operation.id());
+				}
+			}
+		}
 	}
 
 	/**
@@ -150,6 +171,7 @@ final class SimulatedDirectory implements Directory {
 	 */
 	void membersChanged(boolean left) {
 		for (Invocation invocation : new ArrayList<>(this.pending)) {
+			invocation.indeterminate |= left;
 			if (invocation.target != null && !this.member.sees(invocation.target)) {
 				invocation.send();
 			}
@@ -182,6 +204,11 @@ final class SimulatedDirectory implements Directory {
 
 		private final boolean question;
 
+		/**
+		 * Whether the command fails unless the backup is known to have it.
+		 */
+		private final boolean strict;
+
 		private final Consumer<byte[]> reply;
 
 		private final CompletableFuture<?> result;
@@ -195,14 +222,21 @@ final class SimulatedDirectory implements Directory {
 		private boolean backupAcknowledged;
 
 		/**
+		 * Whether a backup was missing or did not reply, or a member has left meanwhile.
+		 */
+		private boolean indeterminate;
+
+		/**
 		 * Whether the backup has been made.
 		 */
 		private boolean backed;
 
-		Invocation(int slot, byte[] command, boolean question, Consumer<byte[]> reply, CompletableFuture<?> result) {
+		Invocation(int slot, byte[] command, boolean question, boolean strict, Consumer<byte[]> reply,
+				CompletableFuture<?> result) {
 			this.slot = slot;
 			this.command = command;
 			this.question = question;
+			this.strict = strict;
 			this.reply = reply;
 			this.result = result;
 		}
@@ -253,6 +287,7 @@ final class SimulatedDirectory implements Directory {
 			}
 			byte[] answer = copy.execute(decoded).toBytes();
 			SimulatedMember backup = this.question ? null : side.backup(this.slot);
+			this.indeterminate |= backup == null && side.members().size() > 1;
 			boolean awaited = backup != null && SimulatedDirectory.this.awaitingBackups;
 			if (awaited) {
 				back(owner, backup, side, decoded, current);
@@ -278,7 +313,8 @@ final class SimulatedDirectory implements Directory {
 			SimulatedMember owner = this.target;
 			if (owner != null && SimulatedDirectory.this.member.sees(owner)) {
 				this.backupAcknowledged = true;
-				boolean changing = !this.question && this.response != null;
+				this.indeterminate = true;
+				boolean changing = !this.question && !this.strict && this.response != null;
 				finish(this.attempt);
 				if (changing) {
 					SimulatedDirectory.this.world.at(BACKUP_LIMIT_NANOS, () -> {
@@ -342,6 +378,11 @@ final class SimulatedDirectory implements Directory {
 				this.attempt++;
 				if (this.question) {
 					this.reply.accept(answer);
+					return;
+				}
+				if (this.strict && this.indeterminate) {
+					this.result
+						.completeExceptionally(new IllegalStateException("The backup has not confirmed the change"));
 					return;
 				}
 				SimulatedDirectory.this.world.at(

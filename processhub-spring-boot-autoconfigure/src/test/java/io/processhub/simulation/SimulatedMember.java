@@ -123,6 +123,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	private int mostSeen;
 
+	private long lastSeparation = Long.MIN_VALUE;
+
 	private long minoritySince = -1;
 
 	/**
@@ -269,6 +271,31 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 		this.cluster.heard(this).forEach((other) -> this.heard.put(other, now));
 		this.heard.values().removeIf((last) -> now - last > millis);
 		return 2 * this.heard.size() <= this.mostSeen;
+	}
+
+	/**
+	 * Forget the former size of the cluster, as the engine does when the quorum is reset.
+	 */
+	void quorumReset() {
+		this.mostSeen = 0;
+		this.minoritySince = -1;
+	}
+
+	/**
+	 * Record that this member is removed by others, removes others that are alive, or
+	 * changes its identity in a merge.
+	 */
+	void separated() {
+		this.lastSeparation = this.world.millis();
+	}
+
+	/**
+	 * Return whether this member is dead, or was {@linkplain #separated() separated} from
+	 * others since the given time.
+	 */
+	boolean wasSeparatedSince(long millis) {
+		return !this.alive || this.lastSeparation >= millis
+				|| this.side.members().stream().anyMatch((each) -> each.side != this.side);
 	}
 
 	String describe() {

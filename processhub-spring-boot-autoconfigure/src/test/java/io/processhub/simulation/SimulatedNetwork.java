@@ -88,6 +88,13 @@ final class SimulatedNetwork {
 		return this.down.isEmpty() || !this.down.containsKey(link(from, to));
 	}
 
+	/**
+	 * Return whether all links are up and lose nothing.
+	 */
+	boolean isReliable() {
+		return this.down.isEmpty() && this.loss == 0;
+	}
+
 	private static long link(SimulatedMember from, SimulatedMember to) {
 		return ((long) from.index() << 16) | to.index();
 	}

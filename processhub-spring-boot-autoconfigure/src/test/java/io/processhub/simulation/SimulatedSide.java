@@ -11,11 +11,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntConsumer;
+import java.util.function.ObjIntConsumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slot;
+import io.processhub.directory.SlotCommand;
 import io.processhub.directory.Slots;
 import io.processhub.testing.SlotCopies;
 
@@ -28,7 +30,7 @@ final class SimulatedSide {
 
 	private final SimulatedWorld world;
 
-	private final IntConsumer lost;
+	private final ObjIntConsumer<SimulatedSide> lost;
 
 	private final List<SimulatedMember> members;
 
@@ -40,7 +42,7 @@ final class SimulatedSide {
 
 	private boolean dissolved;
 
-	SimulatedSide(SimulatedWorld world, IntConsumer lost) {
+	SimulatedSide(SimulatedWorld world, ObjIntConsumer<SimulatedSide> lost) {
 		this.world = world;
 		this.lost = lost;
 		this.members = new ArrayList<>();
@@ -87,6 +89,17 @@ final class SimulatedSide {
 
 	@Nullable SimulatedMember backup(int slot) {
 		return this.table[slot].backup;
+	}
+
+	/**
+	 * Return the directory record of a process on this side.
+	 */
+	@Nullable ProcessRecord record(String id) {
+		SimulatedMember owner = owner(Slots.of(id));
+		Slot copy = (owner != null && owner.side() == this) ? owner.copies().get(Slots.of(id)) : null;
+		List<ProcessRecord> records = (copy != null) ? copy.execute(new SlotCommand.Read(List.of(id))).records()
+				: List.of();
+		return records.isEmpty() ? null : records.get(0);
 	}
 
 	boolean isSafe() {
@@ -151,7 +164,7 @@ final class SimulatedSide {
 			owner = own.get(slot % own.size());
 			owner.copies().put(slot, new Slot());
 			this.begunAnew.add(slot);
-			this.lost.accept(slot);
+			this.lost.accept(this, slot);
 		}
 		this.table[slot] = new Copies(owner, (backup != owner) ? backup : null);
 	}

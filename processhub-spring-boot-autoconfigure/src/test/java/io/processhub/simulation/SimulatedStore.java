@@ -9,13 +9,14 @@ import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import org.springframework.util.ReflectionUtils;
 
-import io.processhub.directory.Slots;
 import io.processhub.store.MessageStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -49,21 +50,15 @@ class SimulatedStore extends InMemoryProcessStore {
 	 */
 	private final Map<String, Long> committedUnder = new HashMap<>();
 
-	private boolean overwritten;
+	private final Set<String> overwritten = new HashSet<>();
 
 	SimulatedStore(SimulatedWorld world) {
 		this.world = world;
 		this.random = this.world.random(Concern.STORE);
 	}
 
-	/**
-	 * Return whether an instance can save its state. It cannot if another node has taken
-	 * the process, which it will learn from its first attempt.
-	 */
-	boolean mayBeSaved(String id, long epoch) {
-		return processes(HUB, Slots.of(id), Slots.of(id)).stream()
-			.filter((process) -> process.id().equals(id))
-			.allMatch((process) -> process.epoch() == epoch);
+	boolean isAway() {
+		return this.away && !this.staying;
 	}
 
 	void away(boolean away) {
@@ -78,7 +73,7 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	private <T> T maybe(Supplier<T> request) {
-		if (this.away && !this.staying) {
+		if (isAway()) {
 			throw new IllegalStateException("The store is away");
 		}
 		if (this.random.chance(FAILURES)) {
@@ -97,8 +92,10 @@ class SimulatedStore extends InMemoryProcessStore {
 			List<TakeResult> results = super.take(hub, requests);
 			for (TakeRequest request : requests) {
 				StateSave copy = request.copy();
-				this.overwritten |= copy != null && copy.epoch() < this.committedUnder.getOrDefault(copy.id(), 0L)
-						&& state(hub, copy.id()) == copy.state();
+				if (copy != null && copy.epoch() < this.committedUnder.getOrDefault(copy.id(), 0L)
+						&& state(hub, copy.id()) == copy.state()) {
+					this.overwritten.add(copy.id());
+				}
 			}
 			return results;
 		});
@@ -184,12 +181,12 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	/**
-	 * Return whether what one side of a split has copied during an outage has replaced
-	 * what the other side had committed. Without a quorum, that is the price of answers
-	 * in outages.
+	 * Return whether a state that one side of a split has copied during an outage has
+	 * replaced the state that the other side had committed. Without a quorum, that is the
+	 * price of answers in outages.
 	 */
-	boolean hasLostCommits() {
-		return this.overwritten;
+	boolean hasLostCommits(String id) {
+		return this.overwritten.contains(id);
 	}
 
 }

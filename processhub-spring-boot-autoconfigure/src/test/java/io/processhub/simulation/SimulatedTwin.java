@@ -17,6 +17,7 @@ import io.processhub.ProcessRole;
 import io.processhub.StopReason;
 import io.processhub.annotation.Durability;
 import io.processhub.process.ConflictAware;
+import io.processhub.process.HandoverAware;
 import io.processhub.process.MoveAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
@@ -25,7 +26,12 @@ import io.processhub.process.RoleAware;
 /**
  * A process that counts its messages, and has what it does written down in the ledger.
  */
-final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, RoleAware, MoveAware {
+class SimulatedTwin implements ProcessLifecycle, HandoverAware<Object>, RoleAware, MoveAware {
+
+	/**
+	 * Marks a message that changes nothing, although its handler is not read-only.
+	 */
+	static final long READ = 1L << 59;
 
 	private final SimulatedMember member;
 
@@ -34,7 +40,7 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 	/**
 	 * What it has handled, if none of that must be lost.
 	 */
-	private Set<Long> messages = new HashSet<>();
+	private final Set<Long> messages = new TreeSet<>();
 
 	private Ledger.@Nullable Entry entry;
 
@@ -44,13 +50,14 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 		this.member = member;
 	}
 
+	static boolean isRead(long message) {
+		return (message & READ) != 0;
+	}
+
 	@Override
 	public void started(ProcessContext context) {
 		this.context = context;
-		this.entry = ledger().started(this.member, context, this.count);
-		if (isSavedFirst() && this.member.cluster().store().mayBeSaved(context.id(), context.epoch())) {
-			ledger().answered().started(context.id(), context.epoch(), this.messages);
-		}
+		this.entry = ledger().started(this.member, context, this.count, this.messages);
 	}
 
 	@Override
@@ -65,7 +72,7 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 	}
 
 	private boolean isSavedFirst() {
-		return durability() == Durability.CLUSTER || durability() == Durability.STORE;
+		return this.member.cluster().plan().isSavedFirst();
 	}
 
 	private Durability durability() {
@@ -95,18 +102,22 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 		if (delay == 0) {
 			return handled(present, message);
 		}
-		CompletableFuture<Long> answer = new CompletableFuture<>();
+		CompletableFuture<Object> answer = new CompletableFuture<>();
 		this.member.later(delay, () -> answer.complete(handled(present, message)));
 		return answer;
 	}
 
-	private Long handled(Ledger.Entry present, long message) {
+	private Object handled(Ledger.Entry present, long message) {
+		if (isRead(message)) {
+			present.end(false);
+			return present.reply();
+		}
 		this.count++;
 		if (isSavedFirst() && !this.messages.add(message)) {
-			ledger().answered().handledTwice(message);
+			ledger().answered().appliedTwice(present.id(), message);
 		}
 		present.end(true);
-		return this.count;
+		return isSavedFirst() ? present.reply() : (Object) this.count;
 	}
 
 	private Ledger.Entry entry() {
@@ -126,8 +137,7 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 		else {
 			entry().exported();
 		}
-		return isSavedFirst() ? new Handled(this.count, List.copyOf(new TreeSet<>(this.messages)))
-				: (Object) this.count;
+		return isSavedFirst() ? new Handled(this.count, List.copyOf(this.messages)) : (Object) this.count;
 	}
 
 	@Override
@@ -135,8 +145,8 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 		if (durability() != Durability.NONE) {
 			entry().exported();
 		}
-		if (isSavedFirst() && reason == StopReason.FENCED) {
-			// Another took over before it could save what it did last, and answer that
+		if (isSavedFirst() && (reason == StopReason.FENCED || reason == StopReason.PARTITIONED)) {
+			// Its last changes may have been neither saved nor answered
 			entry().excuse();
 		}
 	}
@@ -144,11 +154,12 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 	@Override
 	public void restoreState(Object state) {
 		this.count = count(state);
-		this.messages = messages(state);
+		this.messages.clear();
+		this.messages.addAll(messages(state));
 	}
 
-	@Override
-	public void mergeState(Object other) {
+	private void merge(Object other) {
+		ledger().answered().stateMerged(messages(other));
 		this.count += count(other);
 		this.messages.addAll(messages(other));
 		entry().merged(this.count);
@@ -166,6 +177,22 @@ final class SimulatedTwin implements ProcessLifecycle, ConflictAware<Object>, Ro
 		if (this.entry != null) {
 			this.entry.stopped();
 		}
+	}
+
+	/**
+	 * A twin that adds the state of an instance from another side to its own.
+	 */
+	static final class Merging extends SimulatedTwin implements ConflictAware<Object> {
+
+		Merging(SimulatedMember member) {
+			super(member);
+		}
+
+		@Override
+		public void mergeState(Object other) {
+			super.merge(other);
+		}
+
 	}
 
 	/**

@@ -44,6 +44,48 @@ class SimulationPlan {
 			Object.class);
 
 	/**
+	 * Return the course of a seed.
+	 */
+	Course course(long seed) {
+		return Course.standard(seed);
+	}
+
+	/**
+	 * Return whether the cluster has a fixed set of nodes, which may fail while other
+	 * faults last. Otherwise nodes come and go, and one is lost only while more than
+	 * three are up and the directory has all its backups.
+	 */
+	boolean hasFixedNodes() {
+		return false;
+	}
+
+	/**
+	 * Return whether a side needs a quorum.
+	 */
+	final boolean hasQuorum() {
+		return !(strategies().partitionTolerance() instanceof Divergence);
+	}
+
+	/**
+	 * Return whether so many nodes may be too few for a quorum, even if they all reach
+	 * each other.
+	 * @param nodes the number of nodes that are left
+	 * @param largest the largest number of nodes at a time
+	 * @param lost the number of nodes that have crashed
+	 */
+	boolean mayLackQuorum(int nodes, int largest, int lost) {
+		return false;
+	}
+
+	/**
+	 * Return whether processes are {@code ConflictAware}. The application context does
+	 * not copy such processes with {@code AUTO}.
+	 */
+	boolean isConflictAware() {
+		return durability() != Durability.AUTO;
+	}
+
+	/**
 	 * Return whether callers say where processes are to run. A node that joins may have
 	 * the name of one that has gone, then.
 	 */
@@ -128,6 +170,27 @@ class SimulationPlan {
 	}
 
 	/**
+	 * Return whether some nodes use {@code CLUSTER} and others {@code STORE}.
+	 */
+	final boolean hasMixedDurability() {
+		return durability("n1") != durability("n2");
+	}
+
+	/**
+	 * Return whether a reply waits until the state is saved.
+	 */
+	final boolean isSavedFirst() {
+		return durability() == Durability.CLUSTER || isStored();
+	}
+
+	/**
+	 * Return whether the sides of a partition cannot continue a process independently.
+	 */
+	final boolean hasOneHistory() {
+		return isStored() || (isSavedFirst() && hasQuorum());
+	}
+
+	/**
 	 * Return whether processes are in a store, too.
 	 */
 	final boolean isStored() {
@@ -176,7 +239,7 @@ class SimulationPlan {
 
 			@Override
 			public Object create() {
-				return new SimulatedTwin(member);
+				return isConflictAware() ? new SimulatedTwin.Merging(member) : new SimulatedTwin(member);
 			}
 
 			@Override

@@ -5,10 +5,12 @@
 
 package io.processhub.simulation;
 
+import java.util.Collections;
 import java.util.List;
 
 import io.processhub.HubNode;
 import io.processhub.engine.HubEngineStrategies;
+import io.processhub.strategy.ClusterHistory;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.redundancy.Replication;
 import io.processhub.supervisor.handler.MessageHandlers;
@@ -64,6 +66,12 @@ class StrategiesPlan extends SimulationPlan {
 	}
 
 	@Override
+	boolean mayLackQuorum(int nodes, int largest, int lost) {
+		HubView view = new HubView(1, NODE, Collections.nCopies(nodes, NODE), List.of(NODE));
+		return !this.strategies.partitionTolerance().hasQuorum(view, new ClusterHistory(largest, lost));
+	}
+
+	@Override
 	int maxLateness() {
 		return this.majority ? MAX_LATENESS : super.maxLateness();
 	}
@@ -87,7 +95,7 @@ class StrategiesPlan extends SimulationPlan {
 	}
 
 	private void check(SimulatedMember member, String id) {
-		boolean minority = this.majority && !member.cluster().isQuorumReset()
+		boolean minority = this.majority
 				&& (member.minorityMillis() > MINORITY_MILLIS || member.hearsTooFew(SILENCE_MILLIS));
 		if (minority || member.partitionedMillis() > GRACE_MILLIS) {
 			member.cluster()

@@ -7,7 +7,6 @@ package io.processhub.simulation;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
@@ -183,27 +182,18 @@ class StrategySimulationTests {
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("plans")
 	void invariantsHold(String name, StrategiesPlan plan) {
-		assertThat(failures(plan, SEEDS)).isEmpty();
+		SimulationCheck.assertInvariants(name, plan, SEEDS);
 	}
 
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("combinations")
 	void invariantsHoldTogether(String name, StrategiesPlan plan) {
-		assertThat(failures(plan, FEW_SEEDS)).isEmpty();
+		SimulationCheck.assertInvariants(name, plan, FEW_SEEDS);
 	}
 
 	@Test
 	void memberThatHasJustJoinedCountsUntilItIsSilentForTooLong() {
 		assertThat(SimulationRun.of(Course.standard(1798241768L), plan(HASHING, PUBSUB, MAJORITY)).failure()).isNull();
-	}
-
-	private static List<String> failures(StrategiesPlan plan, int byDefault) {
-		return Seeds.of(byDefault)
-			.parallel()
-			.mapToObj((seed) -> SimulationRun.of(Course.standard(seed), plan))
-			.filter((result) -> result.failure() != null)
-			.map((result) -> "Seed %d: %s".formatted(result.course().seed(), result.failure()))
-			.toList();
 	}
 
 	@Test

@@ -29,13 +29,16 @@ import io.processhub.HubPartitionedException;
 import io.processhub.MailboxFullException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
+import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StartFuture;
 import io.processhub.StartOptions;
 import io.processhub.StopFuture;
 import io.processhub.StopOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.directory.Slots;
+import io.processhub.simulation.Coverage.Check;
 
 /**
  * What the users of a simulated cluster do, what they were promised, and whether they got
@@ -50,6 +53,11 @@ final class Workload {
 	 * lost.
 	 */
 	private static final long NEWS_MILLIS = 7000;
+
+	/**
+	 * How long a message may wait for its handler in a cluster without faults.
+	 */
+	private static final Duration DELIVERY = Duration.ofSeconds(6);
 
 	private final SimulatedCluster cluster;
 
@@ -74,9 +82,17 @@ final class Workload {
 	 */
 	private final Map<String, Long> stopped = new HashMap<>();
 
+	/**
+	 * When the start of an id was last acknowledged.
+	 */
+	private final Map<String, Long> started = new HashMap<>();
+
 	private final Map<Request, String> awaited = new LinkedHashMap<>();
 
-	private final List<Long> answered = new ArrayList<>();
+	/**
+	 * When messages were sent to each process.
+	 */
+	private final Map<String, List<Long>> sendTimes = new HashMap<>();
 
 	private final List<Long> sent = new ArrayList<>();
 
@@ -105,10 +121,6 @@ final class Workload {
 
 	Set<String> unclear() {
 		return this.unclear;
-	}
-
-	List<Long> answered() {
-		return this.answered;
 	}
 
 	List<Long> sent() {
@@ -253,6 +265,7 @@ final class Workload {
 				Set<String> clear = new TreeSet<>(result.ids());
 				clear.removeIf(this::mayBeStoppedElsewhere);
 				this.acknowledged.addAll(clear);
+				clear.forEach((id) -> this.started.put(id, this.world.millis()));
 				this.unclear.removeAll(clear);
 				touched(clear, member);
 			}
@@ -281,9 +294,13 @@ final class Workload {
 			// stopped
 			else if (failure == null && caller.isAlive() && !this.cluster.dividedSince(since)) {
 				this.acknowledged.add(id);
+				this.started.put(id, this.world.millis());
 				this.unclear.remove(id);
 				touched(Set.of(id), caller);
-				this.cluster.ledger().answered().add(id, message, since);
+			}
+			if (failure == null && caller.isAlive()
+					&& (this.cluster.plan().hasQuorum() || this.acknowledged.contains(id))) {
+				this.cluster.ledger().answered().replied(id, message, request.since, answer);
 			}
 		});
 	}
@@ -309,7 +326,7 @@ final class Workload {
 		for (String id : ids) {
 			if (this.acknowledged.contains(id) && touch(id, member) && this.unclear.add(id)) {
 				this.acknowledged.remove(id);
-				this.cluster.ledger().excuse(id);
+
 				stopping.add(id);
 			}
 		}
@@ -324,9 +341,10 @@ final class Workload {
 			this.acknowledged.addAll(stopping);
 			return;
 		}
+		stopping.forEach(this.cluster.ledger()::stopping);
 		stopped.toCompletionStage().whenComplete((result, failure) -> {
 			this.awaited.remove(request);
-			stopping.forEach(this.cluster.ledger()::excuse);
+			stopping.forEach(this.cluster.ledger()::stopped);
 			if (result != null && member.isAlive()) {
 				this.unclear.removeAll(result.stopped());
 				result.stopped().forEach((id) -> this.stopped.put(id, this.world.millis()));
@@ -351,7 +369,9 @@ final class Workload {
 				long message = this.messages++;
 				this.sent.add(message);
 				try {
+					recordSend(id);
 					member.hub().send(id, message);
+					expectDelivery(id, message);
 				}
 				catch (ProcessHubException ex) {
 					this.cluster.note("a message to %s was refused: %s".formatted(id, ex.getMessage()));
@@ -360,54 +380,131 @@ final class Workload {
 		}
 	}
 
+	/**
+	 * Check that a message is handled, unless a fault, a change of the members or a stop
+	 * allows its loss.
+	 */
+	private void expectDelivery(String id, long message) {
+		long since = this.world.millis();
+		this.world.at(DELIVERY, () -> {
+			Ledger ledger = this.cluster.ledger();
+			boolean checked = this.world.millis() - this.cluster.calmMillis() < since - 1000
+					&& since >= this.timeoutsExcusedUntil && !this.cluster.dividedSince(since)
+					&& isRunningSince(id, since) && !this.cluster.quorum().wasShortSince(since) && !mayBeFull(id, since)
+					&& !this.cluster.plan().isGuided() && this.cluster.plan().maxRestarts() > 0;
+			ledger.coverage().count(Check.DELIVERED, checked);
+			if (checked && ledger.timesHandled(message) == 0) {
+				ledger.violated("I4", "message %d to %s at %d ms was lost".formatted(message, id, since));
+			}
+		});
+	}
+
+	private boolean isRunningSince(String id, long since) {
+		return this.acknowledged.contains(id) && this.stopped.getOrDefault(id, -1L) < since;
+	}
+
+	private void recordSend(String id) {
+		this.sendTimes.computeIfAbsent(id, (key) -> new ArrayList<>()).add(this.world.millis());
+	}
+
+	private boolean mayBeFull(String id, long since) {
+		return this.sendTimes.getOrDefault(id, List.of())
+			.stream()
+			.filter((millis) -> millis > since - PATIENCE.toMillis())
+			.count() >= SimulationPlan.MAILBOX_CAPACITY;
+	}
+
 	private void call(SimulatedMember caller, Action action) {
 		String id = target(action);
 		if (id == null) {
 			return;
 		}
-		long message = this.messages++;
+		boolean read = this.cluster.plan().isSavedFirst() && action.length() % 3 == 0;
+		long message = this.messages++ | (read ? SimulatedTwin.READ : 0);
 		Request request = request("call of " + id, caller);
 		long since = this.world.millis();
+		Ledger ledger = this.cluster.ledger();
+		recordSend(id);
 		caller.hub().call(id, message).whenComplete((answer, failure) -> {
 			this.awaited.remove(request);
 			if (!caller.isAlive()) {
 				return;
 			}
 			if (failure == null) {
-				this.cluster.ledger().answered().add(id, message, since);
-				if (since >= this.timeoutsExcusedUntil) {
-					this.answered.add(message);
-				}
+				ledger.answered().replied(id, message, request.since, answer);
+				ledger.checkHandledOnce(message, caller, since);
 			}
 			else if (!isExcused(caller, id, failure, since)) {
-				this.cluster.ledger()
-					.violated("I2", "call %d of %s from %s at %d ms failed: %s".formatted(message, id, caller.name(),
-							since, failure));
+				ledger.violated("I2", "call %d of %s from %s at %d ms failed: %s".formatted(message, id, caller.name(),
+						since, failure));
 			}
 		});
 	}
 
+	/**
+	 * Read the state of every process whose replies a caller has seen, and check it.
+	 */
+	void readAll() {
+		AnsweredCalls answered = this.cluster.ledger().answered();
+		Set<String> ids = answered.processes();
+		if (!this.cluster.plan().hasQuorum()) {
+			// Their records may have been lost with a side
+			ids.removeIf(this.unclear::contains);
+		}
+		Map<String, Object> replies = new HashMap<>();
+		SimulatedMember reader = this.cluster.upMembers().get(0);
+		for (String id : ids) {
+			reader.hub()
+				.call(id, this.messages++ | SimulatedTwin.READ, Object.class, PATIENCE)
+				.thenAccept((reply) -> replies.put(id, reply));
+		}
+		this.world.runUntil(() -> replies.size() == ids.size(), PATIENCE);
+		ids.forEach((id) -> answered.lastRead(id, replies.get(id)));
+	}
+
 	private boolean isExcused(SimulatedMember caller, String id, Throwable failure, long since) {
-		if (caller.isLeaving() || !this.acknowledged.contains(id) || failure instanceof ProcessCallException
-				|| failure instanceof MailboxFullException || failure instanceof HubPartitionedException) {
+		if (caller.isLeaving() || !isRunningSince(id, since)) {
 			return true;
 		}
-		boolean timedOut = failure instanceof CallTimeoutException;
-		if (failure instanceof ProcessUnavailableException
-				&& String.valueOf(failure.getMessage()).contains("On purpose")) {
-			// The next message let the process crash before the state was saved
+		SimulationPlan plan = this.cluster.plan();
+		boolean planted = String.valueOf(failure.getMessage()).contains("On purpose");
+		if (failure instanceof ProcessCallException) {
+			return planted;
+		}
+		if (failure instanceof MailboxFullException) {
+			return mayBeFull(id, since);
+		}
+		if (failure instanceof ProcessNotFoundException) {
+			return this.cluster.dividedSince(since) && mayBeUnknown(caller, id);
+		}
+		if (failure instanceof HubPartitionedException) {
+			return plan.hasQuorum() && (this.cluster.troubledSince(since) || this.cluster.dividedSince(since)
+					|| this.cluster.quorum().wasShortSince(since));
+		}
+		if ((failure instanceof ProcessUnavailableException || failure instanceof CallTimeoutException)
+				&& plan.durability() == Durability.CLUSTER && this.cluster.quorum().wasShortSince(since)) {
+			// The process waits for a node that may have its newest state
 			return true;
 		}
-		if (failure instanceof ProcessUnavailableException && this.cluster.plan().maxRestarts() == 0) {
-			// It may have been given up
-			return true;
+		if (failure instanceof ProcessUnavailableException) {
+			// Another message may have crashed the process before its state was saved
+			return planted || plan.maxRestarts() == 0 || this.cluster.dividedSince(since)
+					|| (plan.isGuided() && mayHaveWaited(caller, id, since));
 		}
-		if (this.cluster.plan().isGuided() && (timedOut || failure instanceof ProcessUnavailableException)
-				&& mayHaveWaited(caller, id, since)) {
-			return true;
-		}
-		return (timedOut && (since < this.timeoutsExcusedUntil || this.cluster.troubledSince(since)))
-				|| this.cluster.dividedSince(since);
+		return failure instanceof CallTimeoutException
+				&& (since < this.timeoutsExcusedUntil || this.cluster.troubledSince(since)
+						|| this.cluster.dividedSince(since) || (plan.isGuided() && mayHaveWaited(caller, id, since)));
+	}
+
+	/**
+	 * Return whether a caller may not have heard of a process during a partition. Either
+	 * the process was started on another side, or the caller is new and its side has lost
+	 * both copies of the slot.
+	 */
+	private boolean mayBeUnknown(SimulatedMember caller, String id) {
+		long whole = this.cluster.lastWhole();
+		return this.started.getOrDefault(id, 0L) > whole - NEWS_MILLIS
+				|| (!caller.isUpSince(whole) && caller.side().begunAnew().contains(Slots.of(id)));
 	}
 
 	/**

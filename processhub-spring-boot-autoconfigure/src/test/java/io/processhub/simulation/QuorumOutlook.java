@@ -1,0 +1,110 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.simulation;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.processhub.annotation.Durability;
+
+/**
+ * Decides whether the nodes that are left may be too few to work, even if they all reach
+ * each other. Only then may the simulated operator reset the quorum.
+ */
+final class QuorumOutlook {
+
+	/**
+	 * How long a restarted node may take to learn from the others which nodes hold the
+	 * states of {@code CLUSTER} processes.
+	 */
+	private static final long CATCH_UP_MILLIS = 500;
+
+	private final SimulatedCluster cluster;
+
+	private final Set<SimulatedMember> caughtUp = new HashSet<>();
+
+	private int largest;
+
+	private int crashes;
+
+	private long lastShortage = Long.MIN_VALUE;
+
+	QuorumOutlook(SimulatedCluster cluster) {
+		this.cluster = cluster;
+	}
+
+	void joined() {
+		this.largest = Math.max(this.largest, this.cluster.members().size());
+	}
+
+	void crashed() {
+		this.crashes++;
+	}
+
+	/**
+	 * Sample the condition of the cluster. To be called several times per second.
+	 */
+	void observe() {
+		if (isShort()) {
+			this.lastShortage = this.cluster.world().millis();
+		}
+		else if (this.cluster.calmMillis() >= CATCH_UP_MILLIS) {
+			this.caughtUp.addAll(this.cluster.members());
+		}
+	}
+
+	/**
+	 * Return whether the nodes were too few at some time since shortly before the given
+	 * one.
+	 */
+	boolean wasShortSince(long millis) {
+		return this.lastShortage >= millis - 1000 || isShort();
+	}
+
+	private boolean isShort() {
+		return lacksQuorum() || mayMissState();
+	}
+
+	private boolean lacksQuorum() {
+		return isTooFew(this.cluster.upMembers().size());
+	}
+
+	/**
+	 * Return whether {@code CLUSTER} processes may have to wait for an absent node (D9).
+	 * The quorum depends on a node that has lost its memory, so the others cannot rule
+	 * out that it has acknowledged changes together with the absent one.
+	 */
+	boolean mayMissState() {
+		List<SimulatedMember> up = this.cluster.upMembers();
+		return this.cluster.plan().durability() == Durability.CLUSTER && up.size() < this.largest
+				&& isTooFew((int) up.stream().filter(this.caughtUp::contains).count());
+	}
+
+	private boolean isTooFew(int nodes) {
+		return this.cluster.plan().mayLackQuorum(nodes, this.largest, this.crashes);
+	}
+
+	/**
+	 * Do what an operator does when the absent nodes are gone permanently, and the others
+	 * wait for them.
+	 */
+	void resetIfNeeded() {
+		List<SimulatedMember> up = this.cluster.upMembers();
+		if (up.isEmpty() || !this.cluster.isUndisturbed()) {
+			return;
+		}
+		if (mayMissState() || (lacksQuorum() && up.stream().allMatch((member) -> member.hub().isPartitioned()))) {
+			this.cluster.note("reset of the quorum on " + up.get(0).name());
+			this.cluster.members().forEach(SimulatedMember::quorumReset);
+			this.caughtUp.addAll(up);
+			this.largest = this.cluster.members().size();
+			this.crashes = 0;
+			up.get(0).hub().resetQuorum();
+		}
+	}
+
+}

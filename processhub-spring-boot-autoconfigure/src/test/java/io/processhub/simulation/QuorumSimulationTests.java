@@ -1,0 +1,68 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.simulation;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import io.processhub.annotation.Durability;
+import io.processhub.simulation.Coverage.Check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Simulates the {@linkplain QuorumPlan recommended configuration} under overlapping
+ * partitions and node losses. No partition exempts a {@code CLUSTER} or {@code STORE}
+ * process from any check of its history.
+ */
+@Tag("simulation")
+class QuorumSimulationTests {
+
+	private static final double MIN_PERCENT = 95;
+
+	@BeforeAll
+	static void keepQuiet() {
+		SimulationTests.keepQuiet();
+	}
+
+	@AfterAll
+	static void speakAgain() {
+		SimulationTests.speakAgain();
+	}
+
+	int seeds() {
+		return 4;
+	}
+
+	static Stream<QuorumPlan> acknowledgedChangesSurvive() {
+		return Stream.of(Durability.CLUSTER, Durability.STORE)
+			.flatMap((durability) -> Stream.of(QuorumPlan.staticQuorum(durability, 3),
+					QuorumPlan.majority(durability, 5)));
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@MethodSource
+	void acknowledgedChangesSurvive(QuorumPlan plan) {
+		Coverage coverage = SimulationCheck.assertInvariants(plan.toString(), plan, seeds());
+		assertThat(List.of(Check.DURABLE, Check.RESTORED, Check.APPLIED_ONCE, Check.FRESH))
+			.allSatisfy((check) -> assertThat(coverage.percent(check)).as("%s in %s", check, coverage)
+				.isGreaterThanOrEqualTo(MIN_PERCENT));
+	}
+
+	@Test
+	void defaultProcessContinuesFromARecentCopy() {
+		QuorumPlan plan = QuorumPlan.majority(Durability.AUTO, 3);
+		SimulationCheck.assertInvariants(plan.toString(), plan, seeds());
+	}
+
+}
