@@ -22,7 +22,7 @@ import org.springframework.context.ApplicationContext;
  * answers to its standard output. What it has written is there even if it is killed at
  * once.
  */
-final class NodeConsole {
+public final class NodeConsole {
 
 	static final String READY = "ready";
 
@@ -37,7 +37,7 @@ final class NodeConsole {
 	 * @param args its arguments
 	 * @param handler gets the words of each request, of which the first is its number
 	 */
-	static void serve(Class<?> application, String[] args,
+	public static void serve(Class<?> application, String[] args,
 			BiFunction<ApplicationContext, String[], CompletionStage<?>> handler) throws IOException {
 		PrintStream answers = System.out;
 		// The log

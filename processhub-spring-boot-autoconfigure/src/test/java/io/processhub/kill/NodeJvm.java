@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A {@link NodeConsole} in a JVM of its own. It ends with this one, because its standard
  * input does.
  */
-final class NodeJvm {
+public final class NodeJvm {
 
 	private final Process process;
 
@@ -31,7 +31,7 @@ final class NodeJvm {
 
 	private final CompletableFuture<NodeJvm> ready = new CompletableFuture<>();
 
-	NodeJvm(List<String> command, Path log) {
+	public NodeJvm(List<String> command, Path log) {
 		try {
 			this.process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
 				.start();
@@ -72,15 +72,15 @@ final class NodeJvm {
 	/**
 	 * Return what completes when the node has started.
 	 */
-	CompletableFuture<NodeJvm> ready() {
+	public CompletableFuture<NodeJvm> ready() {
 		return this.ready;
 	}
 
-	boolean isReady() {
+	public boolean isReady() {
 		return isAlive() && this.ready.isDone();
 	}
 
-	boolean isAlive() {
+	public boolean isAlive() {
 		return this.process.isAlive();
 	}
 
@@ -89,7 +89,7 @@ final class NodeJvm {
 	 * @param request the request
 	 * @return the answer, or a {@link RequestFailedException}
 	 */
-	CompletableFuture<String> ask(String request) {
+	public CompletableFuture<String> ask(String request) {
 		if (!isReady()) {
 			return CompletableFuture.failedFuture(new RequestFailedException("node gone"));
 		}
@@ -116,11 +116,11 @@ final class NodeJvm {
 	 * SIGKILL. {@link Process#destroyForcibly()} would throw away what the node has
 	 * answered.
 	 */
-	void kill() {
+	public void kill() {
 		this.process.toHandle().destroyForcibly();
 	}
 
-	void awaitExit() {
+	public void awaitExit() {
 		this.process.onExit().join();
 	}
 
@@ -141,7 +141,7 @@ final class NodeJvm {
 	 * Send a signal.
 	 * @param name the name of the signal
 	 */
-	void signal(String name) {
+	public void signal(String name) {
 		try {
 			new ProcessBuilder("kill", "-" + name, Long.toString(this.process.pid())).start().onExit().join();
 		}

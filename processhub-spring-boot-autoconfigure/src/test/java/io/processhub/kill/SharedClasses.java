@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import io.processhub.testing.FreePorts;
  * The classes of a node in a form that JVMs load in half the time. A node that starts and
  * ends at once has written them down.
  */
-final class SharedClasses {
+public final class SharedClasses {
 
 	private final Class<?> main;
 
@@ -36,18 +37,28 @@ final class SharedClasses {
 	 * @param main the main class of the nodes
 	 * @param directory where they go
 	 */
-	SharedClasses(Class<?> main, Path directory) {
+	public SharedClasses(Class<?> main, Path directory) {
+		this(main, directory, List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+	}
+
+	/**
+	 * Create the archive for nodes that have another class path than this JVM.
+	 * @param main the main class of the nodes
+	 * @param directory the directory for the archive
+	 * @param classPath the class path of the nodes
+	 */
+	public SharedClasses(Class<?> main, Path directory, List<String> classPath) {
 		this.main = main;
 		this.directory = directory;
 		List<String> entries = new ArrayList<>();
-		for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+		for (String entry : classPath) {
 			Path path = Path.of(entry);
 			// Classes in directories cannot be shared
 			entries.add(Files.isDirectory(path) ? pack(path, entries.size()).toString() : entry);
 		}
 		this.classPath = String.join(File.pathSeparator, entries);
 		new NodeJvm(
-				command("-XX:ArchiveClassesAtExit=", "--processhub.cluster.discovery=none",
+				command("-XX:ArchiveClassesAtExit=", List.of(), "--processhub.cluster.discovery=none",
 						"--processhub.cluster.port=" + FreePorts.next(), "--spring.datasource.url=jdbc:h2:mem:first"),
 				directory.resolve("first.log"))
 			.ready()
@@ -59,7 +70,7 @@ final class SharedClasses {
 		Path jar = this.directory.resolve("classes-" + number + ".jar");
 		try (OutputStream file = Files.newOutputStream(jar);
 				ZipOutputStream out = new ZipOutputStream(file);
-				Stream<Path> files = Files.walk(classes)) {
+				Stream<Path> files = Files.walk(classes, FileVisitOption.FOLLOW_LINKS)) {
 			for (Path each : files.filter(Files::isRegularFile).toList()) {
 				out.putNextEntry(new ZipEntry(classes.relativize(each).toString().replace(File.separatorChar, '/')));
 				Files.copy(each, out);
@@ -77,16 +88,27 @@ final class SharedClasses {
 	 * @return the command line
 	 */
 	List<String> command(List<String> arguments) {
-		return command("-XX:SharedArchiveFile=", arguments.toArray(String[]::new));
+		return command(List.of(), arguments);
 	}
 
-	private List<String> command(String sharing, String... arguments) {
-		List<String> command = new ArrayList<>(List.of(
-				Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				sharing + this.directory.resolve("classes.jsa"), "-Xlog:cds=off", "-Xlog:cds+dynamic=off",
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-XX:CompileThresholdScaling=4",
-				"-XX:MetaspaceSize=128m", "-cp", this.classPath, this.main.getName(),
-				"--processhub.cluster.failure-detection.preset=fast", "--processhub.store.type=jdbc",
+	/**
+	 * Return the command that starts a node with further options.
+	 * @param options options for the JVM, which take precedence over the defaults
+	 * @param arguments arguments for the application
+	 * @return the command line
+	 */
+	public List<String> command(List<String> options, List<String> arguments) {
+		return command("-XX:SharedArchiveFile=", options, arguments.toArray(String[]::new));
+	}
+
+	private List<String> command(String sharing, List<String> options, String... arguments) {
+		List<String> command = new ArrayList<>(
+				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+						sharing + this.directory.resolve("classes.jsa"), "-Xlog:cds=off", "-Xlog:cds+dynamic=off",
+						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-XX:CompileThresholdScaling=4",
+						"-XX:MetaspaceSize=128m", "-Dprocesshub.cluster.failure-detection.preset=fast"));
+		command.addAll(options);
+		command.addAll(List.of("-cp", this.classPath, this.main.getName(), "--processhub.store.type=jdbc",
 				"--processhub.store.jdbc.initialize-schema=always", "--spring.datasource.hikari.maximum-pool-size=2",
 				"--spring.main.banner-mode=off", "--logging.level.com.hazelcast=error"));
 		command.addAll(List.of(arguments));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -63,16 +64,36 @@ public final class DatabaseServer implements AutoCloseable {
 		return postgresql(found.get(0).resolveSibling(""));
 	}
 
+	/**
+	 * Start the PostgreSQL of this system for clients in the subnet of an address. They
+	 * need no password, so the subnet must be a private one of the test.
+	 * @param address the local address to listen on
+	 */
+	public static DatabaseServer postgresqlAt(String address) {
+		return postgresql(installedPostgresql(), address);
+	}
+
 	private static DatabaseServer postgresql(Path programs) {
+		return postgresql(programs, "127.0.0.1");
+	}
+
+	private static DatabaseServer postgresql(Path programs, String address) {
 		Path directory = directoryOf("postgres");
 		int port = FreePorts.next();
 		String data = directory.resolve("data").toString();
 		finish(as("postgres", programs.resolve("initdb").toString(), "-D", data, "-U", "postgres", "-A", "trust", "-E",
 				"UTF8", "--locale=C"));
-		return new DatabaseServer(directory, "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres",
+		try {
+			Files.writeString(Path.of(data, "pg_hba.conf"), "host all all samenet trust\n", StandardOpenOption.APPEND);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		// Keepalives free the connection slots of clients that have vanished
+		return new DatabaseServer(directory, "jdbc:postgresql://" + address + ":" + port + "/postgres?user=postgres",
 				as("postgres", programs.resolve("postgres").toString(), "-D", data, "-c",
-						"recovery_init_sync_method=syncfs", "-p", "" + port, "-h", "127.0.0.1", "-k",
-						directory.toString()))
+						"recovery_init_sync_method=syncfs", "-c", "tcp_keepalives_idle=60", "-p", "" + port, "-h",
+						address, "-k", directory.toString()))
 			.awaitReady();
 	}
 

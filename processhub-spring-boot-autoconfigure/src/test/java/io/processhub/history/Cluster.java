@@ -1,0 +1,166 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.history;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.springframework.util.Assert;
+import org.springframework.util.FileSystemUtils;
+
+import io.processhub.ProcessHubOperations;
+import io.processhub.history.Fault.NetworkFault;
+import io.processhub.history.Fault.NodeFault;
+import io.processhub.history.FaultSchedule.Step;
+import io.processhub.history.Violation.Kind;
+import io.processhub.kill.SharedClasses;
+import io.processhub.testing.DatabaseServer;
+
+/**
+ * The nodes, their network and their database, and the injection of faults into them.
+ */
+final class Cluster implements AutoCloseable {
+
+	private final HistorySettings settings;
+
+	private final Path directory;
+
+	private final Network network;
+
+	private final DatabaseServer database;
+
+	private final SharedClasses current;
+
+	private final List<Node> nodes = new ArrayList<>();
+
+	/**
+	 * Start the database and the nodes, on the earlier release if the settings have one.
+	 */
+	Cluster(HistorySettings settings, Path directory, Journal journal) throws IOException {
+		this.settings = settings;
+		this.directory = directory;
+		this.network = new Network(settings.nodes());
+		this.current = new SharedClasses(HistoryApplication.class, workDirectory("current"));
+		SharedClasses initial = settings.released().isEmpty() ? this.current : new SharedClasses(
+				HistoryApplication.class, workDirectory("released"), classPathWith(settings.released()));
+		this.database = DatabaseServer.postgresqlAt(Network.address(Fault.DATABASE_HOST));
+		for (int number = 1; number <= settings.nodes(); number++) {
+			String name = Fault.nameOf(number);
+			this.nodes.add(new Node(name, command(initial, number), directory.resolve(name + ".log"), journal));
+		}
+		this.nodes.forEach(Node::start);
+	}
+
+	private static List<String> classPathWith(String library) {
+		List<String> entries = new ArrayList<>(
+				List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+		String marker = ProcessHubOperations.class.getName().replace('.', '/') + ".class";
+		Assert.state(entries.removeIf((entry) -> Files.exists(Path.of(entry, marker))),
+				"The classes of the library are not in a directory");
+		entries.add(library);
+		return entries;
+	}
+
+	private Path workDirectory(String name) throws IOException {
+		return Files.createDirectories(this.directory.resolve("work").resolve(name));
+	}
+
+	private List<String> command(SharedClasses classes, int number) throws IOException {
+		String name = Fault.nameOf(number);
+		String members = IntStream.rangeClosed(1, this.settings.nodes())
+			.mapToObj(Network::address)
+			.collect(Collectors.joining(","));
+		String quorum = "--processhub.hubs.default.partition-tolerance.";
+		return this.network.on(number, classes.command(
+				List.of("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", "-Djava.io.tmpdir=" + workDirectory(name)),
+				List.of("--processhub.node-name=" + name, "--processhub.cluster.name=history",
+						"--processhub.cluster.interface=" + Network.address(number),
+						"--processhub.cluster.members=" + members, "--processhub.cluster.port=" + Network.CLUSTER_PORT,
+						"--processhub.cluster.direct-port=" + Network.MESSAGE_PORT,
+						"--processhub.cluster.port-auto-increment=false",
+						"--processhub.cluster.backup-count=" + this.settings.backupCount(),
+						"--processhub.cluster.failure-detection.preset=balanced", quorum + "strategy=static-quorum",
+						quorum + "quorum-size=" + (this.settings.nodes() / 2 + 1), quorum + "startup-confirm=true",
+						"--spring.datasource.url=" + this.database.url(), "--logging.level.io.processhub=info",
+						"--logging.level.com.hazelcast.internal.cluster=info")));
+	}
+
+	List<Node> nodes() {
+		return this.nodes;
+	}
+
+	void apply(Step step) {
+		if (step.fault() instanceof NetworkFault fault) {
+			if (step.starts()) {
+				this.network.block(fault.blocks());
+			}
+			else {
+				this.network.unblock(fault.blocks());
+			}
+		}
+		else if (step.fault() instanceof NodeFault fault) {
+			Node node = this.nodes.get(fault.node() - 1);
+			if (fault.type() == FaultType.PAUSE) {
+				node.signal(step.starts() ? "STOP" : "CONT");
+			}
+			else if (step.starts()) {
+				node.end((fault.type() == FaultType.KILL) ? "KILL" : "TERM");
+			}
+			else {
+				node.start();
+			}
+		}
+	}
+
+	/**
+	 * Shut a node down gracefully, and start it with the current version of the library.
+	 */
+	void upgrade(int number) throws IOException {
+		Node node = this.nodes.get(number - 1);
+		node.end("TERM");
+		node.use(command(this.current, number));
+		node.start();
+	}
+
+	/**
+	 * Wait until all nodes have applied the changes of their lifecycle, and return their
+	 * failures.
+	 */
+	List<Violation> awaitChanges() {
+		return this.nodes.stream().flatMap((node) -> node.awaitChanges().stream()).toList();
+	}
+
+	/**
+	 * Check that every node has the quorum, sees all nodes, and has restored its backups.
+	 */
+	List<Violation> checkMembership() {
+		String complete = HistoryApplication.status(this.nodes.size(), this.nodes.size(), false, true);
+		return this.nodes.stream()
+			.map((node) -> node.ask("status"))
+			.filter((status) -> !complete.equals(status.reply()))
+			.map((status) -> new Violation(Kind.UNAVAILABLE, "the cluster is not complete: " + status))
+			.toList();
+	}
+
+	long blockedPackets() {
+		return this.network.blockedPackets();
+	}
+
+	@Override
+	public void close() throws IOException {
+		this.nodes.forEach((node) -> node.end("KILL"));
+		awaitChanges();
+		this.database.close();
+		FileSystemUtils.deleteRecursively(this.directory.resolve("work"));
+	}
+
+}

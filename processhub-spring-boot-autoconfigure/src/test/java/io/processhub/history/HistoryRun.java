@@ -1,0 +1,233 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.history;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.processhub.history.FaultSchedule.Step;
+
+/**
+ * The program that {@link HistoryTests} runs in a {@link Sandbox}. It works in rounds,
+ * each with new processes: inject faults under load, wait until the cluster has
+ * recovered, and check the history.
+ * <p>
+ * The processes of a round then stay idle during the faults of the next round, are
+ * checked once more, and are stopped. Memory therefore does not grow with the length of
+ * the run.
+ */
+final class HistoryRun {
+
+	/**
+	 * The file with the result, in the directory of the run.
+	 */
+	static final String REPORT = "report.txt";
+
+	/**
+	 * The time after the last fault within which everything must be available again.
+	 */
+	private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
+
+	private static final int SHORTEST_ROUND = 50;
+
+	private static final int LONGEST_ROUND = 130;
+
+	private static final int EXAMPLES = 6;
+
+	private final HistorySettings settings;
+
+	private final Cluster cluster;
+
+	private final Journal journal;
+
+	private final List<Violation> violations = new ArrayList<>();
+
+	private List<Workload> previous = List.of();
+
+	private List<Step> schedule = List.of();
+
+	private int round;
+
+	private int faults;
+
+	private HistoryRun(HistorySettings settings, Cluster cluster, Journal journal) {
+		this.settings = settings;
+		this.cluster = cluster;
+		this.journal = journal;
+	}
+
+	public static void main(String[] args) {
+		exitWithParent();
+		Path directory = Path.of(args[0]);
+		HistorySettings settings = HistorySettings.fromSystemProperties();
+		int status = 1;
+		try (Journal journal = new Journal(directory.resolve("history.log"));
+				Cluster cluster = new Cluster(settings, directory, journal)) {
+			HistoryRun run = new HistoryRun(settings, cluster, journal);
+			run.run();
+			Files.writeString(directory.resolve(REPORT), run.report());
+			status = run.violations.isEmpty() ? 0 : 1;
+		}
+		catch (IOException | RuntimeException | Error ex) {
+			ex.printStackTrace();
+			status = 2;
+		}
+		System.exit(status);
+	}
+
+	/**
+	 * The standard input ends when the JVM of the test does, even if that is killed.
+	 */
+	private static void exitWithParent() {
+		Thread watcher = new Thread(() -> {
+			try {
+				System.in.transferTo(OutputStream.nullOutputStream());
+			}
+			catch (IOException ex) {
+				ex.printStackTrace();
+			}
+			Runtime.getRuntime().halt(2);
+		}, "parent-watcher");
+		watcher.setDaemon(true);
+		watcher.start();
+	}
+
+	private void run() throws IOException {
+		awaitCompleteCluster();
+		if (this.violations.isEmpty() && !this.settings.released().isEmpty()) {
+			runRound(this::upgradeNodes);
+		}
+		// The first values of generators with neighbouring seeds would be almost equal
+		Random random = new Random(new SplittableRandom(this.settings.seed()).nextLong());
+		int remaining = this.settings.seconds();
+		while (remaining > 0 && this.violations.isEmpty()) {
+			int drawn = random.nextInt(SHORTEST_ROUND, LONGEST_ROUND);
+			int seconds = (remaining - drawn < SHORTEST_ROUND) ? remaining : drawn;
+			this.schedule = FaultSchedule.draw(random, this.settings, seconds);
+			runRound(this::injectFaults);
+			remaining -= seconds;
+		}
+	}
+
+	private void runRound(Disturbance disturbance) throws IOException {
+		this.journal.event("Round %d", ++this.round);
+		List<Workload> workloads = createWorkloads();
+		long deadline;
+		try (Load load = new Load()) {
+			load.start(workloads, this.cluster.nodes());
+			disturbance.run();
+			deadline = awaitCompleteCluster();
+		}
+		Stream.concat(workloads.stream(), this.previous.stream())
+			.forEach((workload) -> await(deadline, workload::check));
+		if (this.violations.isEmpty()) {
+			this.journal.event("Round %d is correct and complete %d s after its last fault; %s so far", this.round,
+					RECOVERY_TIMEOUT.minusNanos(deadline - System.nanoTime()).toSeconds(), this.journal.statistics());
+			this.previous.forEach((workload) -> Concurrently.map(workload.ids(),
+					(id) -> this.cluster.nodes().get(0).ask("stop", id)));
+			this.previous = workloads;
+			// The next round may kill other nodes, so the backups must be complete
+			awaitCompleteCluster();
+		}
+	}
+
+	private List<Workload> createWorkloads() {
+		List<Node> nodes = this.cluster.nodes();
+		String suffix = "-" + this.round + "-";
+		return List.of(new ListWorkload(nodes, "cluster-list" + suffix, 16, Duration.ofMillis(700)),
+				new ListWorkload(nodes, "store-list" + suffix, 8, Duration.ofMillis(700)),
+				new ListWorkload(nodes, "idle-list" + suffix, 3, Duration.ofSeconds(4)),
+				new TransferWorkload(nodes, "account" + suffix), new ReminderWorkload(nodes, "cluster-timer" + suffix),
+				new ReminderWorkload(nodes, "store-timer" + suffix),
+				new ReminderWorkload(nodes, "idle-timer" + suffix));
+	}
+
+	private void injectFaults() {
+		long start = System.nanoTime();
+		for (Step step : this.schedule) {
+			Polling.sleep(Duration.ofSeconds(step.second()).minusNanos(System.nanoTime() - start));
+			this.journal.event("%s", step);
+			this.cluster.apply(step);
+			this.faults += step.starts() ? 1 : 0;
+		}
+	}
+
+	private void upgradeNodes() throws IOException {
+		for (int node = 1; node <= this.settings.nodes() && this.violations.isEmpty(); node++) {
+			// Each mix of versions gets some load
+			Polling.sleep(Duration.ofSeconds(10));
+			this.journal.event("Upgrading %s", Fault.nameOf(node));
+			this.cluster.upgrade(node);
+			awaitCompleteCluster();
+		}
+	}
+
+	/**
+	 * Wait until all nodes have formed one cluster.
+	 * @return the {@link System#nanoTime()} at which the time for the recovery ends
+	 */
+	private long awaitCompleteCluster() {
+		this.violations.addAll(this.cluster.awaitChanges());
+		long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+		await(deadline, this.cluster::checkMembership);
+		return deadline;
+	}
+
+	/**
+	 * Repeat a check until it passes, finds a permanent violation, or the deadline has
+	 * passed.
+	 */
+	private void await(long deadline, Supplier<List<Violation>> check) {
+		List<Violation> found = new ArrayList<>();
+		Polling.until(Duration.ofNanos(deadline - System.nanoTime()), () -> {
+			List<Violation> all = check.get();
+			List<Violation> permanent = all.stream().filter((violation) -> !violation.kind().isTemporary()).toList();
+			found.clear();
+			found.addAll(permanent.isEmpty() ? all : permanent);
+			return all.isEmpty() || !permanent.isEmpty();
+		});
+		this.violations.addAll(found);
+	}
+
+	private String report() {
+		StringBuilder report = new StringBuilder(
+				"%d violations in %d rounds with %d faults; %s; %d packets blocked%n".formatted(this.violations.size(),
+						this.round, this.faults, this.journal.statistics(), this.cluster.blockedPackets()));
+		if (!this.violations.isEmpty()) {
+			this.violations.forEach(this.journal::record);
+			this.violations.stream()
+				.collect(Collectors.groupingBy(Violation::kind, TreeMap::new, Collectors.toList()))
+				.forEach((kind, all) -> {
+					report.append("%d times %s, for example%n".formatted(all.size(), kind));
+					all.stream()
+						.limit(EXAMPLES)
+						.forEach((violation) -> report.append("  %s%n".formatted(violation.description())));
+				});
+			report.append("Fault schedule of round %d%n".formatted(this.round));
+			this.schedule.forEach((step) -> report.append("  %s%n".formatted(step)));
+		}
+		return report.toString();
+	}
+
+	@FunctionalInterface
+	private interface Disturbance {
+
+		void run() throws IOException;
+
+	}
+
+}

@@ -1,0 +1,67 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.history;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.springframework.util.Assert;
+
+/**
+ * The settings of a run. Each has a system property that starts with {@code history.}.
+ *
+ * @param seed the seed of the fault schedule
+ * @param seconds the total length of the rounds, without the time to recover from each
+ * @param nodes the number of nodes
+ * @param backupCount the {@code backup-count} of the cluster
+ * @param faults the types of faults to draw from
+ * @param released the library jar of an earlier release that the nodes start with, or an
+ * empty string
+ */
+record HistorySettings(long seed, int seconds, int nodes, int backupCount, List<FaultType> faults, String released) {
+
+	HistorySettings {
+		Assert.isTrue(seconds >= 5, "'history.seconds' must be at least 5");
+		Assert.isTrue(nodes == 3 || nodes == 5, "'history.nodes' must be 3 or 5");
+		Assert.isTrue(backupCount > 0 && backupCount <= nodes / 2,
+				"'history.backup-count' must be positive and less than half of the nodes");
+		Assert.isTrue(released.isEmpty() || Files.isRegularFile(Path.of(released)),
+				"'history.released' must be the path of a jar");
+	}
+
+	static HistorySettings fromSystemProperties() {
+		int nodes = Integer.getInteger("history.nodes", 3);
+		String faults = System.getProperty("history.faults", "");
+		return new HistorySettings(Long.getLong("history.seed", System.nanoTime() & 0xFFFFFF),
+				Integer.getInteger("history.seconds", 120), nodes,
+				Integer.getInteger("history.backup-count", nodes / 2),
+				faults.isEmpty() ? List.of(FaultType.values())
+						: Stream.of(faults.split(",")).map(FaultType::valueOf).toList(),
+				System.getProperty("history.released", ""));
+	}
+
+	/**
+	 * Return the JVM options that repeat the run.
+	 */
+	List<String> toOptions() {
+		List<String> options = new ArrayList<>(
+				List.of("-Dhistory.seed=" + this.seed, "-Dhistory.seconds=" + this.seconds,
+						"-Dhistory.nodes=" + this.nodes, "-Dhistory.backup-count=" + this.backupCount));
+		if (!this.faults.equals(List.of(FaultType.values()))) {
+			options
+				.add("-Dhistory.faults=" + this.faults.stream().map(FaultType::name).collect(Collectors.joining(",")));
+		}
+		if (!this.released.isEmpty()) {
+			options.add("-Dhistory.released=" + Path.of(this.released).toAbsolutePath());
+		}
+		return options;
+	}
+
+}

@@ -1,0 +1,83 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.history;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that acknowledged changes of {@code CLUSTER} and {@code STORE} processes survive
+ * any combination of {@linkplain FaultType faults}, on real JVMs with a static quorum,
+ * real packet filters and PostgreSQL.
+ * <p>
+ * Clients on every node append to lists and read them, set reminders, and transfer with
+ * durable messages. The lists must be {@linkplain ListHistory linearizable}, and each
+ * reminder and transfer must be {@linkplain DeliveryHistory delivered exactly once}. Two
+ * minutes after the last fault of a round, every list must accept appends through every
+ * node, and no delivery may be outstanding.
+ * <p>
+ * The seed determines the faults, but not the requests that are in flight when they
+ * happen.
+ *
+ * @see HistorySettings
+ */
+@Tag("history")
+@Tag("slow")
+class HistoryTests {
+
+	@Test
+	void acknowledgedChangesSurviveRandomFaults() throws IOException {
+		HistorySettings settings = HistorySettings.fromSystemProperties();
+		Path directory = Path.of("target", "history", "seed-%d-nodes-%d".formatted(settings.seed(), settings.nodes()))
+			.toAbsolutePath();
+		FileSystemUtils.deleteRecursively(directory);
+		Files.createDirectories(directory);
+		List<String> command = command(settings, directory);
+		String options = String.join(" ", settings.toOptions());
+		System.out.println("History test: " + options);
+		Process run = Commands.builder(command).start();
+		run.inputReader().lines().forEach(System.out::println);
+		int status = run.onExit().join().exitValue();
+		Path file = directory.resolve(HistoryRun.REPORT);
+		String report = Files.exists(file) ? Files.readString(file) : "The run was aborted; see its output\n";
+		System.out.println("History test: " + report.lines().findFirst().orElseThrow());
+		assertThat(status)
+			.withFailMessage("%sRepeat the faults with %s%nThe history and the logs of the nodes are in %s", report,
+					options, directory)
+			.isZero();
+	}
+
+	private static List<String> command(HistorySettings settings, Path directory) {
+		List<String> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+			.map((entry) -> Path.of(entry).toAbsolutePath())
+			.filter(Files::exists)
+			.map(Path::toString)
+			.toList();
+		List<String> readable = new ArrayList<>(classPath);
+		if (!settings.released().isEmpty()) {
+			readable.add(Path.of(settings.released()).toAbsolutePath().toString());
+		}
+		List<String> command = new ArrayList<>(Sandbox.java(directory, readable));
+		command.addAll(settings.toOptions());
+		command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
+				"-XX:+ExitOnOutOfMemoryError", "-cp", String.join(File.pathSeparator, classPath),
+				HistoryRun.class.getName(), directory.toString()));
+		return command;
+	}
+
+}

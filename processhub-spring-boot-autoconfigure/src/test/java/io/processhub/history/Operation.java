@@ -1,0 +1,44 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.history;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * A request to a node and its outcome. A request that has failed may take effect all the
+ * same, at any later time.
+ *
+ * @param description the time, node, request and reply, as in the history file
+ * @param sent the {@link System#nanoTime()} before the request was sent
+ * @param completed the {@link System#nanoTime()} after the outcome was known
+ * @param reply the reply, or {@code null} if the request failed or timed out
+ */
+record Operation(String description, long sent, long completed, @Nullable String reply) {
+
+	boolean isAcknowledged() {
+		return this.reply != null;
+	}
+
+	/**
+	 * Return a word of the reply as a number.
+	 */
+	long number(int index) {
+		return Long.parseLong(text().split(" ")[index]);
+	}
+
+	String text() {
+		Assert.state(this.reply != null, this.description);
+		return this.reply;
+	}
+
+	@Override
+	public String toString() {
+		return "[" + this.description + "]";
+	}
+
+}
