@@ -7,6 +7,8 @@ package io.processhub.autoconfigure;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -17,16 +19,27 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import io.processhub.testing.FreePorts;
 
 /**
- * Two applications that are one cluster, on loopback.
+ * Applications that are one cluster, on loopback.
  */
 public final class LoopbackCluster {
 
 	private final String name = "test-" + UUID.randomUUID();
 
-	private final int port = FreePorts.firstOf(2);
+	private final int size;
+
+	private final int port;
+
+	public LoopbackCluster() {
+		this(2);
+	}
+
+	public LoopbackCluster(int size) {
+		this.size = size;
+		this.port = FreePorts.firstOf(size);
+	}
 
 	/**
-	 * Start one of the two applications.
+	 * Start one of the applications.
 	 */
 	public ConfigurableApplicationContext start(int index, List<String> properties, Class<?>... beans) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
@@ -38,7 +51,7 @@ public final class LoopbackCluster {
 	}
 
 	/**
-	 * Return what runs one of the two applications.
+	 * Return what runs one of the applications.
 	 */
 	public ApplicationContextRunner application(int index) {
 		return new ApplicationContextRunner()
@@ -47,9 +60,11 @@ public final class LoopbackCluster {
 	}
 
 	public String[] properties(int index) {
+		String members = IntStream.range(this.port, this.port + this.size)
+			.mapToObj((each) -> "127.0.0.1:" + each)
+			.collect(Collectors.joining(","));
 		return new String[] { "processhub.cluster.name=" + this.name, "processhub.cluster.port=" + (this.port + index),
-				"processhub.cluster.port-auto-increment=false",
-				"processhub.cluster.members=127.0.0.1:%d,127.0.0.1:%d".formatted(this.port, this.port + 1) };
+				"processhub.cluster.port-auto-increment=false", "processhub.cluster.members=" + members };
 	}
 
 }
