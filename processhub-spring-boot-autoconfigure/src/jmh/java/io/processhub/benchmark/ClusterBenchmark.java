@@ -26,25 +26,23 @@ import io.processhub.benchmark.node.BenchmarkApplication;
 /**
  * Measures a cluster of JVMs on this machine.
  * <p>
- * These are the defaults, which {@code Options} explains:
- * <pre>
+ * These are the defaults, which {@code Options} explains: <pre>
  * java -cp 'target/*:target/benchmark-lib/*' io.processhub.benchmark.ClusterBenchmark --nodes=3 --runs=5 \
  *     --only=start,start-one,lookup,call,durable,kill,move,pause,memory,network --preset=fast,balanced \
  *     --counts=1000,10000,100000 --moved=10000 --rate=1000 --seconds=2 --warm-up=60 --heap=1g --out=target/benchmarks
  * </pre>
  * <p>
- * There are also {@code tls}; {@code messages}; {@code kill-oldest}; {@code call-alone}
- * and {@code durable-store}, which leave out the comparisons; {@code store}, which kills
- * one node and then all, with {@code --counts} processes in a database; and
- * {@code large}, which starts a million processes. {@code --jvm-arguments} are for the
- * nodes. {@code --before=JAR} takes each measurement with another build of
+ * There are also {@code tls}; {@code quorum}; {@code messages}; {@code kill-oldest};
+ * {@code call-alone} and {@code durable-store}, which leave out the comparisons;
+ * {@code store}, which kills one node and then all, with {@code --counts} processes in a
+ * database; and {@code large}, which starts a million processes. {@code --jvm-arguments}
+ * are for the nodes. {@code --before=JAR} takes each measurement with another build of
  * {@code processhub-spring-boot-autoconfigure} first.
  * <p>
  * {@code call} and {@code start-one} print a timeline across all nodes for the median,
  * the 99th and 99.9th percentile and the slowest one, from a round of their own.
  * {@code kill} prints one for each takeover: when the connection broke, the member was
- * removed, partitions were promoted, claims were answered and processes started.
- * <pre>
+ * removed, partitions were promoted, claims were answered and processes started. <pre>
  * call to another node, p99, 0.569 ms:
  *       0.007 ms  node-0  call is sent, on RMI TCP Connection(1)-127.0.0.1
  *       0.427 ms  node-1  call arrives, on processhub-direct-1-1
@@ -55,8 +53,8 @@ import io.processhub.benchmark.node.BenchmarkApplication;
  */
 public final class ClusterBenchmark {
 
-	private static final List<String> DEFAULTS = List.of("start", "start-one", "lookup", "call", "durable", "kill", "move",
-			"pause", "memory", "network");
+	private static final List<String> DEFAULTS = List.of("start", "start-one", "lookup", "call", "durable", "kill",
+			"move", "pause", "memory", "network");
 
 	private ClusterBenchmark() {
 	}
@@ -71,6 +69,7 @@ public final class ClusterBenchmark {
 		measurements.put("tls", new TlsMeasurement());
 		measurements.put("durable", new DurableMeasurement("none", "auto", "cluster", "store"));
 		measurements.put("durable-store", new DurableMeasurement("store"));
+		measurements.put("quorum", new QuorumMeasurement());
 		measurements.put("kill", new KillMeasurement(false));
 		measurements.put("kill-oldest", new KillMeasurement(true));
 		measurements.put("store", new StoreMeasurement());

@@ -94,7 +94,15 @@ class BenchmarkAgent extends ExportedAgent implements BenchmarkNode {
 
 	@Override
 	public Latencies callType(String type, int count, int callers, Duration duration) {
-		Add message = new Add(1);
+		return callType(type, new Add(1), count, callers, duration);
+	}
+
+	@Override
+	public Latencies readType(String type, int count, int callers, Duration duration) {
+		return callType(type, new Add(0), count, callers, duration);
+	}
+
+	private Latencies callType(String type, Add message, int count, int callers, Duration duration) {
 		return Meter.measure((index) -> this.hub.call(type + index, message, Long.class, TIMEOUT).join(), count,
 				callers, duration);
 	}
@@ -216,9 +224,9 @@ class BenchmarkAgent extends ExportedAgent implements BenchmarkNode {
 	@Override
 	public List<Span> sampleStarts(String prefix, Duration duration) {
 		AtomicInteger count = new AtomicInteger();
-		return Meter.sample(
-				(index) -> this.hub.start(ProcessSpec.of(prefix + count.getAndIncrement(), Counter.TYPE)).join().orThrow(),
-				1, duration);
+		return Meter.sample((index) -> this.hub.start(ProcessSpec.of(prefix + count.getAndIncrement(), Counter.TYPE))
+			.join()
+			.orThrow(), 1, duration);
 	}
 
 	@Override

@@ -49,6 +49,11 @@ public interface BenchmarkNode extends NodeAgent {
 	Latencies callType(String type, int count, int callers, Duration duration) throws RemoteException;
 
 	/**
+	 * Call processes as {@link #callType} does, with a message that changes nothing.
+	 */
+	Latencies readType(String type, int count, int callers, Duration duration) throws RemoteException;
+
+	/**
 	 * Change each process that {@link #startType} has started, until all have answered.
 	 * @param type the process type
 	 * @param count how many there are
@@ -170,7 +175,8 @@ public interface BenchmarkNode extends NodeAgent {
 	double sendDurably(int processes, int senders, Duration duration) throws RemoteException;
 
 	/**
-	 * Return the nanoseconds from the commits of single messages to their handlers, sorted.
+	 * Return the nanoseconds from the commits of single messages to their handlers,
+	 * sorted.
 	 */
 	long[] timeDurably(int processes, int count) throws RemoteException;
 
