@@ -384,7 +384,7 @@ final class HubParts {
 				new StartResults(this.context, this.registry, this.nodes, this.sender));
 		this.creation = new ProcessCreation(this.context, clearance, specs, this.commands, this.sleeping);
 		MoveRollback rollback = new MoveRollback(this.context, this.nodes, this.directory, this.synchronizer,
-				this.supervisor, this.replicas, this.router, this.reports, this.stored);
+				this.supervisor, this.replicas, this.router, this.reports, this.stored, this.replicated);
 		MovePlanner planner = new MovePlanner(this.context, this.registry, this.nodes, this.busy, this.supervisor,
 				this.replicas, this.loads, this.stored, this.outageCopies, this.trigger, placement.maxMoveDelay());
 		MoveOrders moveOrders = new MoveOrders(this.context, this.nodes, this.requests, orders, this.unopened);
@@ -410,7 +410,7 @@ final class HubParts {
 		this.sets = new DeclaredSets(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
 				clearance, this.commands, this.stopper, specs, this.replacer);
 		this.idle = new IdleProcesses(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
-				this.stored, this.outageCopies, rollback, removal, clearance, this.sleeping, this.replicated);
+				this.stored, this.outageCopies, rollback, removal, clearance, this.sleeping);
 		this.due = new DueProcesses(this.context, this.nodes, clearance, this.commands, this.sleeping);
 		this.reset = new ProcessReset(this.context, this.synchronizer, clearance, this.commands);
 		this.moves = new ManualMoves(this.context, this.registry, this.synchronizer, this.nodes, this.requests,

@@ -20,15 +20,17 @@ import io.processhub.HubNode;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
+import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.Slot;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.process.ProcessStart;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.strategy.partition.MajorityQuorum;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.strategy.partition.StaticQuorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -90,7 +92,7 @@ class ReplicatedStateTests {
 		Member[] nodes = join(3);
 		String id = startWithCount(nodes[0], 1);
 		this.cluster.unreachable.add(nodes[1]);
-		assertThat(this.cluster.await(nodes[0].hub.call(id, "add", Long.class, Duration.ofSeconds(10)))).isEqualTo(2L);
+		assertThat(this.cluster.await(nodes[0].hub.call(id, "add", Long.class, MOMENT))).isEqualTo(2L);
 	}
 
 	@Test
@@ -240,26 +242,98 @@ class ReplicatedStateTests {
 	}
 
 	@Test
-	void passivatedProcessStartsEmpty() {
-		this.cluster.onDemand = new OnDemand("p*", Duration.ofSeconds(2));
+	void resetDiscardsTheStateOfAProcessThatWasStartedAgainAfterItFailed() {
 		Member[] nodes = join(3);
-		assertThat(call(nodes[0], "p1", "add")).isEqualTo(1L);
-		this.cluster.advance(Duration.ofSeconds(5));
-		assertThat(nodes[0].hub.lookup("p1")).isEmpty();
-		assertThat(call(nodes[0], "p1", "get")).isEqualTo(0L);
+		String id = startWithCount(nodes[0], 3);
+		this.cluster.giveUp(nodes[0], id);
+		this.cluster.await(nodes[0].hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow();
+		assertThat(call(nodes[0], id, "get")).isEqualTo(3L);
+		this.cluster.await(nodes[0].hub.reset(id));
+		assertThat(call(nodes[0], id, "get")).isEqualTo(0L);
 	}
 
 	@Test
-	void registersOfStoppedAndPassivatedProcessesAreDeleted() {
-		this.cluster.onDemand = new OnDemand("idle*", Duration.ofSeconds(2));
+	void processOfAnotherTypeDoesNotInheritTheStateOfAFailedOne() {
+		this.cluster.types = (name) -> List.of(TestCluster.TYPE, "other");
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 3);
+		this.cluster.giveUp(nodes[0], id);
+		this.cluster.await(nodes[0].hub.start(ProcessSpec.of(id, "other"))).orThrow();
+		assertThat(call(nodes[0], id, "get")).isEqualTo(0L);
+	}
+
+	@Test
+	void registersOfStoppedProcessesAndOfFailedStartsAreDeleted() {
 		Member[] nodes = join(3);
 		String stopped = startWithCount(nodes[0], 1);
-		call(nodes[0], "idle1", "add");
+		this.cluster.await(nodes[0].hub.start(ProcessSpec.of("refusing", TestCluster.TYPE).withTag("refuse")));
 		assertThat(nodes).extracting(this::registers).containsOnly(2);
 		this.cluster.lost.add(MessageKind.CHANGES);
 		this.cluster.await(nodes[0].hub.stop(stopped)).orThrow();
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(nodes).extracting(this::registers).containsOnly(0);
+	}
+
+	@Test
+	void replacementUnderAnotherNameRestoresAQuorumThatNeedsAllNodes() {
+		this.trackMaxSize = true;
+		Member[] nodes = join(3);
+		this.cluster.leave(this.cluster.join("surge"));
+		String id = startWithCount(nodes[0], 3);
+		eraseCheckpoints();
+		kill(nodes[0]);
+		assertThat(nodes[1].hub.isPartitioned()).isTrue();
+		assertThat(call(this.cluster.join("replacement"), id, "get")).isEqualTo(3L);
+	}
+
+	@Test
+	void nodeThatHasStartedAloneDoesNotVouchForAStaleNode() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 1);
+		cutOff(nodes[1]);
+		assertThat(call(nodes[0], id, "add")).isEqualTo(2L);
+		this.cluster.cutOff(nodes[0]);
+		kill(nodes[2]);
+		this.cluster.partitionTolerance = new StaticQuorum(2, false);
+		this.cluster.nodeName = "address of m3";
+		Map<Integer, Slot> directory = this.cluster.copyOfSlots();
+		this.cluster.slots.clear();
+		this.cluster.join("m3 restarted");
+		this.cluster.slots.putAll(directory);
+		eraseCheckpoints();
+		this.cluster.joinAgain(nodes[1], "m2 again");
+		assertThatThrownBy(() -> call(nodes[1], id, "get")).hasMessageContaining("address of m1");
+		this.cluster.joinAgain(nodes[0], "m1 again");
+		assertThat(call(nodes[1], id, "get")).isEqualTo(2L);
+	}
+
+	@Test
+	void processWhoseHolderIsSilentDoesNotHoldUpTheFailoverOfOthers() {
+		this.cluster.placement = (name) -> HubEnginePlacement.DEFAULTS;
+		Member[] nodes = join(5);
+		List<ProcessSpec> specs = IntStream.range(0, 200)
+			.mapToObj((i) -> ProcessSpec.of("p" + i, TestCluster.TYPE))
+			.toList();
+		this.cluster.await(nodes[0].hub.start(specs, StartOptions.defaults())).orThrow();
+		this.cluster.advance(MOMENT);
+		int before = nodes[2].parts().supervisor().size();
+		this.cluster.unreachable.add(nodes[1]);
+		kill(nodes[0]);
+		int running = nodes[2].parts().supervisor().size();
+		assertThat(running).isGreaterThan(before).isLessThan(nodes[2].hub.localProcesses().size());
+	}
+
+	@Test
+	void processThatIsGivenBackStartsOnce() {
+		this.cluster.stateVersion = 2;
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 3);
+		this.cluster.stateVersion = 1;
+		this.cluster.placement = (name) -> HubEnginePlacement.DEFAULTS;
+		Member older = this.cluster.join("older");
+		assertThatThrownBy(() -> this.cluster.await(nodes[0].hub.move(id, older.hub.localNode().name())));
+		assertThat(call(nodes[0], id, "add")).isEqualTo(4L);
+		assertThat(call(nodes[0], id, "why")).isNotEqualTo(ProcessStart.TAKEN_OVER + " with state");
 	}
 
 	@Test

@@ -25,7 +25,6 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
 import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.move.MoveRollback;
-import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.saving.OutageCopies;
 import io.processhub.engine.saving.SharedCopies;
@@ -87,15 +86,13 @@ public final class IdleProcesses {
 
 	private final SleepingProcesses sleeping;
 
-	private final ReplicatedStates replicated;
-
 	private final Duration interval;
 
 	private final boolean any;
 
 	public IdleProcesses(HubContext context, Registry registry, Nodes nodes, BusyIds busy, ProcessSupervisor supervisor,
 			Router router, StoredProcesses stored, OutageCopies copies, MoveRollback rollback, InstanceRemoval removal,
-			Clearance clearance, SleepingProcesses sleeping, ReplicatedStates replicated) {
+			Clearance clearance, SleepingProcesses sleeping) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
@@ -108,7 +105,6 @@ public final class IdleProcesses {
 		this.removal = removal;
 		this.clearance = clearance;
 		this.sleeping = sleeping;
-		this.replicated = replicated;
 		Duration shortest = context.types()
 			.values()
 			.stream()
@@ -200,7 +196,6 @@ public final class IdleProcesses {
 				stored.add(new SleepRequest(id, process.epoch(), Checkpoint.of(process.state()).wakeAt()));
 			}
 			else {
-				this.replicated.leave(id, null);
 				stateless.add(record);
 			}
 		});

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 import io.processhub.HubNode;
@@ -24,6 +25,7 @@ import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.saving.StoredProcesses;
 import io.processhub.engine.support.HubContext;
@@ -63,9 +65,11 @@ public final class MoveRollback {
 
 	private final StoredProcesses stored;
 
+	private final ReplicatedStates replicated;
+
 	public MoveRollback(HubContext context, Nodes nodes, DirectoryClient directory, Synchronizer synchronizer,
 			ProcessSupervisor supervisor, Replicas replicas, Router router, DirectoryReports reports,
-			StoredProcesses stored) {
+			StoredProcesses stored, ReplicatedStates replicated) {
 		this.context = context;
 		this.nodes = nodes;
 		this.directory = directory;
@@ -75,6 +79,7 @@ public final class MoveRollback {
 		this.router = router;
 		this.reports = reports;
 		this.stored = stored;
+		this.replicated = replicated;
 	}
 
 	/**
@@ -97,6 +102,28 @@ public final class MoveRollback {
 			this.stored.started(waiting.keySet());
 			taken.failures().keySet().forEach(this.router::reroute);
 			return taken.activations();
+		});
+	}
+
+	/**
+	 * Run processes. Those whose register the target of the move may have acquired get it
+	 * back first.
+	 * @return completes when all have started or failed
+	 */
+	private CompletionStage<?> run(List<Activation> activations,
+			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
+		List<Activation> returned = new ArrayList<>();
+		List<Activation> others = new ArrayList<>();
+		for (Activation activation : activations) {
+			boolean reassigned = !InstanceCheck.isContinued(this.supervisor.assignment(activation.spec().id()),
+					activation.token());
+			((reassigned && this.replicated.isReplicated(activation.spec().type())) ? returned : others)
+				.add(activation);
+		}
+		CompletionStage<Map<String, Throwable>> started = start.apply(others);
+		return this.replicated.acquireAndStart(returned, start).thenCompose((failures) -> {
+			failures.keySet().forEach(this.router::reroute);
+			return started;
 		});
 	}
 
@@ -230,7 +257,8 @@ public final class MoveRollback {
 			return take(here).thenCompose(this::resume)
 				.thenCompose((resumed) -> take(anew))
 				.thenCompose((taken) -> taken.isEmpty() ? CompletableFuture.completedStage(null)
-						: MoveRollback.this.supervisor.start(taken, true).thenApply((failures) -> null));
+						: run(taken, (ready) -> MoveRollback.this.supervisor.start(ready, true))
+							.thenApply((failures) -> null));
 		}
 
 		private CompletionStage<Void> resume(List<Activation> here) {
@@ -238,7 +266,7 @@ public final class MoveRollback {
 				return CompletableFuture.completedStage(null);
 			}
 			ProcessSupervisor supervisor = MoveRollback.this.supervisor;
-			return supervisor.resume(here).thenAccept((failures) -> here.forEach((activation) -> {
+			return run(here, supervisor::resume).thenAccept((failures) -> here.forEach((activation) -> {
 				String id = activation.spec().id();
 				// Its state may wait in the directory for an instance that never was
 				if (this.ours.contains(activation.token()) && supervisor.isUp(id, activation.epoch())) {

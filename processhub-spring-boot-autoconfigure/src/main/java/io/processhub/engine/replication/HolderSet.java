@@ -18,10 +18,14 @@ import io.processhub.wire.WireWriter;
  * @param term the term in which the set was published
  * @param type the name of the process type
  * @param holders the node ids, beginning with the node that maintains the set
- * @param incarnations the incarnations that have used the state. There is more than one
- * if the directory lost a process and the process was started again
+ * @param incarnations the last incarnations that have used the state, the latest at the
+ * end. There is more than one if a process was started again without having been stopped
  */
 record HolderSet(long term, String type, List<String> holders, List<Long> incarnations) {
+
+	long lastIncarnation() {
+		return this.incarnations.get(this.incarnations.size() - 1);
+	}
 
 	void writeTo(WireWriter writer) {
 		writer.writeLong(this.term).writeString(this.type);

@@ -5,9 +5,9 @@
 
 package io.processhub.engine.replication;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +20,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
+import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -32,6 +33,8 @@ import io.processhub.logging.RateLimitedLog;
 final class RegisterAcquirer {
 
 	private static final Log logger = LogFactory.getLog(RegisterAcquirer.class);
+
+	private static final int MAX_INCARNATIONS = 4;
 
 	private final HubContext context;
 
@@ -60,10 +63,10 @@ final class RegisterAcquirer {
 
 	/**
 	 * Obtain promises for a new term, and find the newest state.
-	 * @param incarnation the incarnation that is to use the state, or 0 if the state is
-	 * only to be copied to other holders
+	 * @param process the process that is to use the state, or {@code null} if the state
+	 * is only to be copied to other holders
 	 */
-	CompletionStage<Promises> prepare(String id, long incarnation) {
+	CompletionStage<Promises> prepare(String id, @Nullable ProcessRecord process) {
 		if (!this.nodes.cluster().quorum()) {
 			return CompletableFuture.failedStage(RegisterException.retry("this node has no quorum"));
 		}
@@ -76,7 +79,10 @@ final class RegisterAcquirer {
 				.filter(Objects::nonNull)
 				.max(Comparator.comparingLong(HolderSet::term))
 				.orElse(null);
-			return withoutRemoved(id, newest, incarnation)
+			if (process == null) {
+				return CompletableFuture.completedStage(promises(id, term, responses, responders, newest));
+			}
+			return unlessVoid(newest, process)
 				.thenApply((holders) -> promises(id, term, responses, responders, holders));
 		});
 	}
@@ -103,23 +109,24 @@ final class RegisterAcquirer {
 	}
 
 	/**
-	 * Remove the incarnations that were stopped from a holder set.
-	 * @return completes with {@code null} if none is left, so that the state is void
+	 * Decide whether a process may use the state of a holder set. A new incarnation
+	 * continues with the state of the previous one, unless that was stopped or had
+	 * another type.
+	 * @return completes with the set, or with {@code null} if its state is void
 	 */
-	private CompletionStage<@Nullable HolderSet> withoutRemoved(String id, @Nullable HolderSet holders,
-			long incarnation) {
-		if (holders == null || incarnation == 0 || holders.incarnations().equals(List.of(incarnation))) {
+	private CompletionStage<@Nullable HolderSet> unlessVoid(@Nullable HolderSet holders, ProcessRecord process) {
+		if (holders == null || holders.lastIncarnation() == process.incarnation()) {
 			return CompletableFuture.completedStage(holders);
 		}
-		Set<Long> candidates = new LinkedHashSet<>(holders.incarnations());
-		candidates.add(incarnation);
-		return this.removed.among(id, candidates).thenApply((stopped) -> {
-			if (stopped.contains(incarnation)) {
-				throw new RegisterException(RegisterException.Reason.SUPERSEDED, "it was stopped");
-			}
-			List<Long> live = holders.incarnations().stream().filter((each) -> !stopped.contains(each)).toList();
-			return live.isEmpty() ? null : new HolderSet(holders.term(), holders.type(), holders.holders(), live);
-		});
+		return this.removed.among(process.id(), List.of(holders.lastIncarnation(), process.incarnation()))
+			.thenApply((stopped) -> {
+				if (stopped.contains(process.incarnation())) {
+					throw new RegisterException(RegisterException.Reason.SUPERSEDED, "it was stopped");
+				}
+				boolean inherited = !stopped.contains(holders.lastIncarnation())
+						&& holders.type().equals(process.spec().type());
+				return (inherited || holders.incarnations().contains(process.incarnation())) ? holders : null;
+			});
 	}
 
 	private Promises promises(String id, long term, Map<String, RegisterChannels.Response> responses,
@@ -245,12 +252,14 @@ final class RegisterAcquirer {
 			String source) {
 
 		/**
-		 * Return the incarnations that use the state, with one more.
+		 * Return the last incarnations that have used the state, ending with the given
+		 * one.
 		 */
 		List<Long> incarnationsWith(long incarnation) {
-			Set<Long> all = new LinkedHashSet<>((this.holders != null) ? this.holders.incarnations() : List.of());
+			List<Long> all = new ArrayList<>((this.holders != null) ? this.holders.incarnations() : List.of());
+			all.remove(Long.valueOf(incarnation));
 			all.add(incarnation);
-			return List.copyOf(all);
+			return List.copyOf(all.subList(Math.max(0, all.size() - MAX_INCARNATIONS), all.size()));
 		}
 
 	}

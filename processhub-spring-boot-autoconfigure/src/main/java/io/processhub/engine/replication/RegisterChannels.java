@@ -15,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -61,6 +63,8 @@ final class RegisterChannels {
 	 */
 	private final Map<String, Deque<Pending>> queues = new HashMap<>();
 
+	private final Set<String> unresponsive = ConcurrentHashMap.newKeySet();
+
 	RegisterChannels(HubContext context, Nodes nodes, Requests requests, RegisterTable table, Roster roster) {
 		this.context = context;
 		this.nodes = nodes;
@@ -88,10 +92,20 @@ final class RegisterChannels {
 	}
 
 	/**
-	 * Send a command to all nodes in the view.
+	 * Send a command to all nodes in the view, but do not wait for those whose last
+	 * request has timed out.
 	 */
 	CompletableFuture<Map<String, Response>> broadcast(RegisterCommand command) {
-		return send(this.nodes.cluster().view().nodes().stream().map(HubNode::id).toList(), command);
+		List<String> awaited = new ArrayList<>();
+		for (HubNode node : this.nodes.cluster().view().nodes()) {
+			if (this.unresponsive.contains(node.id())) {
+				send(List.of(node.id()), command);
+			}
+			else {
+				awaited.add(node.id());
+			}
+		}
+		return send(awaited, command);
 	}
 
 	private void enqueue(String node, Pending pending) {
@@ -125,6 +139,7 @@ final class RegisterChannels {
 					this.context.background().execute(() -> fail(node, batch));
 					return;
 				}
+				this.unresponsive.remove(node);
 				requestNext(node);
 				for (int i = 0; i < batch.size(); i++) {
 					this.table.observeTerm(responses.get(i).reply().promised());
@@ -165,6 +180,8 @@ final class RegisterChannels {
 	 * more than one timeout.
 	 */
 	private void fail(String node, List<Pending> batch) {
+		this.unresponsive.add(node);
+		this.unresponsive.removeIf((each) -> this.nodes.cluster().member(each) == null);
 		List<Pending> failed = new ArrayList<>(batch);
 		synchronized (this.queues) {
 			failed.addAll(Objects.requireNonNull(this.queues.remove(node)));

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.processhub.directory.ProcessRecord;
-import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
@@ -35,10 +34,6 @@ final class RegisterCleaner {
 
 	private final RemovedIncarnations removed;
 
-	private final StateLeases leases;
-
-	private final BusyIds busy;
-
 	/**
 	 * The terms of the registers that were irregular in the previous run, by process id.
 	 * Waiting for a second run keeps the cleaner away from operations in flight.
@@ -46,15 +41,14 @@ final class RegisterCleaner {
 	private Map<String, Long> suspects = Map.of();
 
 	RegisterCleaner(HubContext context, Registry registry, Nodes nodes, RegisterTable table, RegisterChannels channels,
-			RemovedIncarnations removed, StateLeases leases, BusyIds busy) {
-		this.busy = busy;
+			RemovedIncarnations removed) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
 		this.table = table;
 		this.channels = channels;
 		this.removed = removed;
-		this.leases = leases;
+
 	}
 
 	/**
@@ -89,7 +83,7 @@ final class RegisterCleaner {
 		List<Map.Entry<String, RegisterTable.Register>> due = new ArrayList<>();
 		this.table.forEach((id, register) -> {
 			HolderSet set = register.holders();
-			if (set == null || set.incarnations().size() > 1 || !isRegistered(id, set)) {
+			if (set == null || !isRegistered(id, set)) {
 				found.put(id, register.promised());
 				if (Long.valueOf(register.promised()).equals(this.suspects.get(id))) {
 					due.add(Map.entry(id, register));
@@ -107,27 +101,22 @@ final class RegisterCleaner {
 
 	private void clean(String id, RegisterTable.Register register) {
 		HolderSet set = register.holders();
-		StateLease lease = this.leases.active(id);
 		StateCopy copy = register.copy();
 		if (set == null) {
 			this.table.delete(id, register);
 		}
-		else if (lease != null) {
-			if (!this.busy.contains(id)) {
-				lease.renew(true, () -> this.leases.active(id) == lease);
-			}
-		}
-		else if (!isRegistered(id, set) && (copy == null || copy.state() == null)
+		else if ((copy == null || copy.state() == null)
 				&& this.context.node().id().equals(RegisterMaintenance.responsibleNode(this.nodes.cluster(), set))) {
-			// The process was passivated, or its start failed. Deleting the local copy
-			// first makes any later write of this term fail
+			// The start of the process has failed. Deleting the local copy first makes
+			// any
+			// later write of this term fail
 			if (this.table.delete(id, register)) {
 				this.channels.broadcast(RegisterCommand.delete(id, set.term()));
 			}
 		}
 		else {
-			this.removed.among(id, set.incarnations()).thenAccept((stopped) -> {
-				if (stopped.containsAll(set.incarnations())) {
+			this.removed.among(id, List.of(set.lastIncarnation())).thenAccept((stopped) -> {
+				if (!stopped.isEmpty()) {
 					this.table.delete(id, register);
 				}
 			});

@@ -194,7 +194,7 @@ final class RegisterMaintenance {
 		StateLease lease = this.leases.active(id);
 		if (lease != null) {
 			return lease.isRenewing() ? CompletableFuture.completedStage(null)
-					: lease.renew(false, () -> this.leases.active(id) == lease);
+					: lease.renew(() -> this.leases.active(id) == lease);
 		}
 		boolean leaving = !this.nodes.cluster().takesHere();
 		return (leaving || hasElapsed(FAILOVER_GRACE)) ? copyToNewHolders(id) : CompletableFuture.completedStage(null);
@@ -205,7 +205,7 @@ final class RegisterMaintenance {
 	 * so an instance that runs elsewhere continues.
 	 */
 	private CompletionStage<Void> copyToNewHolders(String id) {
-		return this.acquirer.prepare(id, 0)
+		return this.acquirer.prepare(id, null)
 			.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((copy) -> {
 				HolderSet before = promises.holders();
 				if (before == null || copy == null) {

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -27,6 +27,7 @@ import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.saving.Fence;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
@@ -52,6 +53,8 @@ public final class ReplicatedStates {
 	private static final Duration HAND_OFF_CHECK_INTERVAL = Duration.ofMillis(50);
 
 	private static final int BATCH = 500;
+
+	private static final Duration BATCH_TIMEOUT = Duration.ofMillis(500);
 
 	private final HubContext context;
 
@@ -95,7 +98,7 @@ public final class ReplicatedStates {
 		this.leases = new StateLeases(context, registry, nodes, table, acquirer, fence);
 		this.maintenance = new RegisterMaintenance(context, nodes, table, this.roster, this.synchronizer, acquirer,
 				selector, this.leases, busy);
-		this.cleaner = new RegisterCleaner(context, registry, nodes, table, this.channels, removed, this.leases, busy);
+		this.cleaner = new RegisterCleaner(context, registry, nodes, table, this.channels, removed);
 		this.unreachable = new UnreachableStates(table, this.roster);
 	}
 
@@ -132,30 +135,59 @@ public final class ReplicatedStates {
 		this.busy.mark(ids(activations));
 		for (int from = 0; from < activations.size(); from += BATCH) {
 			List<Activation> batch = activations.subList(from, Math.min(from + BATCH, activations.size()));
-			CompletionStage<List<Activation>> acquired = previous.thenCompose((done) -> acquire(batch, failures));
-			starts.add(acquired.thenCompose((ready) -> start(batch, ready, start))
-				.thenAccept(failures::putAll)
-				.toCompletableFuture());
+			CompletionStage<List<Acquisition>> acquired = previous.thenCompose((done) -> awaitBriefly(acquire(batch)));
+			starts.add(acquired.thenCompose((all) -> startAcquired(all, start, failures)).toCompletableFuture());
 			previous = acquired;
 		}
 		return CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new)).thenApply((all) -> failures);
 	}
 
-	private CompletionStage<List<Activation>> acquire(List<Activation> batch, Map<String, Throwable> failures) {
-		List<CompletableFuture<@Nullable Activation>> results = new ArrayList<>(batch.size());
-		for (Activation activation : batch) {
-			CompletionStage<Activation> acquired = isRunning(activation)
-					? CompletableFuture.completedStage(activation.continuing()) : this.leases.acquire(activation);
-			results.add(acquired.<@Nullable Activation>handle((ready, failure) -> {
-				if (failure != null) {
-					failures.put(activation.spec().id(), FailureCode.unwrap(failure));
-				}
-				return ready;
-			}).toCompletableFuture());
+	private List<Acquisition> acquire(List<Activation> batch) {
+		return batch.stream()
+			.map((activation) -> new Acquisition(activation,
+					isRunning(activation) ? CompletableFuture.completedFuture(activation.continuing())
+							: this.leases.acquire(activation).toCompletableFuture()))
+			.toList();
+	}
+
+	/**
+	 * Wait for acquisitions, but not for so long that one which is being retried would
+	 * hold up the others.
+	 */
+	private CompletionStage<List<Acquisition>> awaitBriefly(List<Acquisition> acquisitions) {
+		CompletableFuture<Void> all = CompletableFuture
+			.allOf(acquisitions.stream().map(Acquisition::result).toArray(CompletableFuture[]::new));
+		return TimeLimit.bound(this.context, all, BATCH_TIMEOUT, () -> null)
+			.handleAsync((done, failure) -> acquisitions, this.context.background());
+	}
+
+	/**
+	 * Start the processes whose registers have been acquired, and the others later.
+	 */
+	private CompletionStage<?> startAcquired(List<Acquisition> acquisitions,
+			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start,
+			Map<String, Throwable> failures) {
+		List<Activation> ended = new ArrayList<>();
+		List<Activation> ready = new ArrayList<>();
+		List<Acquisition> pending = new ArrayList<>();
+		for (Acquisition acquisition : acquisitions) {
+			if (!acquisition.result().isDone()) {
+				pending.add(acquisition);
+				continue;
+			}
+			ended.add(acquisition.activation());
+			try {
+				ready.add(acquisition.result().join());
+			}
+			catch (CompletionException ex) {
+				failures.put(acquisition.activation().spec().id(), FailureCode.unwrap(ex));
+			}
 		}
-		return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-			.thenApplyAsync((all) -> results.stream().map(CompletableFuture::join).filter(Objects::nonNull).toList(),
-					this.context.background());
+		CompletionStage<Void> started = start(ended, ready, start).thenAccept(failures::putAll);
+		return pending.isEmpty() ? started
+				: started.thenCombine(
+						awaitBriefly(pending).thenCompose((later) -> startAcquired(later, start, failures)),
+						(first, second) -> null);
 	}
 
 	/**
@@ -226,9 +258,9 @@ public final class ReplicatedStates {
 	 * Record the state that a suspended instance leaves to its successor. For a
 	 * background process, that state is newer than its last checkpoint.
 	 * @param id the process id
-	 * @param state the state, or {@code null} if the next instance is to start empty
+	 * @param state the serialized state
 	 */
-	public void leave(String id, byte @Nullable [] state) {
+	public void leave(String id, byte[] state) {
 		this.leases.leave(id, state);
 	}
 
@@ -293,6 +325,9 @@ public final class ReplicatedStates {
 
 	public void close() {
 		this.maintenance.close();
+	}
+
+	private record Acquisition(Activation activation, CompletableFuture<Activation> result) {
 	}
 
 }

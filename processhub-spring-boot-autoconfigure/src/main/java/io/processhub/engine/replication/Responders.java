@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.processhub.HubNode;
 import io.processhub.engine.view.Nodes;
@@ -32,6 +33,7 @@ record Responders(Map<String, RosterReport> reports) {
 	 * <li>the informed responders are a quorum by themselves</li>
 	 * <li>one responder has been in contact with all others since it was synchronized, so
 	 * no quorum can have worked without it</li>
+	 * <li>all other nodes together are too few to have been a quorum</li>
 	 * <li>every node that could know more has replied or has lost its memory</li>
 	 * </ul>
 	 */
@@ -49,8 +51,24 @@ record Responders(Map<String, RosterReport> reports) {
 				informed.add(responder.getKey());
 			}
 		}
-		return (!informed.isEmpty() && nodes.isQuorum(informed))
-				|| (nodes.cluster().complete() && missing().isEmpty() && unresponsive().isEmpty());
+		if (nodes.cluster().complete() && missing().isEmpty() && unresponsive().isEmpty()) {
+			return true;
+		}
+		return !informed.isEmpty()
+				&& (nodes.isQuorum(informed) || !nodes.isQuorumOf(others(nodes, informed), informed.size()));
+	}
+
+	/**
+	 * Return all nodes but the informed responders. An uninformed responder stands for
+	 * the node that it may have replaced.
+	 */
+	private List<HubNode> others(Nodes nodes, Set<String> informed) {
+		return Stream
+			.concat(missing().stream(),
+					Stream.concat(ids().stream(), unresponsive().stream())
+						.filter((node) -> !informed.contains(node))
+						.map(nodes::node))
+			.toList();
 	}
 
 	/**

@@ -51,6 +51,8 @@ final class Roster {
 
 	private boolean uninterrupted;
 
+	private boolean accompanied;
+
 	private volatile RosterReport report = new RosterReport(false, false, Set.of(), List.of());
 
 	Roster(Nodes nodes) {
@@ -87,7 +89,7 @@ final class Roster {
 			return false;
 		}
 		for (HubNode node : this.present) {
-			if (cluster.member(node.id()) == null && !this.nodes.hasStopped(node.id())) {
+			if (this.informed && cluster.member(node.id()) == null && !this.nodes.hasStopped(node.id())) {
 				this.missing.put(node.id(), node);
 				this.uninterrupted = false;
 			}
@@ -95,7 +97,9 @@ final class Roster {
 		if (currentResets != this.resets || current.isEmpty()) {
 			this.missing.clear();
 		}
-		this.informed &= !current.isEmpty();
+		// A node that has only ever been alone knows nothing about the cluster it meets
+		this.informed &= !current.isEmpty() && (this.accompanied || current.size() == 1);
+		this.accompanied |= current.size() > 1;
 		this.uninterrupted &= this.informed;
 		this.resets = currentResets;
 		this.present = current;

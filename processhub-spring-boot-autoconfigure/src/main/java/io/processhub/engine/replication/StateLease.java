@@ -42,8 +42,6 @@ final class StateLease {
 
 	private boolean renewalNeeded;
 
-	private boolean soleIncarnation;
-
 	private byte @Nullable [] state;
 
 	private long sequence;
@@ -97,7 +95,7 @@ final class StateLease {
 	 */
 	CompletionStage<StateCopy> acquire(byte @Nullable [] fallback) {
 		long incarnation = this.process.incarnation();
-		return this.acquirer.prepare(id(), incarnation)
+		return this.acquirer.prepare(id(), this.process)
 			.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((newest) -> {
 				StateCopy found = (newest != null) ? newest : StateCopy.of(promises.term(), 0, 0, fallback);
 				StateCopy own = StateCopy.of(promises.term(), this.session, 0, found.state());
@@ -160,14 +158,16 @@ final class StateLease {
 
 	/**
 	 * Acquire the register again, to replace holders.
-	 * @param soleIncarnation whether the other incarnations that have used the state are
-	 * to be forgotten
+	 * @param alive tells whether the caller still waits for the result
 	 */
-	CompletionStage<Void> renew(boolean soleIncarnation, BooleanSupplier alive) {
+	CompletionStage<Void> renew(BooleanSupplier alive) {
 		synchronized (this) {
+			if (this.holders == null) {
+				// The first acquisition is in progress, and the state is not known yet
+				return CompletableFuture.completedStage(null);
+			}
 			this.renewalNeeded = true;
 			this.renewing = true;
-			this.soleIncarnation = soleIncarnation;
 		}
 		return confirm(alive);
 	}
@@ -227,18 +227,13 @@ final class StateLease {
 
 	private CompletionStage<HolderSet> reacquire(StateCopy copy) {
 		long incarnation = this.process.incarnation();
-		return this.acquirer.prepare(id(), incarnation).thenCompose((promises) -> {
+		return this.acquirer.prepare(id(), this.process).thenCompose((promises) -> {
 			StateCopy newest = promises.newest();
 			if (newest != null && newest.session() != this.session) {
 				throw new RegisterException(RegisterException.Reason.SUPERSEDED, "another instance has started");
 			}
-			return this.acquirer.install(promises, type(),
-					isSoleIncarnation() ? List.of(incarnation) : promises.incarnationsWith(incarnation), true, copy);
+			return this.acquirer.install(promises, type(), promises.incarnationsWith(incarnation), true, copy);
 		});
-	}
-
-	private synchronized boolean isSoleIncarnation() {
-		return this.soleIncarnation;
 	}
 
 	private void succeeded(List<Request> served, HolderSet holders, StateCopy copy) {

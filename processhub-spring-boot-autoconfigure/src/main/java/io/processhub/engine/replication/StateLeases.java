@@ -86,14 +86,17 @@ final class StateLeases {
 			return CompletableFuture.failedStage(unavailable(id, "it was stopped"));
 		}
 		Entry entry = new Entry(newLease(record, activation.token()), new CompletableFuture<>());
-		Entry before = this.entries.put(id, entry);
-		long previousSession = 0;
-		if (before != null) {
-			boolean repeated = before.activating && before.lease.token() == activation.token()
-					&& !before.acquired.isCompletedExceptionally();
-			if (repeated && this.entries.replace(id, entry, before)) {
+		Entry before;
+		synchronized (this.entries) {
+			before = this.entries.get(id);
+			if (before != null && before.activating && before.lease.token() == activation.token()
+					&& !before.acquired.isCompletedExceptionally()) {
 				return before.acquired;
 			}
+			before = this.entries.put(id, entry);
+		}
+		long previousSession = 0;
+		if (before != null) {
 			before.lease.close(false);
 			previousSession = (before.started && before.lease.token() == activation.token()) ? before.lease.session()
 					: 0;
@@ -264,7 +267,7 @@ final class StateLeases {
 	 * Store the last state of a suspended instance in the local copy, where the next
 	 * activation finds it.
 	 */
-	void leave(String id, byte @Nullable [] state) {
+	void leave(String id, byte[] state) {
 		Entry entry = this.entries.get(id);
 		Assignment assignment = this.fence.supervisor().assignment(id);
 		if (entry != null && assignment != null && assignment.token() == entry.lease.token() && !entry.isAcquiring()) {

@@ -597,6 +597,16 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return whether a side of some nodes, present or not, would have a quorum.
+	 * @param side the nodes
+	 * @param lost the number of nodes that the side would have lost
+	 * @return whether it would
+	 */
+	public synchronized boolean isQuorumOf(List<HubNode> side, int lost) {
+		return !side.isEmpty() && this.quorum.isThere(new HubView(0, side.get(0), side, side), lost);
+	}
+
+	/**
 	 * Return how often the quorum has been reset in the cluster.
 	 * @return the number of resets
 	 */

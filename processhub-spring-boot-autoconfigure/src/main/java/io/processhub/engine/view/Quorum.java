@@ -90,6 +90,13 @@ final class Quorum {
 	}
 
 	/**
+	 * Return whether a side could work that has lost a number of nodes.
+	 */
+	boolean isThere(HubView side, int lost) {
+		return this.strategy.hasQuorum(side, new ClusterHistory(this.largest, lost));
+	}
+
+	/**
 	 * Return how many nodes this side must have to work. One that is silent, and so lost
 	 * for the quorum, is in the view still: together they are as many.
 	 */
