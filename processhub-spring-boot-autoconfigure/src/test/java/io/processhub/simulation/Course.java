@@ -29,6 +29,8 @@ record Course(long seed, int nodes, int processes, List<Action> actions) {
 
 	private static final int WORK = 500;
 
+	private static final int FEW_PROCESSES = 24;
+
 	private static final List<Kind> STANDARD_FAULTS = List.copyOf(EnumSet.range(Kind.JOIN, Kind.FAILING_HANDLERS));
 
 	private static final List<Kind> PARTITIONS = List.of(Kind.SPLIT, Kind.SPLIT, Kind.PAUSE, Kind.PARTIAL_SPLIT,
@@ -62,17 +64,34 @@ record Course(long seed, int nodes, int processes, List<Action> actions) {
 	 */
 	static Course partitions(long seed, int nodes) {
 		Random random = new Random(seed * 0x9E3779B97F4A7C15L + 2);
-		List<Action> actions = new ArrayList<>();
-		for (int i = 0; i < 2 * WORK; i++) {
-			actions.add(Action.request(random.nextInt(MILLIS), random));
-		}
+		List<Action> actions = requests(random);
 		for (List<Kind> kinds : List.of(PARTITIONS, NODE_LOSSES, MINOR_FAULTS)) {
 			for (int i = 2 + random.nextInt(3); i > 0; i--) {
 				actions.add(Action.fault(random.nextInt(MILLIS - 10_000), kinds, random));
 			}
 		}
 		actions.sort(Comparator.comparingInt(Action::millis));
-		return new Course(seed, nodes, 24, actions);
+		return new Course(seed, nodes, FEW_PROCESSES, actions);
+	}
+
+	/**
+	 * Return a course in which a few processes get many calls during the faults of the
+	 * standard course, which include joins and leaves.
+	 */
+	static Course churn(long seed) {
+		List<Action> actions = requests(new Random(seed * 0x9E3779B97F4A7C15L + 3));
+		Course standard = standard(seed);
+		standard.actions().stream().filter((action) -> action.kind().isFault()).forEach(actions::add);
+		actions.sort(Comparator.comparingInt(Action::millis));
+		return standard.with(actions).withProcesses(FEW_PROCESSES);
+	}
+
+	private static List<Action> requests(Random random) {
+		List<Action> actions = new ArrayList<>();
+		for (int i = 0; i < 2 * WORK; i++) {
+			actions.add(Action.request(random.nextInt(MILLIS), random));
+		}
+		return actions;
 	}
 
 	Course with(List<Action> fewer) {

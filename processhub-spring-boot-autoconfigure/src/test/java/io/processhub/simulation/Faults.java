@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.processhub.annotation.Durability;
 import io.processhub.simulation.Action.Kind;
 import io.processhub.simulation.SimulatedCluster.Direction;
 
@@ -81,7 +82,21 @@ final class Faults {
 	 * Sample the condition of the cluster. To be called several times per second.
 	 */
 	void observe() {
-		this.unrepaired &= this.cluster.calmMillis() < REPAIR_MILLIS;
+		this.unrepaired &= this.cluster.calmMillis() < REPAIR_MILLIS || this.cluster.quorum().mayMissState();
+	}
+
+	/**
+	 * Return whether a node may lose its memory now, and record the loss if so. D9 covers
+	 * one loss at a time. A node that leaves counts too, because it can hand nothing over
+	 * without a quorum.
+	 */
+	private boolean loseMemory() {
+		SimulationPlan plan = this.cluster.plan();
+		if (this.unrepaired && plan.hasQuorum() && plan.durability() == Durability.CLUSTER) {
+			return false;
+		}
+		this.unrepaired = true;
+		return true;
 	}
 
 	void inject(Action action) {
@@ -102,7 +117,7 @@ final class Faults {
 			}
 			case LEAVE -> {
 				SimulatedMember member = up.isEmpty() ? null : pick(up, action);
-				if (mayGo && member != null && this.cluster.mayLose(member)) {
+				if (mayGo && member != null && this.cluster.mayLose(member) && loseMemory()) {
 					this.cluster.note("leave of " + member.name());
 					this.cluster.leave(member);
 				}
@@ -155,7 +170,7 @@ final class Faults {
 	}
 
 	private void crash(SimulatedMember member, Action action) {
-		if (!member.isAlive() || !this.cluster.mayLose(member)) {
+		if (!member.isAlive() || !this.cluster.mayLose(member) || !loseMemory()) {
 			return;
 		}
 		this.cluster.note("crash of " + member.name());
@@ -180,15 +195,13 @@ final class Faults {
 	}
 
 	/**
-	 * Let one of a fixed set of nodes lose its memory, whichever other faults last. D9
-	 * requires that the previous loss has been repaired, unless the database has the
-	 * state. One node in a run may be lost permanently.
+	 * Let one of a fixed set of nodes lose its memory, whichever other faults last. One
+	 * node in a run may be lost permanently.
 	 */
 	private void loseFixedNode(SimulatedMember member, Action action) {
-		if (this.unrepaired && !this.cluster.plan().isStored()) {
+		if (!loseMemory()) {
 			return;
 		}
-		this.unrepaired = true;
 		if (action.kind() == Kind.LEAVE) {
 			this.cluster.note("leave of " + member.name());
 			this.cluster.leave(member);

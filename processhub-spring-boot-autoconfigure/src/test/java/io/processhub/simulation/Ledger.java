@@ -187,7 +187,7 @@ final class Ledger {
 		}
 		if (!this.plan.isReplicated() && !this.plan.isStored() && !this.cluster.isMerging()) {
 			this.running.values().forEach((instances) -> instances.values().forEach((entry) -> {
-				if (!entry.closed && isAlone(entry, instances.values())) {
+				if (!entry.closed && !entry.reverting && isAlone(entry, instances.values())) {
 					this.continuity.observe(entry);
 				}
 			}));
@@ -387,6 +387,11 @@ final class Ledger {
 
 		private boolean closed;
 
+		/**
+		 * Whether the next instance may begin with the last saved state.
+		 */
+		private boolean reverting;
+
 		private Entry(SimulatedMember member, ProcessContext context, long count, Set<Long> messages) {
 			this.member = member;
 			this.id = context.id();
@@ -512,6 +517,7 @@ final class Ledger {
 		 * Let the next instance begin with an earlier state.
 		 */
 		void excuse() {
+			this.reverting = true;
 			Ledger.this.continuity.stateLost(this);
 		}
 

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.processhub.annotation.Durability;
 import io.processhub.simulation.Coverage.Check;
+import io.processhub.strategy.partition.MajorityQuorum;
+import io.processhub.strategy.partition.StaticQuorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,7 +55,52 @@ class QuorumSimulationTests {
 	@ParameterizedTest(name = "{0}")
 	@MethodSource
 	void acknowledgedChangesSurvive(QuorumPlan plan) {
-		Coverage coverage = SimulationCheck.assertInvariants(plan.toString(), plan, seeds());
+		assertStrictly(plan.toString(), plan, seeds());
+	}
+
+	@Test
+	void acknowledgedChangesSurviveWhileNodesComeAndGo() {
+		assertStrictly("CLUSTER, a changing number of nodes",
+				new QuorumPlan(Durability.CLUSTER, 3, new MajorityQuorum(3, true)) {
+
+					@Override
+					Course course(long seed) {
+						return Course.churn(seed);
+					}
+
+					@Override
+					boolean hasFixedNodes() {
+						return false;
+					}
+
+					@Override
+					boolean isConnected() {
+						return true;
+					}
+
+				}, seeds());
+	}
+
+	@Test
+	void remindersAndDurableMessagesSurvive() {
+		assertStrictly("STORE with reminders and durable messages",
+				new QuorumPlan(Durability.STORE, 3, new StaticQuorum(2, true)) {
+
+					@Override
+					boolean hasRooms() {
+						return true;
+					}
+
+					@Override
+					boolean hasAccounts() {
+						return true;
+					}
+
+				}, seeds() / 2);
+	}
+
+	private static void assertStrictly(String name, SimulationPlan plan, int seeds) {
+		Coverage coverage = SimulationCheck.assertInvariants(name, plan, seeds);
 		assertThat(List.of(Check.DURABLE, Check.RESTORED, Check.APPLIED_ONCE, Check.FRESH))
 			.allSatisfy((check) -> assertThat(coverage.percent(check)).as("%s in %s", check, coverage)
 				.isGreaterThanOrEqualTo(MIN_PERCENT));
