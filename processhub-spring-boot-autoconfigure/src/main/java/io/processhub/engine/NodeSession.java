@@ -314,13 +314,13 @@ final class NodeSession {
 	}
 
 	/**
-	 * Do not wait for a store that does not answer: whatever rests on what it lacks was
-	 * not answered either.
+	 * Do not wait for a store that does not respond, or for a replication that keeps
+	 * failing. No caller has received a reply that depends on the unsaved state.
 	 */
 	private void giveUpSaving(CompletableFuture<Void> stopped) {
 		this.hub.context.later(STORE_PATIENCE, () -> {
 			if (!stopped.isDone()) {
-				if (!this.hub.stored.isAnswering()) {
+				if (!this.hub.stored.isAnswering() || this.hub.replicated.isFailing()) {
 					this.hub.supervisor.abandonUnsaved();
 				}
 				giveUpSaving(stopped);

@@ -502,13 +502,13 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Return who waits for the process to stop, if only its last state keeps it: that is
-	 * being stored.
+	 * Return the batch that waits for the process to stop, if the process only waits for
+	 * its last state to be saved.
 	 */
 	@Nullable StopBatch unsavedFor() {
 		Turn current = this.turn;
 		boolean working = current != null && current.thread() != null;
-		return (!working && type().form() != null) ? stopping() : null;
+		return (!working && type().isSavedFirst()) ? stopping() : null;
 	}
 
 	/**

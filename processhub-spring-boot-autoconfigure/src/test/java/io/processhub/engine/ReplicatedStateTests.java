@@ -204,6 +204,19 @@ class ReplicatedStateTests {
 	}
 
 	@Test
+	void leavingNodeDoesNotWaitForAWriteThatKeepsFailing() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 1);
+		this.cluster.lost.add(MessageKind.REGISTER_COMMANDS);
+		CompletableFuture<Object> reply = nodes[0].hub.call(id, "add", Object.class, Duration.ofMinutes(5));
+		this.cluster.advance(MOMENT);
+		CompletableFuture<Void> stopped = nodes[0].engine.stop(Duration.ofSeconds(5)).toCompletableFuture();
+		this.cluster.advance(Duration.ofSeconds(40));
+		assertThat(stopped).as("the stop, before the shutdown timeout of the process").isCompleted();
+		assertThat(reply).isCompletedExceptionally();
+	}
+
+	@Test
 	void stateOfAFailedProcessSurvivesTheLossOfOneHolderAfterTheOther() {
 		Member[] nodes = join(5);
 		String id = startWithCount(nodes[0], 3);

@@ -120,6 +120,14 @@ public final class ReplicatedStates {
 	}
 
 	/**
+	 * Return whether a process on this node waits for a write that has failed repeatedly.
+	 * @return whether the replication of a state is being retried
+	 */
+	public boolean isFailing() {
+		return this.leases.isFailing();
+	}
+
+	/**
 	 * Acquire the registers of processes batch by batch, and start the processes with
 	 * their newest state.
 	 * @param activations processes of replicated types that are to run here

@@ -172,6 +172,10 @@ final class StateLease {
 		return confirm(alive);
 	}
 
+	synchronized boolean isFailing() {
+		return this.failures > 1 && !this.requests.isEmpty();
+	}
+
 	synchronized boolean isRenewing() {
 		return this.renewing;
 	}

@@ -251,6 +251,10 @@ final class StateLeases {
 		this.fence.stop(id, epoch, reason);
 	}
 
+	boolean isFailing() {
+		return this.entries.values().stream().anyMatch((entry) -> entry.lease.isFailing());
+	}
+
 	boolean contains(String id) {
 		return this.entries.containsKey(id);
 	}
