@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessRole;
+import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
 import io.processhub.process.ProcessContext;
@@ -246,9 +247,16 @@ final class Ledger {
 		this.running.values().removeIf(Map::isEmpty);
 	}
 
+	/**
+	 * Check that a node has stopped its instances before it left. It abandons a process
+	 * whose last state cannot be replicated during a partition.
+	 */
 	void left(SimulatedMember member) {
+		boolean mayAbandon = this.plan.hasQuorum() && this.plan.durability() == Durability.CLUSTER
+				&& this.cluster.wasDividedWithin(AFTERMATH_MILLIS);
+		this.continuity.stateLost((entry) -> mayAbandon && entry.member == member && !entry.closed);
 		this.running.forEach((id, instances) -> {
-			if (instances.remove(member) != null) {
+			if (instances.remove(member) != null && !mayAbandon) {
 				violated("I3", id + " was left running on " + member.name());
 			}
 		});

@@ -27,6 +27,11 @@ final class QuorumOutlook {
 
 	private final Set<SimulatedMember> caughtUp = new HashSet<>();
 
+	/**
+	 * The names of the nodes that have crashed and have not been restarted.
+	 */
+	private final Set<String> absent = new HashSet<>();
+
 	private int largest;
 
 	private int crashes;
@@ -37,11 +42,13 @@ final class QuorumOutlook {
 		this.cluster = cluster;
 	}
 
-	void joined() {
+	void joined(SimulatedMember member) {
+		this.absent.remove(member.name());
 		this.largest = Math.max(this.largest, this.cluster.members().size());
 	}
 
-	void crashed() {
+	void crashed(SimulatedMember member) {
+		this.absent.add(member.name());
 		this.crashes++;
 	}
 
@@ -80,7 +87,8 @@ final class QuorumOutlook {
 	 */
 	boolean mayMissState() {
 		List<SimulatedMember> up = this.cluster.upMembers();
-		return this.cluster.plan().durability() == Durability.CLUSTER && up.size() < this.largest
+		return this.cluster.plan().durability() == Durability.CLUSTER
+				&& (up.size() < this.largest || !this.absent.isEmpty())
 				&& isTooFew((int) up.stream().filter(this.caughtUp::contains).count());
 	}
 
@@ -103,6 +111,7 @@ final class QuorumOutlook {
 			this.caughtUp.addAll(up);
 			this.largest = this.cluster.members().size();
 			this.crashes = 0;
+			this.absent.clear();
 			up.get(0).hub().resetQuorum();
 		}
 	}

@@ -336,7 +336,7 @@ final class SimulatedCluster {
 		}
 		this.members.put(member.index(), member);
 		this.byUuid.put(member.local(), member);
-		this.quorum.joined();
+		this.quorum.joined(member);
 		this.lastFault = this.world.millis();
 		side.add(member);
 		member.start();
@@ -357,7 +357,7 @@ final class SimulatedCluster {
 	 */
 	void crash(SimulatedMember member) {
 		this.unnoticedCrashes++;
-		this.quorum.crashed();
+		this.quorum.crashed(member);
 		gone(member);
 		this.ledger.died(member);
 		this.world.at(this.random.between(10_000, 400_000), () -> {

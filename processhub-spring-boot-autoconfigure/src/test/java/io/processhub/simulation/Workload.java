@@ -38,6 +38,7 @@ import io.processhub.StopFuture;
 import io.processhub.StopOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.Slots;
+import io.processhub.engine.EngineDefaults;
 import io.processhub.simulation.Coverage.Check;
 
 /**
@@ -478,8 +479,8 @@ final class Workload {
 			return this.cluster.dividedSince(since) && mayBeUnknown(caller, id);
 		}
 		if (failure instanceof HubPartitionedException) {
-			return plan.hasQuorum() && (this.cluster.troubledSince(since) || this.cluster.dividedSince(since)
-					|| this.cluster.quorum().wasShortSince(since));
+			return plan.hasQuorum() && (mayHaveMissedAnnouncements(caller, since) || this.cluster.troubledSince(since)
+					|| this.cluster.dividedSince(since) || this.cluster.quorum().wasShortSince(since));
 		}
 		if ((failure instanceof ProcessUnavailableException || failure instanceof CallTimeoutException)
 				&& plan.durability() == Durability.CLUSTER && this.cluster.quorum().wasShortSince(since)) {
@@ -494,6 +495,16 @@ final class Workload {
 		return failure instanceof CallTimeoutException
 				&& (since < this.timeoutsExcusedUntil || this.cluster.troubledSince(since)
 						|| this.cluster.dividedSince(since) || (plan.isGuided() && mayHaveWaited(caller, id, since)));
+	}
+
+	/**
+	 * Return whether a caller may not count all nodes because of message loss. A node
+	 * that has joined meanwhile may have to wait for the next round of announcements.
+	 */
+	private boolean mayHaveMissedAnnouncements(SimulatedMember caller, long since) {
+		long round = EngineDefaults.settings("sim").discoveryInterval().toMillis();
+		return since < this.timeoutsExcusedUntil
+				|| (since < this.timeoutsExcusedUntil + round && !caller.isUpSince(since - 2 * round));
 	}
 
 	/**
