@@ -67,11 +67,12 @@ class HotSwapIntegrationTests {
 		this.load = load;
 		load.awaitMore(2000);
 		Node third = this.hubs.startNode();
-		Awaitility.await().atMost(TestHubs.PATIENCE).until(() -> !third.hub().localProcesses().isEmpty());
+		Awaitility.await()
+			.atMost(TestHubs.PATIENCE)
+			.untilAsserted(() -> assertThat(IDS).as("processes that have moved from the node that sends, or past it")
+				.anyMatch((id) -> before.get(id).equals(first.hub().localNode()) && isOn(third, id))
+				.anyMatch((id) -> before.get(id).equals(second.hub().localNode()) && isOn(third, id)));
 		load.awaitMore(2000);
-		assertThat(IDS).as("processes that have moved from the node that sends, or past it")
-			.anyMatch((id) -> before.get(id).equals(first.hub().localNode()) && isOn(third, id))
-			.anyMatch((id) -> before.get(id).equals(second.hub().localNode()) && isOn(third, id));
 		assertThat(load.disorders()).as("processes whose messages came in another order").isEmpty();
 		second.stop();
 		load.awaitMore(2000);
