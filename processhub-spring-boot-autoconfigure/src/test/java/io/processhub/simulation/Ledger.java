@@ -217,6 +217,14 @@ final class Ledger {
 	}
 
 	/**
+	 * Record that a user starts a process that does not exist. A side that had not heard
+	 * of its stop may have run it for a while, and that state does not count.
+	 */
+	void creating(String id) {
+		this.continuity.forget(id);
+	}
+
+	/**
 	 * Do not check the state of a process until the cluster has been whole for a while.
 	 */
 	void exempt(String id) {

@@ -48,6 +48,10 @@ final class StateContinuity {
 		Map<String, Expected> states = on(instance.member().side());
 		Expected before = states.get(instance.id());
 		if (instance.isLeftOver() || (before != null && instance.epoch() < before.holder.epoch())) {
+			if (before != null && before.holder.member() == instance.member()) {
+				// The holder has restarted before its node learned the epoch of a merge
+				states.remove(instance.id());
+			}
 			return false;
 		}
 		states.remove(instance.id());

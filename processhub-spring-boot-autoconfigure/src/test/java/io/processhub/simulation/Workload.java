@@ -242,6 +242,9 @@ final class Workload {
 		for (String id : ids) {
 			if (touch(id, member) && this.unclear.add(id)) {
 				specs.add(ProcessSpec.of(id, SimulationPlan.TYPE));
+				if (!this.acknowledged.contains(id)) {
+					this.cluster.ledger().creating(id);
+				}
 			}
 		}
 		if (specs.isEmpty()) {
@@ -499,12 +502,13 @@ final class Workload {
 
 	/**
 	 * Return whether a caller may not count all nodes because of message loss. A node
-	 * that has joined meanwhile may have to wait for the next round of announcements.
+	 * that has joined or merged meanwhile may have to wait for the next round of
+	 * announcements.
 	 */
 	private boolean mayHaveMissedAnnouncements(SimulatedMember caller, long since) {
 		long round = EngineDefaults.settings("sim").discoveryInterval().toMillis();
-		return since < this.timeoutsExcusedUntil
-				|| (since < this.timeoutsExcusedUntil + round && !caller.isUpSince(since - 2 * round));
+		return since < this.timeoutsExcusedUntil || (since < this.timeoutsExcusedUntil + round
+				&& (!caller.isUpSince(since - 2 * round) || caller.wasSeparatedSince(since - 2 * round)));
 	}
 
 	/**
