@@ -16,7 +16,7 @@ class ManySeedsTests extends SimulationTests {
 
 	@Override
 	int seeds() {
-		return 100;
+		return 150;
 	}
 
 }

@@ -91,7 +91,7 @@ class SimulationTests {
 	 * Return how many seeds run with the usual plan. The others take a part of it.
 	 */
 	int seeds() {
-		return 15;
+		return 20;
 	}
 
 	@Test
