@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.processhub.annotation.Durability;
+import io.processhub.cluster.Lane;
 
 /**
  * Decides whether the nodes that are left may be too few to work, even if they all reach
@@ -60,8 +61,23 @@ final class QuorumOutlook {
 			this.lastShortage = this.cluster.world().millis();
 		}
 		else if (this.cluster.calmMillis() >= CATCH_UP_MILLIS) {
-			this.caughtUp.addAll(this.cluster.members());
+			this.cluster.members()
+				.stream()
+				.filter((member) -> !waitsForLostMessage(member))
+				.forEach(this.caughtUp::add);
 		}
+	}
+
+	/**
+	 * Return whether the messages between a member and another one are held up. A direct
+	 * connection preserves their order, so it waits for a message that was lost on the
+	 * fallback route even after the network has recovered.
+	 */
+	private boolean waitsForLostMessage(SimulatedMember member) {
+		return this.cluster.plan().isConnected() && this.cluster.members()
+			.stream()
+			.anyMatch((other) -> !member.links().isIdle(other.local(), Lane.CONTROL)
+					|| !other.links().isIdle(member.local(), Lane.CONTROL));
 	}
 
 	/**
