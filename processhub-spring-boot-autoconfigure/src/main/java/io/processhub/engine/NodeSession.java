@@ -131,7 +131,8 @@ final class NodeSession {
 			.thenCompose((loaded) -> this.startup.require("its stored processes to be restored from the database",
 					surely(() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()))))
 			.thenCompose((loaded) -> safe(from + SAFETY_PATIENCE.toNanos()))
-			.thenCompose((safe) -> {
+			.thenCompose((safe) -> this.hub.replicated.catchUp(from + SAFETY_PATIENCE.toNanos()))
+			.thenCompose((caughtUp) -> {
 				this.hub.supervisor.watch();
 				this.hub.reconciler.start();
 				return taking ? this.hub.nodes.become(Status.UP) : CompletableFuture.completedStage(true);

@@ -165,7 +165,7 @@ final class NextStart {
 		SAVED,
 
 		/**
-		 * It was taken from the store or the register.
+		 * The state was taken from the store or the register.
 		 */
 		TAKEN,
 

@@ -194,6 +194,18 @@ class ReplicatedStateTests {
 	}
 
 	@Test
+	void startOfANodeWaitsUntilItKnowsTheHolders() {
+		join(3);
+		this.cluster.lost.add(MessageKind.REGISTER_SYNC);
+		CompletableFuture<Void> started = this.cluster.begin("m4").engine.start().toCompletableFuture();
+		this.cluster.advance(MOMENT);
+		assertThat(started).isNotDone();
+		this.cluster.lost.clear();
+		this.cluster.advance(MOMENT);
+		assertThat(started).isCompleted();
+	}
+
+	@Test
 	void leavingBackupHandsOffItsCopyFirst() {
 		Member[] nodes = join(5);
 		String id = startWithCount(nodes[0], 3);

@@ -32,7 +32,7 @@ import io.processhub.supervisor.ProcessType;
  * @param registry the records of their further replicas
  * @param nodes the nodes that they run on
  * @param replicas the roles of their instances
- * @param unreachable tells which processes wait for their state
+ * @param unreachable finds the processes that wait for their state
  * @param defaultShutdownTimeout how long a process may take to stop if neither it nor its
  * type sets a limit
  * @since 0.1.0

@@ -46,7 +46,7 @@ final class RegisterTable {
 	 * works alone before it finds the cluster, the state of the cluster therefore wins
 	 * over its own. The clock has no other influence.
 	 * @param startMillis the time at which this node started
-	 * @param replicatedTypes tells whether the table may keep processes of a type
+	 * @param replicatedTypes returns whether the table may keep processes of a type
 	 */
 	RegisterTable(long startMillis, Predicate<String> replicatedTypes) {
 		long second = Math.max(0, Math.min(startMillis / 1000, MAX_EPOCH_SECOND));
@@ -193,7 +193,7 @@ final class RegisterTable {
 	}
 
 	/**
-	 * What one node knows about the replicated state of one process.
+	 * The knowledge of one node about the replicated state of one process.
 	 *
 	 * @param promised the highest term that the node has promised
 	 * @param holders the newest holder set, or {@code null} if none is known

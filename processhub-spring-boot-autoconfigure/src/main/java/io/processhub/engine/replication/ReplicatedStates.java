@@ -50,7 +50,7 @@ public final class ReplicatedStates {
 	 */
 	public static final Duration CLEAN_INTERVAL = Duration.ofSeconds(15);
 
-	private static final Duration HAND_OFF_CHECK_INTERVAL = Duration.ofMillis(50);
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
 	private static final int BATCH = 500;
 
@@ -307,7 +307,7 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Release what is no longer needed, and replace holders that events have missed.
+	 * Release unused leases and registers, and replace holders that events have missed.
 	 */
 	public void clean() {
 		Cluster cluster = this.nodes.cluster();
@@ -319,8 +319,24 @@ public final class ReplicatedStates {
 	}
 
 	/**
+	 * Wait until this node, which is starting, knows the holder sets of the cluster.
+	 * Until then the cluster may not survive the loss of another node. Without a quorum
+	 * there is nothing to wait for.
+	 * @param deadline the monotonic time at which to stop waiting
+	 * @return completes then, or at the deadline
+	 */
+	public CompletionStage<Void> catchUp(long deadline) {
+		Cluster cluster = this.nodes.cluster();
+		boolean possible = cluster.replication().isUsed() && cluster.quorum() && !this.roster.isBlocked();
+		if (!possible || this.roster.report().informed() || this.context.now() - deadline > 0) {
+			return CompletableFuture.completedStage(null);
+		}
+		return this.context.after(CHECK_INTERVAL, () -> catchUp(deadline));
+	}
+
+	/**
 	 * Wait until other nodes hold the copies of this node, which is leaving.
-	 * @param deadline the reading of the clock at which to give up
+	 * @param deadline the monotonic time at which to stop waiting
 	 * @return completes then, or at the deadline
 	 */
 	public CompletionStage<Void> handOff(long deadline) {
@@ -328,7 +344,7 @@ public final class ReplicatedStates {
 			return CompletableFuture.completedStage(null);
 		}
 		this.maintenance.wake();
-		return this.context.after(HAND_OFF_CHECK_INTERVAL, () -> handOff(deadline));
+		return this.context.after(CHECK_INTERVAL, () -> handOff(deadline));
 	}
 
 	public void close() {

@@ -15,7 +15,7 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * What a node reports about the completeness of its registers.
+ * The report of a node on the completeness of its registers.
  *
  * @param informed whether the node has copied the holder sets of the cluster since it
  * started

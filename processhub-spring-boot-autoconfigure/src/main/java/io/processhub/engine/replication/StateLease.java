@@ -112,7 +112,7 @@ final class StateLease {
 
 	/**
 	 * Write a state.
-	 * @param alive tells whether the instance still waits for the result
+	 * @param alive returns whether the instance still waits for the result
 	 * @return completes when all holders have the state; never if the lease is superseded
 	 */
 	CompletionStage<Void> write(byte @Nullable [] state, BooleanSupplier alive) {
@@ -131,7 +131,7 @@ final class StateLease {
 
 	/**
 	 * Check that no other activation has started.
-	 * @param alive tells whether the caller still waits for the result
+	 * @param alive returns whether the caller still waits for the result
 	 * @return completes when all holders have confirmed it; never if the lease is
 	 * superseded
 	 */
@@ -158,7 +158,7 @@ final class StateLease {
 
 	/**
 	 * Acquire the register again, to replace holders.
-	 * @param alive tells whether the caller still waits for the result
+	 * @param alive returns whether the caller still waits for the result
 	 */
 	CompletionStage<Void> renew(BooleanSupplier alive) {
 		synchronized (this) {

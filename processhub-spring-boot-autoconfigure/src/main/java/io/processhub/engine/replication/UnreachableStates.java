@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.HubNode;
 
 /**
- * Tells which processes wait because their newest state may be on missing nodes. Every
- * node can tell, because every node knows the holder sets.
+ * Finds the processes that wait because their newest state may be on missing nodes. Every
+ * node can do so, because every node knows the holder sets.
  *
  * @since 0.1.0
  */
