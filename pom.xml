@@ -203,7 +203,8 @@
 							<exclude>**/*E2eTests.java</exclude>
 						</excludes>
 						<systemPropertyVariables>
-							<test.fork>${surefire.forkNumber}</test.fork>
+							<!-- Without a prefix, Maven resolves the placeholder to an empty value. -->
+							<test.fork>0${surefire.forkNumber}</test.fork>
 							<hazelcast.logging.type>slf4j</hazelcast.logging.type>
 							<hazelcast.phone.home.enabled>false</hazelcast.phone.home.enabled>
 						</systemPropertyVariables>
@@ -219,7 +220,8 @@
 						</includes>
 						<forkCount>${e2e.forks}</forkCount>
 						<systemPropertyVariables>
-							<test.fork>${surefire.forkNumber}</test.fork>
+							<!-- Without a prefix, Maven resolves the placeholder to an empty value. -->
+							<test.fork>0${surefire.forkNumber}</test.fork>
 						</systemPropertyVariables>
 						<!-- The packaged jar keeps its classes where only its own launcher finds them. -->
 						<classesDirectory>${project.build.outputDirectory}</classesDirectory>

@@ -59,9 +59,9 @@ final class Browser implements AutoCloseable {
 		LoggingPreferences logs = new LoggingPreferences();
 		logs.enable(LogType.BROWSER, Level.ALL);
 		options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
-		return new Browser(new ChromeDriver(
-				new ChromeDriverService.Builder().usingDriverExecutable(driver.get()).usingAnyFreePort().build(),
-				options));
+		return new Browser(new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(driver.get())
+			.usingPort(FreePorts.next())
+			.build(), options));
 	}
 
 	private static Optional<File> lookUp(String... names) {
