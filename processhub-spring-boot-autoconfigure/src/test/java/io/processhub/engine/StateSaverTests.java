@@ -7,6 +7,7 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -110,6 +111,20 @@ class StateSaverTests {
 		this.cluster.advance(SAVED);
 		kill(this.second);
 		assertThat(specs).allSatisfy((spec) -> assertThat(get(spec.id())).isEqualTo(1L));
+	}
+
+	@Test
+	void runningInstanceIsNotReplacedWhenTheDirectoryHasLostItsMove() {
+		String id = this.cluster.startOn(this.second);
+		add(id, 3);
+		this.cluster.advance(SAVED);
+		Map<Integer, Slot> beforeMove = this.cluster.copyOfSlots();
+		this.cluster.await(this.first.hub.move(id, this.first.hub.localNode().name()));
+		add(id, 2);
+		this.cluster.slots.putAll(beforeMove);
+		kill(this.second);
+		assertThat(get(id)).isEqualTo(5L);
+		assertThat(this.cluster.directory().get(id).node()).isEqualTo(this.first.hub.localNode().id());
 	}
 
 	private void kill(Member member) {

@@ -132,12 +132,22 @@ public final class Takeover {
 		Map<String, ProcessRecord> ready = new LinkedHashMap<>();
 		Map<String, ProcessRecord> others = new LinkedHashMap<>();
 		Cluster cluster = this.nodes.cluster();
+		List<ProcessRecord> reassigned = new ArrayList<>();
 		for (ProcessRecord record : records) {
-			if (record.state() != ProcessState.FAILED && this.context.types().get(record.spec().type()) != null
+			ProcessRecord known = this.registry.get(record.id());
+			if (known != null && known.incarnation() == record.incarnation() && known.epoch() > record.epoch()
+					&& cluster.member(known.node()) != null) {
+				// The slot may have lost the assignment together with its owner. A claim
+				// would
+				// replace the running instance with one that has an older state
+				reassigned.add(known);
+			}
+			else if (record.state() != ProcessState.FAILED && this.context.types().get(record.spec().type()) != null
 					&& cluster.fitsHere(record.spec()) && this.busy.tryMark(record.id())) {
 				(this.directory.isReady(record.id()) ? ready : others).put(record.id(), record);
 			}
 		}
+		this.synchronizer.restoreIfLost(reassigned);
 		return claim(ready).thenCombine(claim(others), (first, second) -> null);
 	}
 

@@ -391,6 +391,17 @@ public final class Synchronizer {
 				slotRevision);
 	}
 
+	/**
+	 * Put records of the registry back into the directory if it has lost them. Otherwise
+	 * the registry is corrected.
+	 * @param records the records as the registry has them
+	 */
+	public void restoreIfLost(List<ProcessRecord> records) {
+		if (!records.isEmpty()) {
+			restore(records.stream().<SlotOperation>map(SlotOperation.Restore::new).toList());
+		}
+	}
+
 	private CompletionStage<Void> restore(List<SlotOperation> lost) {
 		return this.directory.change(lost).thenAccept((answers) -> {
 			for (SlotOperation operation : lost) {
