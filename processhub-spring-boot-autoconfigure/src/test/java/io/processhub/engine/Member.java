@@ -226,8 +226,8 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 			previous[previous.length - 4] = new WireWriter(1).writeInt(4).toByteArray()[0];
 			return previous;
 		}
-		// The protocol, whether it is drained, no zone, no labels, and no types without a
-		// store
+		// The protocol, whether it is drained, the zone, the labels, and the types
+		// without a store
 		return announcement ? Arrays.copyOf(message, message.length - 5) : message;
 	}
 

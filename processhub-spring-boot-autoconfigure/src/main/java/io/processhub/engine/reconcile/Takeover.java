@@ -137,9 +137,8 @@ public final class Takeover {
 			ProcessRecord known = this.registry.get(record.id());
 			if (known != null && known.incarnation() == record.incarnation() && known.epoch() > record.epoch()
 					&& cluster.member(known.node()) != null) {
-				// The slot may have lost the assignment together with its owner. A claim
-				// would
-				// replace the running instance with one that has an older state
+				// The slot may have lost the assignment together with its owner. A
+				// claim would replace the running instance with an older state
 				reassigned.add(known);
 			}
 			else if (record.state() != ProcessState.FAILED && this.context.types().get(record.spec().type()) != null

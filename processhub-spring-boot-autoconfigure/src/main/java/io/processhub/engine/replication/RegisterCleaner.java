@@ -107,9 +107,8 @@ final class RegisterCleaner {
 		}
 		else if ((copy == null || copy.state() == null)
 				&& this.context.node().id().equals(RegisterMaintenance.responsibleNode(this.nodes.cluster(), set))) {
-			// The start of the process has failed. Deleting the local copy first makes
-			// any
-			// later write of this term fail
+			// The start of the process has failed. Deleting the local copy first
+			// makes any later write of this term fail
 			if (this.table.delete(id, register)) {
 				this.channels.broadcast(RegisterCommand.delete(id, set.term()));
 			}

@@ -127,9 +127,8 @@ final class StateLeases {
 			entry.lease.acquire(activation.handover()).whenComplete((copy, failure) -> {
 				if (failure == null) {
 					this.waiting.remove(id);
-					// A state that the previous instance has left on this node is valid
-					// only
-					// if no other instance has run since
+					// A state that the previous instance has left on this node is
+					// valid only if no other instance has run since
 					boolean continued = previousSession != 0 && copy.session() == previousSession;
 					entry.acquired.complete((continued || copy.session() == 0) ? activation.withHandover(copy.state())
 							: activation.taken(copy.state()));
