@@ -8,6 +8,7 @@ package io.processhub.testing;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -79,16 +80,16 @@ public final class DatabaseServer implements AutoCloseable {
 
 	private static DatabaseServer postgresql(Path programs, String address) {
 		Path directory = directoryOf("postgres");
-		int port = FreePorts.next();
 		String data = directory.resolve("data").toString();
 		finish(as("postgres", programs.resolve("initdb").toString(), "-D", data, "-U", "postgres", "-A", "trust", "-E",
 				"UTF8", "--locale=C"));
-		try {
-			Files.writeString(Path.of(data, "pg_hba.conf"), "host all all samenet trust\n", StandardOpenOption.APPEND);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		append(Path.of(data, "pg_hba.conf"), "host all all samenet trust\n");
+		return startPostgresql(programs, directory, address);
+	}
+
+	private static DatabaseServer startPostgresql(Path programs, Path directory, String address) {
+		int port = FreePorts.next();
+		String data = directory.resolve("data").toString();
 		// Keepalives free the connection slots of clients that have vanished
 		return new DatabaseServer(directory, "jdbc:postgresql://" + address + ":" + port + "/postgres?user=postgres",
 				as("postgres", programs.resolve("postgres").toString(), "-D", data, "-c",
@@ -150,6 +151,56 @@ public final class DatabaseServer implements AutoCloseable {
 						"--mysqlx=OFF", "--socket=" + directory.resolve("socket"),
 						"--pid-file=" + directory.resolve("pid"), "--max-allowed-packet=64M"))
 			.awaitReady();
+	}
+
+	/**
+	 * Start a PgBouncer in transaction mode in front of this PostgreSQL. Its URL turns
+	 * off server-side prepared statements, which PgBouncer supports only from 1.21 on.
+	 * @param settings further lines of its configuration, as in
+	 * {@code default_pool_size=1}
+	 */
+	public DatabaseServer pgbouncer(String... settings) {
+		File program = installed("pgbouncer");
+		Assumptions.assumeTrue(program != null, "PgBouncer is not installed");
+		Path directory = directoryOf("postgres");
+		int port = FreePorts.next();
+		Path configuration = directory.resolve("pgbouncer.ini");
+		append(configuration, """
+				[databases]
+				* = host=127.0.0.1 port=%d user=postgres
+				[pgbouncer]
+				listen_addr=127.0.0.1
+				listen_port=%d
+				unix_socket_dir=
+				auth_type=any
+				pool_mode=transaction
+				ignore_startup_parameters=extra_float_digits
+				%s
+				""".formatted(port(), port, String.join("\n", settings)));
+		return new DatabaseServer(directory,
+				"jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&prepareThreshold=0",
+				as("postgres", String.valueOf(program), configuration.toString()))
+			.awaitReady();
+	}
+
+	/**
+	 * Start an asynchronous streaming standby of this PostgreSQL. It is promoted with
+	 * {@code SELECT PG_PROMOTE()}.
+	 */
+	public DatabaseServer standby() {
+		Path programs = installedPostgresql();
+		Path directory = directoryOf("postgres");
+		finish(as("postgres", programs.resolve("pg_basebackup").toString(), "--no-sync", "--checkpoint=fast",
+				"--write-recovery-conf", "-h", "127.0.0.1", "-p", "" + port(), "-U", "postgres", "-D",
+				directory.resolve("data").toString()));
+		return startPostgresql(programs, directory, "127.0.0.1");
+	}
+
+	/**
+	 * Return the port on which the server listens.
+	 */
+	public int port() {
+		return URI.create(this.url.substring("jdbc:".length())).getPort();
 	}
 
 	/**
@@ -272,6 +323,15 @@ public final class DatabaseServer implements AutoCloseable {
 						directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user));
 			}
 			return directory;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static void append(Path file, String text) {
+		try {
+			Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
