@@ -387,12 +387,14 @@ public interface ProcessHubOperations {
 
 	/**
 	 * Return a client of a process, as {@link #client(Class, String)} does, if there is
-	 * such a process, be it that it sleeps. Unlike a call, this starts none. Local
-	 * memory, or one question to the database if it may sleep.
+	 * such a process, even a passivated one. Unlike a call, this starts none. If this
+	 * node does not know the process, the method blocks while it queries the directory
+	 * and, for a process that may be passivated, the database.
 	 * @param <T> the type of the interface
 	 * @param type the interface
 	 * @param id the process id
 	 * @return the client, or nothing if there is no such process
+	 * @throws ProcessUnavailableException if such a query fails
 	 */
 	default <T> Optional<T> clientIfPresent(Class<T> type, String id) {
 		throw new UnsupportedOperationException("These operations have no clients");
@@ -568,9 +570,10 @@ public interface ProcessHubOperations {
 	}
 
 	/**
-	 * Return for how long the store of the processes has not answered this node.
-	 * @return the time since its last answer or, if that is later, since something began
-	 * to wait for one; zero if nothing waits, or there is no store
+	 * Return for how long requests of this node have been waiting for the process store.
+	 * A successful read does not end the wait of a write.
+	 * @return the time since the last success or, if that is later, since a request began
+	 * to wait; zero if nothing waits, or there is no store
 	 */
 	default Duration storeLag() {
 		return Duration.ZERO;

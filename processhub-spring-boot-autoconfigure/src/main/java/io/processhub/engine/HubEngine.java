@@ -431,12 +431,11 @@ public final class HubEngine {
 	/**
 	 * Return whether there is a process, be it that it sleeps.
 	 * @param id the process id
-	 * @return completes with the answer, at once unless the process may sleep
+	 * @return completes with the answer, at once if the registry has the process
 	 */
 	public CompletableFuture<Boolean> isPresent(String id) {
 		HubParts hub = workingHub();
-		return (hub.registry.get(id) != null) ? CompletableFuture.completedFuture(true)
-				: result(hub, hub.sleeping.find(List.of(id)).thenApply((asleep) -> !asleep.isEmpty()));
+		return result(hub, hub.presence.isPresent(id));
 	}
 
 	public List<ProcessInfo> processes() {

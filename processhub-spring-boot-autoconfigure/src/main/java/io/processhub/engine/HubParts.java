@@ -25,6 +25,7 @@ import io.processhub.engine.control.DueProcesses;
 import io.processhub.engine.control.IdleProcesses;
 import io.processhub.engine.control.ManualMoves;
 import io.processhub.engine.control.NodeCommands;
+import io.processhub.engine.control.ProcessPresence;
 import io.processhub.engine.control.ProcessReset;
 import io.processhub.engine.durable.DurableMessages;
 import io.processhub.engine.durable.DurableSender;
@@ -240,6 +241,8 @@ final class HubParts {
 
 	final SleepingProcesses sleeping;
 
+	final ProcessPresence presence;
+
 	final LostProcesses lost;
 
 	final OrphanedRowRecovery orphanedRows;
@@ -325,6 +328,7 @@ final class HubParts {
 				: new StoreAccess(this.context, null, ports.workers());
 		StoreRequests requests = new StoreRequests(this.context, this.store, types.values());
 		this.sleeping = new SleepingProcesses(this.context, types, requests);
+		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		SharedStates states = new SharedStates(codec);
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, types, requests,
 				this.busy, this::stateLeft, this.sleeping, states);

@@ -184,7 +184,7 @@ public enum HubMeter implements MeterDocumentation {
 	 * For how long the store has not answered.
 	 */
 	STORE_LAG("processhub.store.lag", Meter.Type.GAUGE, "seconds",
-			"For how long the database of the processes has not answered this node; 0 if nothing waits for it"),
+			"For how long reads or writes of this node have been waiting for the process store; 0 if none waits"),
 
 	/**
 	 * What nodes tell each other.

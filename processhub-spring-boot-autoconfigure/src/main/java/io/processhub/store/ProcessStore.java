@@ -49,7 +49,7 @@ public interface ProcessStore {
 	 * @param hub the hub id
 	 * @param saves the states, one at most of each process
 	 * @return for each state, in the same order, whether it is durable now; {@code false}
-	 * if the entry has another epoch, or was removed
+	 * if there is no entry, or it has another epoch, or was removed
 	 */
 	List<Boolean> save(String hub, List<StateSave> saves);
 
@@ -115,6 +115,21 @@ public interface ProcessStore {
 	 */
 	default List<StoredProcess> asleep(String hub, Collection<String> ids) {
 		return List.of();
+	}
+
+	/**
+	 * Return whether a process has an entry that was not removed, whether it is active or
+	 * passivated.
+	 * <p>
+	 * The default implementation needs several queries, and misses a process that is
+	 * passivated and activated again between them. Override it with a single lookup.
+	 * @param hub the hub id
+	 * @param id the process id
+	 * @return whether there is such an entry
+	 */
+	default boolean contains(String hub, String id) {
+		List<String> ids = List.of(id);
+		return !asleep(hub, ids).isEmpty() || !runningEpochs(hub, ids).isEmpty() || !asleep(hub, ids).isEmpty();
 	}
 
 	/**

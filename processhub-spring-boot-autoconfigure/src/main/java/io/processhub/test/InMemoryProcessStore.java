@@ -192,6 +192,11 @@ public class InMemoryProcessStore implements ProcessStore {
 	}
 
 	@Override
+	public synchronized boolean contains(String hub, String id) {
+		return ProcessStore.super.contains(hub, id);
+	}
+
+	@Override
 	public synchronized List<StoredProcess> due(String hub, Instant until, int limit) {
 		return entries(hub).values()
 			.stream()

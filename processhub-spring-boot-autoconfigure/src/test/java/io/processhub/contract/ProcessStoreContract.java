@@ -183,6 +183,24 @@ public abstract class ProcessStoreContract {
 	}
 
 	@Test
+	void processIsContainedUntilItIsRemoved() {
+		assertThat(store().contains(HUB, this.id)).isFalse();
+		take(1, 10);
+		assertThat(store().contains(HUB, this.id)).isTrue();
+		assertThat(store().contains("other", this.id)).isFalse();
+		sleep(10, null);
+		assertThat(store().contains(HUB, this.id)).isTrue();
+		remove(1, 0);
+		assertThat(store().contains(HUB, this.id)).isFalse();
+	}
+
+	@Test
+	void saveWithoutAnEntryCreatesNone() {
+		assertThat(store().save(HUB, List.of(new StateSave(this.id, 0, 0, StoredState.NONE)))).containsExactly(false);
+		assertThat(store().contains(HUB, this.id)).isFalse();
+	}
+
+	@Test
 	void processThatSleepsIsWokenWithItsState() {
 		take(1, 10);
 		save(10, 1, "a");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
+import io.processhub.engine.protocol.MessageKind;
 import io.processhub.process.When;
 import io.processhub.supervisor.OnDemand;
 
@@ -49,6 +51,34 @@ class OnDemandTests {
 		this.cluster.onDemand = new OnDemand("room-*", IDLE);
 		this.first = this.cluster.join("m1");
 		this.second = this.cluster.join("m2");
+	}
+
+	@Test
+	void processIsPresentOnANodeThatHasNotHeardOfItsActivation() {
+		String id = IntStream.range(0, 100).mapToObj((i) -> "room-" + i).filter((each) -> {
+			this.cluster.await(this.first.hub.call(each, "add"));
+			return this.first.hub.lookup(each).orElseThrow().node().equals(this.first.hub.localNode());
+		}).findFirst().orElseThrow();
+		this.cluster.advance(IDLE.multipliedBy(2));
+		assertThat(this.cluster.directory()).isEmpty();
+		assertThat(this.cluster.await(this.second.engine.isPresent(id))).isTrue();
+		this.cluster.lost.add(MessageKind.CHANGES);
+		this.cluster.await(this.first.hub.call(id, "add"));
+		assertThat(this.second.hub.lookup(id)).isEmpty();
+		assertThat(this.cluster.await(this.second.engine.isPresent(id))).isTrue();
+		this.cluster.lost.clear();
+		this.cluster.await(this.second.hub.stop(id));
+		assertThat(this.cluster.await(this.second.engine.isPresent(id))).isFalse();
+	}
+
+	@Test
+	void processIsPresentOnANodeThatHasNotHeardOfItsStart() {
+		String id = this.cluster.idOn(this.first);
+		assertThat(this.cluster.await(this.second.engine.isPresent(id))).isFalse();
+		this.cluster.lost.add(MessageKind.CHANGES);
+		this.cluster.await(this.first.hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow();
+		assertThat(this.second.hub.lookup(id)).isEmpty();
+		assertThat(this.cluster.await(this.second.engine.isPresent(id))).isTrue();
 	}
 
 	@Test

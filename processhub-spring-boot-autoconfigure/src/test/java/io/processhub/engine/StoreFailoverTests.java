@@ -162,6 +162,48 @@ class StoreFailoverTests {
 	}
 
 	@Test
+	void processesFailOverFromANodeThatCanOnlyRead() {
+		start();
+		Set<String> share = processesOn(this.third);
+		String unchanged = share.iterator().next();
+		this.cluster.readOnlyStore.add(this.third);
+		share.stream().skip(1).forEach((id) -> this.first.hub.send(id, "add"));
+		readFor(8, unchanged);
+		assertThat(processesOn(this.third)).isEmpty();
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(processesOn(this.third)).isEmpty();
+		this.cluster.readOnlyStore.clear();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(processesOn(this.third)).isEqualTo(share);
+	}
+
+	@Test
+	void readsDoNotHideThatTheStoreIsReadOnlyForAllNodes() {
+		start();
+		Map<String, ProcessRecord> before = this.cluster.directory();
+		List<String> ids = List.copyOf(processesOn(this.third));
+		this.cluster.readOnlyStore.addAll(List.of(this.first, this.second, this.third));
+		CompletableFuture<Long> reply = this.first.hub.call(ids.get(0), "add", Long.class, Duration.ofMinutes(2));
+		readFor(30, ids.get(1));
+		assertThat(this.third.hub.storeLag()).isGreaterThan(Duration.ofSeconds(29));
+		this.cluster.readOnlyStore.clear();
+		assertThat(this.cluster.await(reply)).isEqualTo(2L);
+		assertThat(this.third.hub.storeLag()).isZero();
+		assertThat(epochs(this.cluster.directory())).isEqualTo(epochs(before));
+	}
+
+	@Test
+	void copiesAreMadeWhileTheStoreIsReadOnly() {
+		this.cluster.copiedInOutages = true;
+		start();
+		List<String> ids = List.copyOf(processesOn(this.third));
+		this.cluster.readOnlyStore.addAll(List.of(this.first, this.second, this.third));
+		CompletableFuture<Object> reply = this.first.hub.call(ids.get(0), "add");
+		readFor(2, ids.get(1));
+		assertThat(reply).isCompletedWithValue(2L);
+	}
+
+	@Test
 	void nothingIsHandedOverWhileANodeOfAnOlderReleaseIsPresent() {
 		start();
 		Member old = this.cluster.begin("m4");
@@ -190,6 +232,16 @@ class StoreFailoverTests {
 		this.cluster.withoutStore.add(member);
 		addToAll();
 		this.cluster.advance(Duration.ofSeconds(7));
+	}
+
+	/**
+	 * Keep calling a process without changing it, so that its node reads the store.
+	 */
+	private void readFor(int seconds, String id) {
+		for (int i = 0; i < 5 * seconds; i++) {
+			this.first.hub.call(id, "get");
+			this.cluster.advance(Duration.ofMillis(200));
+		}
 	}
 
 	private void addToAll() {

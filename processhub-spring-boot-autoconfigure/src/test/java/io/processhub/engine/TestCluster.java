@@ -198,6 +198,11 @@ final class TestCluster {
 	final Set<Member> withoutStore = new HashSet<>();
 
 	/**
+	 * The members for which the store is read-only.
+	 */
+	final Set<Member> readOnlyStore = new HashSet<>();
+
+	/**
 	 * The member that has sent the last request to the store.
 	 */
 	private @Nullable Member storeClient;
@@ -274,6 +279,13 @@ final class TestCluster {
 			}
 		}
 
+		private void write() {
+			reach();
+			if (TestCluster.this.readOnlyStore.contains(TestCluster.this.storeClient)) {
+				throw new IllegalStateException("The store is read-only");
+			}
+		}
+
 		private void check(Stream<String> ids) {
 			if (TestCluster.this.tableMissing) {
 				throw new StoreRefusedException("no table", null);
@@ -327,7 +339,7 @@ final class TestCluster {
 
 		@Override
 		public synchronized List<TakeResult> take(String hub, List<TakeRequest> requests) {
-			reach();
+			write();
 			check(requests.stream().map(TakeRequest::id));
 			requests.forEach((request) -> TestCluster.this.beforeTake.accept(request.id()));
 			return super.take(hub, requests);
@@ -349,7 +361,7 @@ final class TestCluster {
 
 		@Override
 		public synchronized List<Boolean> save(String hub, List<StateSave> saves) {
-			reach();
+			write();
 			check(saves.stream().map(StateSave::id));
 			TestCluster.this.beforeSave.run();
 			return super.save(hub, saves);

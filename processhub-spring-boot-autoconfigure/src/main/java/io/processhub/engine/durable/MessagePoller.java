@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.processhub.HubNode;
+import io.processhub.engine.saving.RequestKind;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.Repeater;
@@ -91,7 +92,7 @@ public final class MessagePoller {
 	}
 
 	private CompletionStage<?> release() {
-		return this.table.ask((store, hub) -> store.release(hub, this.table.now(), PAGE))
+		return this.table.ask(RequestKind.CONDITIONAL_WRITE, (store, hub) -> store.release(hub, this.table.now(), PAGE))
 			.thenCompose((due) -> give(due).thenRun(() -> {
 				if (due.more() && hasTurn()) {
 					this.releasing.wake();

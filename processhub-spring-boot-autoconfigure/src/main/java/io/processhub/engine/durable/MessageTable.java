@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.engine.saving.RequestKind;
 import io.processhub.engine.saving.StoreRequests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessagePolicy;
@@ -66,11 +67,15 @@ public final class MessageTable {
 	}
 
 	/**
-	 * Ask once.
+	 * Query the store once.
 	 * @param request gets the store and the hub id
 	 */
 	<T> CompletionStage<T> ask(BiFunction<MessageStore, String, T> request) {
-		return this.requests.attempt((processes) -> request.apply(this.store, this.context.hubId()));
+		return ask(RequestKind.READ, request);
+	}
+
+	<T> CompletionStage<T> ask(RequestKind kind, BiFunction<MessageStore, String, T> request) {
+		return this.requests.attempt(kind, (processes) -> request.apply(this.store, this.context.hubId()));
 	}
 
 	<T> CompletionStage<T> askForCaller(BiFunction<MessageStore, String, T> request) {
@@ -78,7 +83,7 @@ public final class MessageTable {
 	}
 
 	CompletionStage<Boolean> change(BiConsumer<MessageStore, String> change) {
-		return ask((store, hub) -> {
+		return ask(RequestKind.WRITE, (store, hub) -> {
 			change.accept(store, hub);
 			return true;
 		});

@@ -114,8 +114,22 @@ public final class SleepingProcesses {
 	 */
 	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::maySleep).toList() : List.of();
-		return this.store.whileWanted(wanted, (store, some) -> store.asleep(this.context.hubId(), some), List.of())
+		return this.store
+			.whileWanted(RequestKind.READ, wanted, (store, some) -> store.asleep(this.context.hubId(), some), List.of())
 			.thenApply(this::read);
+	}
+
+	/**
+	 * Return whether a process that may be passivated is in the store, active or not.
+	 * @param id the process id
+	 * @return completes with {@code false} at once if the process is never passivated
+	 */
+	public CompletionStage<Boolean> isStored(String id) {
+		List<String> wanted = (this.used && maySleep(id)) ? List.of(id) : List.of();
+		return this.store
+			.whileWanted(RequestKind.READ, wanted, (store, some) -> List.of(store.contains(this.context.hubId(), id)),
+					List.<Boolean>of())
+			.thenApply((found) -> found.contains(true));
 	}
 
 	/**
@@ -168,7 +182,8 @@ public final class SleepingProcesses {
 	public CompletionStage<Set<String>> remove(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::maySleep).toList() : List.of();
 		return this.store
-			.whileWanted(wanted, (store, some) -> store.removeAsleep(this.context.hubId(), some), List.of())
+			.whileWanted(RequestKind.CONDITIONAL_WRITE, wanted,
+					(store, some) -> store.removeAsleep(this.context.hubId(), some), List.of())
 			.thenApply(Set::copyOf);
 	}
 

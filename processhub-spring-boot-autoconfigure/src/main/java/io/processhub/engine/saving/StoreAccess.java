@@ -23,8 +23,8 @@ import io.processhub.store.StoreRefusedException;
 import io.processhub.store.StoreTransaction;
 
 /**
- * Asks the store, and knows for how long it has not answered. An entry that the store
- * refuses harms no other of the same request.
+ * Sends requests to the store, and tracks their {@linkplain StoreLag lag}. An entry that
+ * the store refuses harms no other of the same request.
  *
  * @since 0.1.0
  */
@@ -33,13 +33,7 @@ public final class StoreAccess {
 	private static final Log logger = LogFactory.getLog(StoreAccess.class);
 
 	/**
-	 * After this time without a request, nothing waits for the store any more. It is
-	 * longer than any pause between attempts.
-	 */
-	private static final long IDLE_NANOS = Duration.ofSeconds(5).toNanos();
-
-	/**
-	 * After this time without an answer, the log tells.
+	 * The lag from which a warning is logged.
 	 */
 	private static final Duration LONG = Duration.ofSeconds(5);
 
@@ -51,31 +45,17 @@ public final class StoreAccess {
 
 	private final OpenCommits commits = new OpenCommits();
 
+	private final StoreLag lag;
+
 	private boolean watching;
 
 	private boolean told;
-
-	private int underWay;
-
-	/**
-	 * Whether something waits for the store.
-	 */
-	private boolean behind;
-
-	/**
-	 * When it began to, or the store last answered.
-	 */
-	private long since;
-
-	private long lastFailure;
-
-	private long lastReply;
 
 	public StoreAccess(HubContext context, @Nullable ProcessStore store, Executor executor) {
 		this.context = context;
 		this.store = store;
 		this.executor = executor;
-		this.lastReply = context.now();
+		this.lag = new StoreLag(context::now);
 	}
 
 	OpenCommits commits() {
@@ -97,12 +77,13 @@ public final class StoreAccess {
 	 * Ask the store, and wait for its answer.
 	 * @return the answer
 	 */
-	<T extends @Nullable Object> T ask(Request<T> request) {
+	<T extends @Nullable Object> T ask(RequestKind kind, Request<T> request) {
 		ProcessStore current = this.store;
 		if (current == null) {
 			throw new IllegalStateException("Hub '" + this.context.hubId() + "' has no store");
 		}
-		began();
+		this.lag.began(kind);
+		watchLater();
 		boolean answered = false;
 		try {
 			T answer = request.ask(current);
@@ -114,7 +95,12 @@ public final class StoreAccess {
 			throw ex;
 		}
 		finally {
-			ended(answered);
+			if (answered) {
+				this.lag.succeeded(kind);
+			}
+			else {
+				this.lag.failed(kind);
+			}
 		}
 	}
 
@@ -124,10 +110,10 @@ public final class StoreAccess {
 	 * @param refused returns the answers for an entry that the store will never accept
 	 * @return the answers, in the order of the entries
 	 */
-	<E, T extends @Nullable Object> List<T> ask(List<E> entries, EntryRequest<E, T> request,
+	<E, T extends @Nullable Object> List<T> ask(RequestKind kind, List<E> entries, EntryRequest<E, T> request,
 			BiFunction<E, StoreRefusedException, List<T>> refused) {
 		try {
-			return new ArrayList<>(ask((store) -> request.ask(store, entries)));
+			return new ArrayList<>(ask(kind, (store) -> request.ask(store, entries)));
 		}
 		catch (StoreRefusedException ex) {
 			List<T> answers = new ArrayList<>();
@@ -136,14 +122,14 @@ public final class StoreAccess {
 				return answers;
 			}
 			int half = entries.size() / 2;
-			answers.addAll(ask(entries.subList(0, half), request, refused));
-			answers.addAll(ask(entries.subList(half, entries.size()), request, refused));
+			answers.addAll(ask(kind, entries.subList(0, half), request, refused));
+			answers.addAll(ask(kind, entries.subList(half, entries.size()), request, refused));
 			return answers;
 		}
 	}
 
 	/**
-	 * Send a request that does not count for the {@linkplain #lag() lag}: a read that
+	 * Send a request that does not count for the {@linkplain #lag() lag}: a probe that
 	 * succeeds must not hide that saves are failing.
 	 */
 	void askUntracked(Request<?> request) {
@@ -153,11 +139,11 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Return whether the store has replied to a request since a time.
+	 * Return whether a write has succeeded since a time.
 	 * @param time a reading of the monotonic clock
 	 */
-	synchronized boolean hasRepliedSince(long time) {
-		return this.lastReply - time > 0;
+	boolean hasWrittenSince(long time) {
+		return this.lag.hasWrittenSince(time);
 	}
 
 	/**
@@ -167,12 +153,7 @@ public final class StoreAccess {
 		return (this.store != null) ? this.store.transaction() : null;
 	}
 
-	private synchronized void began() {
-		this.underWay++;
-		if (!isBehind()) {
-			this.behind = true;
-			this.since = this.context.now();
-		}
+	private synchronized void watchLater() {
 		if (!this.watching) {
 			this.watching = true;
 			this.context.later(LONG, this::watch);
@@ -180,7 +161,7 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Tell the log once when the store has not answered for long, and when it does again.
+	 * Log once when the lag has become long, and once when it has ended.
 	 */
 	private void watch() {
 		Duration lag = lag();
@@ -189,44 +170,27 @@ public final class StoreAccess {
 		synchronized (this) {
 			changed = this.told != late;
 			this.told = late;
-			this.watching = late || isBehind();
+			this.watching = late || this.lag.isWaiting();
 			if (this.watching) {
 				this.context.later(LONG, this::watch);
 			}
 		}
 		if (changed && late) {
 			logger.warn(
-					"The process store of hub '%s' has not answered for %d s. What is to be saved or started waits for it"
+					"Requests to the process store of hub '%s' have not succeeded for %d s. Saves and starts of STORE processes are blocked until they do"
 						.formatted(this.context.hubId(), lag.toSeconds()));
 		}
 		else if (changed) {
-			logger.info("The process store of hub '%s' answers again".formatted(this.context.hubId()));
+			logger.info("Requests to the process store of hub '%s' succeed again".formatted(this.context.hubId()));
 		}
-	}
-
-	private synchronized void ended(boolean answered) {
-		this.underWay--;
-		if (answered) {
-			this.behind = this.underWay > 0;
-			this.lastReply = this.context.now();
-			this.since = this.context.now();
-		}
-		else {
-			this.lastFailure = this.context.now();
-		}
-	}
-
-	private boolean isBehind() {
-		return this.behind && (this.underWay > 0 || this.context.now() - this.lastFailure < IDLE_NANOS);
 	}
 
 	/**
-	 * Return for how long the store has not answered.
-	 * @return the time since the last answer or, if that is later, since something began
-	 * to wait for one; zero if nothing does
+	 * Return for how long requests have been waiting for the store.
+	 * @return the longest lag of reads and writes; zero if nothing waits
 	 */
-	public synchronized Duration lag() {
-		return isBehind() ? Duration.ofNanos(this.context.now() - this.since) : Duration.ZERO;
+	public Duration lag() {
+		return this.lag.get();
 	}
 
 	/**

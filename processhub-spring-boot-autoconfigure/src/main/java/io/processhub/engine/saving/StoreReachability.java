@@ -25,6 +25,8 @@ import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoredState;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.wire.WireReader;
 
@@ -36,6 +38,9 @@ import io.processhub.wire.WireReader;
  * too, it asks a few other nodes to probe. It steps back only if one of them succeeds, so
  * an outage of the store itself moves nothing. It takes stored processes again once its
  * own probes have succeeded for some seconds.
+ * <p>
+ * A probe is a write that matches no entry, because a node that can only read the store,
+ * for example from a standby, cannot run stored processes either.
  *
  * @since 0.1.0
  */
@@ -67,6 +72,11 @@ public final class StoreReachability {
 
 	private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 
+	/**
+	 * The save of a probe. No process has an id that begins with a space.
+	 */
+	private static final StateSave PROBE = new StateSave(" probe", 0, 0, StoredState.NONE);
+
 	private final HubContext context;
 
 	private final Nodes nodes;
@@ -84,8 +94,8 @@ public final class StoreReachability {
 	private @Nullable CompletableFuture<Boolean> probe;
 
 	/**
-	 * When the first probe began that has not succeeded, or {@code null} if the store has
-	 * replied since.
+	 * When the first probe began that has not succeeded, or {@code null} if a write has
+	 * succeeded since.
 	 */
 	private @Nullable Long failingSince;
 
@@ -157,7 +167,7 @@ public final class StoreReachability {
 	}
 
 	private synchronized boolean isFailing() {
-		if (this.failingSince != null && this.store.hasRepliedSince(this.failingSince)) {
+		if (this.failingSince != null && this.store.hasWrittenSince(this.failingSince)) {
 			clearFailure();
 		}
 		return this.failingSince != null;
@@ -174,8 +184,8 @@ public final class StoreReachability {
 	}
 
 	/**
-	 * Query the store, unless a probe is in flight already.
-	 * @return completes with whether the query has succeeded
+	 * Probe the store, unless a probe is in flight already.
+	 * @return completes with whether the probe has succeeded
 	 */
 	public CompletionStage<Boolean> probe() {
 		if (this.storedTypes.isEmpty()) {
@@ -189,7 +199,7 @@ public final class StoreReachability {
 			this.probe = result;
 			this.failingSince = Objects.requireNonNullElse(this.failingSince, this.context.now());
 		}
-		CompletableFuture.runAsync(this::query, this.store.executor()).whenCompleteAsync((done, failure) -> {
+		CompletableFuture.runAsync(this::sendProbe, this.store.executor()).whenCompleteAsync((done, failure) -> {
 			if (failure == null) {
 				clearFailure();
 			}
@@ -198,11 +208,11 @@ public final class StoreReachability {
 		return result;
 	}
 
-	private void query() {
-		StoreAccess.Request<?> request = (store) -> store.runningEpochs(this.context.hubId(), List.of("probe"));
+	private void sendProbe() {
+		StoreAccess.Request<?> request = (store) -> store.save(this.context.hubId(), List.of(PROBE));
 		if (this.steppedBack) {
 			// No save keeps up the lag any more, and health must still report it
-			this.store.ask(request);
+			this.store.ask(RequestKind.WRITE, request);
 		}
 		else {
 			this.store.askUntracked(request);

@@ -75,15 +75,15 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Ask the store again and again until it has answered. What it refuses is asked again
-	 * after a longer time: somebody may have removed the cause.
+	 * Query the store again and again until it has answered. What it refuses is asked
+	 * again after a longer time: somebody may have removed the cause.
 	 */
 	<T extends @Nullable Object> CompletionStage<T> untilDone(StoreAccess.Request<T> request) {
 		return repeat(() -> attempt(request), Long.MAX_VALUE);
 	}
 
 	/**
-	 * Ask the store about several entries, again and again until it has answered.
+	 * Write several entries, and retry until the store has answered.
 	 * @param refused the answers for an entry that the store will never accept
 	 * @return completes with the answers, in the order of the entries
 	 */
@@ -103,7 +103,7 @@ public final class StoreRequests {
 	 * @return fails with a {@link ProcessUnavailableException} if the store does
 	 */
 	public <T> CompletionStage<T> forCaller(StoreAccess.Request<T> request) {
-		return CompletableFuture.supplyAsync(() -> this.store.ask(request), this.store.executor())
+		return CompletableFuture.supplyAsync(() -> this.store.ask(RequestKind.READ, request), this.store.executor())
 			.handleAsync((answer, failure) -> (failure != null) ? unavailable(failure) : answer,
 					this.context.background());
 	}
@@ -123,9 +123,9 @@ public final class StoreRequests {
 	 * Ask the store about several entries as {@link #untilDone} does, but fail if it
 	 * refuses to answer, or once nobody can be waiting any more.
 	 */
-	<E, T extends @Nullable Object> CompletionStage<List<T>> whileWanted(List<E> entries,
+	<E, T extends @Nullable Object> CompletionStage<List<T>> whileWanted(RequestKind kind, List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, List<T> refused) {
-		return repeat(() -> attempt(entries, request, ofEntry(refused)),
+		return repeat(() -> attempt(kind, entries, request, ofEntry(refused)),
 				this.context.now() + CALLERS_PATIENCE.toNanos())
 			.exceptionally(this::unavailable);
 	}
@@ -165,21 +165,33 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Ask the store once.
+	 * Query the store once.
 	 */
 	public <T extends @Nullable Object> CompletionStage<T> attempt(StoreAccess.Request<T> request) {
-		return attempt(() -> this.store.ask(request));
+		return attempt(RequestKind.READ, request);
 	}
 
 	/**
-	 * Ask the store once about several entries.
+	 * Send a request to the store once.
+	 */
+	public <T extends @Nullable Object> CompletionStage<T> attempt(RequestKind kind, StoreAccess.Request<T> request) {
+		return attempt(() -> this.store.ask(kind, request));
+	}
+
+	/**
+	 * Try once to write several entries.
 	 * @param refused returns the answers for an entry that the store will never accept
 	 * @return completes with the answers, in the order of the entries
 	 */
 	<E, T extends @Nullable Object> CompletionStage<List<T>> attempt(List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, BiFunction<E, StoreRefusedException, List<T>> refused) {
+		return attempt(RequestKind.WRITE, entries, request, refused);
+	}
+
+	private <E, T extends @Nullable Object> CompletionStage<List<T>> attempt(RequestKind kind, List<E> entries,
+			StoreAccess.EntryRequest<E, T> request, BiFunction<E, StoreRefusedException, List<T>> refused) {
 		return entries.isEmpty() ? CompletableFuture.completedStage(List.of())
-				: attempt(() -> this.store.ask(entries, request, (entry, refusal) -> {
+				: attempt(() -> this.store.ask(kind, entries, request, (entry, refusal) -> {
 					List<T> answers = refused.apply(entry, refusal);
 					this.warnings.warn(() -> "The process store of hub '%s' refuses a process: %s"
 						.formatted(this.context.hubId(), ErrorText.withRoot(refusal)));

@@ -198,7 +198,7 @@ public final class StoreWriter {
 		long began = this.context.now();
 		Map<StateCommit, StoreRefusedException> refused = new IdentityHashMap<>();
 		try {
-			List<Boolean> saved = this.store.ask(states, this::commit, (state, refusal) -> {
+			List<Boolean> saved = this.store.ask(RequestKind.WRITE, states, this::commit, (state, refusal) -> {
 				refused.put(state, refusal);
 				return List.of(false);
 			});

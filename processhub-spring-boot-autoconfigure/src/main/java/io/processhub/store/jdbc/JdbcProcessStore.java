@@ -216,6 +216,12 @@ public final class JdbcProcessStore implements ProcessStore {
 	}
 
 	@Override
+	public boolean contains(String hub, String id) {
+		Row row = this.transaction.read(() -> this.states.read(this.jdbc, hub, List.of(id), false)).get(id);
+		return row != null && row.phase() < REMOVED;
+	}
+
+	@Override
 	public List<StoredProcess> due(String hub, Instant until, int limit) {
 		return this.transaction.read(() -> this.sleeping.due(hub, until, limit));
 	}
