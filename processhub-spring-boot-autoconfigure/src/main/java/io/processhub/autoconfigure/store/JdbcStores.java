@@ -69,10 +69,14 @@ final class JdbcStores {
 		}
 	}
 
-	static JdbcProcessStore create(DataSource dataSource, DataSource connections, ProcessStoreSchema schema,
+	static JdbcProcessStore create(DataSource ofTransactions, DataSource connections, ProcessStoreSchema schema,
 			StoreProperties.Jdbc properties, @Nullable String application, Clock clock) {
+		DataSource dataSource = PrimaryDataSource.of(ofTransactions);
 		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
 		String table = properties.tablePrefix() + "PROCESS";
+		if (dataSource != ofTransactions) {
+			checkRouting(dataSource, table);
+		}
 		try {
 			jdbc.queryForList("SELECT PROCESS_ID FROM " + table + " WHERE 1 = 0");
 		}
@@ -88,8 +92,21 @@ final class JdbcStores {
 					+ "it, and other nodes do not see them. That is for tests only; otherwise set 'spring.datasource.url'");
 		}
 		flushAtCommit(jdbc);
-		return new JdbcProcessStore(connections, dataSource, properties.tablePrefix(), clock,
+		return new JdbcProcessStore(connections, ofTransactions, properties.tablePrefix(), clock,
 				whyNoMessages(dataSource, properties));
+	}
+
+	private static void checkRouting(DataSource primary, String table) {
+		try (Connection connection = primary.getConnection()) {
+			WritableConnections.verify(connection, table);
+		}
+		catch (SQLException ex) {
+			throw new InvalidHubPropertyException("processhub.store.type",
+					"The process store cannot write to the database that the routing DataSource chooses for a read-write transaction: "
+							+ ErrorText.rootMessage(ex),
+					"Route read-write transactions to the primary database on all threads, also when no lookup key has been set.",
+					ex);
+		}
 	}
 
 	/**

@@ -22,6 +22,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -66,14 +67,17 @@ public final class ProcessStoreAutoConfiguration {
 		@Bean
 		ProcessStoreSchema processHubStoreSchema(DataSource dataSource, ProcessHubProperties properties) {
 			return StartupWatchdog.call("a connection to the database of the process store", () -> {
-				JdbcStores.reach(dataSource);
-				return new ProcessStoreSchema(dataSource, properties.store().jdbc());
+				DataSource primary = PrimaryDataSource.of(dataSource);
+				JdbcStores.reach(primary);
+				return new ProcessStoreSchema(primary, properties.store().jdbc());
 			});
 		}
 
 		@Bean
-		StoreConnections processHubStoreConnections(DataSource dataSource) {
-			return StoreConnections.to(dataSource);
+		@DependsOn("processHubStoreSchema")
+		StoreConnections processHubStoreConnections(DataSource dataSource, ProcessHubProperties properties) {
+			return StartupWatchdog.call("a connection to the database of the process store", () -> StoreConnections
+				.to(PrimaryDataSource.of(dataSource), properties.store().jdbc().tablePrefix() + "PROCESS"));
 		}
 
 		@Bean
@@ -87,7 +91,7 @@ public final class ProcessStoreAutoConfiguration {
 			return StartupWatchdog.call("the database, to check the tables of the process store", () -> {
 				ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), schema, store.jdbc(),
 						application, clock.getIfUnique(Clock::systemUTC));
-				new NameColumns(dataSource, store.jdbc().tablePrefix()).check(properties,
+				new NameColumns(PrimaryDataSource.of(dataSource), store.jdbc().tablePrefix()).check(properties,
 						NameColumns.storedHubs(properties, beanFactory, environment));
 				return created;
 			});

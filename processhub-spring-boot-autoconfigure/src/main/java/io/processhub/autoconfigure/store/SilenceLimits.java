@@ -21,7 +21,8 @@ final class SilenceLimits {
 
 	/**
 	 * Have the server end a transaction whose client is silent. For hours, its locks
-	 * would keep the processes from being saved.
+	 * would keep the processes from being saved. On PostgreSQL the store sets that limit
+	 * in each transaction instead, so that a pooler does not pass it on.
 	 * @param config the pool, in which the application may have set other limits
 	 * @param seconds how long the server may be silent; for clients it is twice as long
 	 */
@@ -32,15 +33,13 @@ final class SilenceLimits {
 		}
 		switch (DatabaseDriver.fromJdbcUrl(url)) {
 			case POSTGRESQL -> {
-				begin(config, "SET idle_in_transaction_session_timeout = '%ds'".formatted(2 * seconds));
+
 				// This driver alone has no limit for the greeting of the server
 				if (!url.contains(SOCKET_TIMEOUT) && !config.getDataSourceProperties().containsKey(SOCKET_TIMEOUT)) {
 					config.setJdbcUrl(url + (url.contains("?") ? "&" : "?") + SOCKET_TIMEOUT + "=" + seconds);
 				}
 			}
-			// Only MariaDB reads the comment. MySQL ends idle connections, whether they
-			// have a
-			// transaction or not, so the pool must part with them sooner
+			// Only MariaDB reads the comment. MySQL limits all idle connections
 			case MARIADB, MYSQL ->
 				begin(config, "SET SESSION wait_timeout = %d /*M!100300 , idle_transaction_timeout = %d */"
 					.formatted(12 * seconds, 2 * seconds));

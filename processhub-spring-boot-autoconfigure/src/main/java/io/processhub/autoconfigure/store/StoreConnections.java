@@ -17,9 +17,13 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariCredentialsProvider;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.util.ClassUtils;
 
@@ -29,6 +33,8 @@ import org.springframework.util.ClassUtils;
  * them could go on. So the store has a pool of its own, like that of the application.
  */
 final class StoreConnections implements Closeable {
+
+	private static final Log logger = LogFactory.getLog(StoreConnections.class);
 
 	/**
 	 * As many as there are threads that ask the store.
@@ -61,14 +67,15 @@ final class StoreConnections implements Closeable {
 	/**
 	 * Return connections to the database of the application. Where its pool is of a kind
 	 * that cannot be made again, they come from there.
+	 * @param table the table of processes
 	 */
-	static StoreConnections to(DataSource application) {
-		return to(application, SILENCE);
+	static StoreConnections to(DataSource application, String table) {
+		return to(application, table, SILENCE);
 	}
 
-	static StoreConnections to(DataSource application, Duration silence) {
+	static StoreConnections to(DataSource application, String table, Duration silence) {
 		HikariDataSource pool = HIKARI ? Pools.like(application, silence) : null;
-		return (pool != null) ? new StoreConnections(new Watched(pool, silence), pool)
+		return (pool != null) ? new StoreConnections(new WritableConnections(new Watched(pool, silence), table), pool)
 				: new StoreConnections(application, null);
 	}
 
@@ -122,8 +129,9 @@ final class StoreConnections implements Closeable {
 		}
 
 		static @Nullable HikariDataSource like(DataSource application, Duration silence) {
-			HikariDataSource current = DataSourceUnwrapper.unwrap(application, HikariConfigMXBean.class,
-					HikariDataSource.class);
+			HikariDataSource current = PrimaryDataSource
+				.<@Nullable HikariDataSource, RuntimeException>inReadWriteTransaction(() -> DataSourceUnwrapper
+					.unwrap(application, HikariConfigMXBean.class, HikariDataSource.class));
 			if (current == null || current.getClass() != HikariDataSource.class) {
 				return null;
 			}
@@ -137,13 +145,52 @@ final class StoreConnections implements Closeable {
 			config.setMinimumIdle(0);
 			config.setIdleTimeout(Duration.ofMinutes(1).toMillis());
 			config.setValidationTimeout(Math.min(config.getValidationTimeout(), VALIDATION.toMillis()));
-			// Otherwise the pool asks its first connection, and never works if that is
-			// lost
-			config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+			config.setTransactionIsolation(String.valueOf(isolation(current)));
+			// A transaction that a test query has begun cannot change its isolation
+			config.setIsolateInternalQueries(true);
+			config.setExceptionOverride(evictingReadOnly(current.getExceptionOverride()));
 			SilenceLimits.set(config, Math.max(1, silence.toSeconds()));
 			// A database that is away is no reason not to start
 			config.setInitializationFailTimeout(-1);
 			return new HikariDataSource(config);
+		}
+
+		/**
+		 * Return the isolation level for the pool. Without one, the pool asks its first
+		 * connection, and never works if that is lost. On PostgreSQL it is the level that
+		 * the application has anyway, because a pooler would pass any other on to the
+		 * application.
+		 */
+		private static int isolation(DataSource application) {
+			try (Connection connection = application.getConnection()) {
+				if (DatabaseDriver
+					.fromProductName(connection.getMetaData().getDatabaseProductName()) == DatabaseDriver.POSTGRESQL) {
+					return connection.getTransactionIsolation();
+				}
+			}
+			catch (SQLException ex) {
+				logger.debug("The isolation level of the application is unknown", ex);
+			}
+			return Connection.TRANSACTION_READ_COMMITTED;
+		}
+
+		/**
+		 * Evict connections to a server that has become read-only. They stay valid, so
+		 * the pool would keep them after a failover has pointed the address at another
+		 * server.
+		 */
+		private static SQLExceptionOverride evictingReadOnly(@Nullable SQLExceptionOverride ofApplication) {
+			return new SQLExceptionOverride() {
+
+				@java.lang.Override
+				public Override adjudicate(SQLException ex) {
+					if (WritableConnections.isReadOnlyError(ex)) {
+						return Override.MUST_EVICT;
+					}
+					return (ofApplication != null) ? ofApplication.adjudicate(ex) : Override.CONTINUE_EVICT;
+				}
+
+			};
 		}
 
 	}

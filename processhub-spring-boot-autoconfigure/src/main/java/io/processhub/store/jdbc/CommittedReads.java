@@ -6,6 +6,8 @@
 package io.processhub.store.jdbc;
 
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -21,55 +23,92 @@ import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Transactions of their own that read what others have committed. Most databases do so
- * anyway. To ask for it each time would cost one more request to the server.
+ * The store's own transactions, which run at {@code READ COMMITTED}. On PostgreSQL all
+ * their settings end with the transaction, because a pooler such as PgBouncer passes the
+ * session on to other clients.
  */
 final class CommittedReads extends TransactionTemplate {
 
 	private static final long serialVersionUID = 1L;
 
+	/**
+	 * How long PostgreSQL keeps the locks of a transaction whose client has gone silent.
+	 */
+	private static final int MAX_IDLE_MILLIS = 20_000;
+
+	private static final String LOCAL_SETTINGS = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ";
+
 	private final transient JdbcTemplate jdbc;
 
 	private volatile boolean known;
 
-	private volatile boolean autoCommit;
+	private volatile boolean postgresql;
+
+	private volatile boolean readsNeedTransaction;
 
 	CommittedReads(DataSource dataSource) {
 		super(new JdbcTransactionManager(dataSource));
 		this.jdbc = new JdbcTemplate(dataSource);
 		// What the application has open on this thread is not ours
 		setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-		setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+
 	}
 
 	@Override
 	public <T extends @Nullable Object> T execute(TransactionCallback<T> action) {
-		know();
-		return untilFailure(action);
+		return execute("", action);
 	}
 
 	/**
-	 * Read with statements that need not agree. They have no transaction, unless the
-	 * connections would begin one that nobody ends.
+	 * Run a transaction with further settings.
+	 * @param settings statements for PostgreSQL, each preceded by a semicolon
+	 */
+	<T extends @Nullable Object> T execute(String settings, TransactionCallback<T> action) {
+		boolean local = isPostgresql();
+		return untilFailure((status) -> {
+			if (local) {
+				this.jdbc.execute((Statement statement) -> statement
+					.execute(LOCAL_SETTINGS + idleMillis(statement.getConnection()) + settings));
+			}
+			return action.doInTransaction(status);
+		});
+	}
+
+	private static long idleMillis(Connection connection) throws SQLException {
+		long timeout = connection.getNetworkTimeout();
+		return (timeout > 0) ? Math.min(2 * timeout, MAX_IDLE_MILLIS) : MAX_IDLE_MILLIS;
+	}
+
+	/**
+	 * Read with statements that need not agree. They run without a transaction if the
+	 * defaults of the connections allow it.
 	 * @param action reads
 	 * @return what it has read
 	 */
 	<T> T read(Supplier<T> action) {
 		know();
-		return this.autoCommit ? action.get() : Objects.requireNonNull(untilFailure((status) -> action.get()));
+		return this.readsNeedTransaction ? Objects.requireNonNull(execute((status) -> action.get())) : action.get();
+	}
+
+	boolean isPostgresql() {
+		know();
+		return this.postgresql;
 	}
 
 	private void know() {
 		if (!this.known) {
-			Integer usual = this.jdbc.execute((Connection connection) -> {
-				this.autoCommit = connection.getAutoCommit();
-				return connection.getTransactionIsolation();
-			});
-			if (usual != null && usual == Connection.TRANSACTION_READ_COMMITTED) {
-				setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
-			}
-			this.known = true;
+			this.known = Boolean.TRUE.equals(this.jdbc.execute(this::learnDefaults));
 		}
+	}
+
+	private boolean learnDefaults(Connection connection) throws SQLException {
+		boolean readCommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED;
+		this.postgresql = "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
+		this.readsNeedTransaction = !connection.getAutoCommit() || (this.postgresql && !readCommitted);
+		if (!readCommitted && !this.postgresql) {
+			setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+		}
+		return true;
 	}
 
 	/**

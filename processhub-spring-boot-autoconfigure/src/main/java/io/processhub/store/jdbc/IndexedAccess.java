@@ -8,9 +8,6 @@ package io.processhub.store.jdbc;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.util.function.SingletonSupplier;
-
 /**
  * Runs statements so that they use indexes. A table of messages is mostly empty when
  * PostgreSQL takes its statistics, and the plans made from them would read all of the
@@ -22,25 +19,19 @@ final class IndexedAccess {
 	/**
 	 * What is switched off counts as expensive, which would have the plan compiled.
 	 */
-	private static final String BY_INDEX = "SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
+	private static final String BY_INDEX = "; SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
 
 	private static final String IN_ITS_ORDER = BY_INDEX
 			+ "; SET LOCAL enable_sort = off; SET LOCAL plan_cache_mode = force_generic_plan";
 
-	private final Supplier<Boolean> postgresql;
-
-	private final JdbcTemplate jdbc;
-
 	private final CommittedReads transaction;
 
-	IndexedAccess(JdbcTemplate jdbc, CommittedReads transaction) {
-		this.jdbc = jdbc;
+	IndexedAccess(CommittedReads transaction) {
 		this.transaction = transaction;
-		this.postgresql = SingletonSupplier.of(() -> "PostgreSQL".equals(StoreTemplate.product(jdbc)));
 	}
 
 	<T> T read(Supplier<T> read) {
-		return this.postgresql.get() ? with(IN_ITS_ORDER, read) : this.transaction.read(read);
+		return this.transaction.isPostgresql() ? with(IN_ITS_ORDER, read) : this.transaction.read(read);
 	}
 
 	<T> T change(Supplier<T> change) {
@@ -48,13 +39,7 @@ final class IndexedAccess {
 	}
 
 	private <T> T with(String settings, Supplier<T> action) {
-		boolean needed = this.postgresql.get();
-		return Objects.requireNonNull(this.transaction.execute((status) -> {
-			if (needed) {
-				this.jdbc.execute(settings);
-			}
-			return action.get();
-		}));
+		return Objects.requireNonNull(this.transaction.execute(settings, (status) -> action.get()));
 	}
 
 }

@@ -54,15 +54,18 @@ final class JdbcMessageStore implements MessageStore {
 
 	private final MessageRows rows;
 
+	private final AcknowledgedSaves acknowledged;
+
 	JdbcMessageStore(JdbcTemplate jdbc, CommittedReads transaction, DataSource ofTransactions, String table,
-			MessageRows rows) {
+			MessageRows rows, AcknowledgedSaves acknowledged) {
 		this.jdbc = jdbc;
 		this.transaction = transaction;
 		this.ofTransactions = ofTransactions;
 		this.table = table;
 		this.rows = rows;
+		this.acknowledged = acknowledged;
 		this.queues = new MessageQueues(jdbc, table);
-		this.access = new IndexedAccess(jdbc, transaction);
+		this.access = new IndexedAccess(transaction);
 	}
 
 	@Override
@@ -86,7 +89,13 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public List<Boolean> save(String hub, List<StateCommit> commits) {
-		return this.access.change(() -> this.rows.save(this.jdbc, hub, commits));
+		List<Boolean> saved = this.access.change(() -> this.rows.save(this.jdbc, hub, commits));
+		for (int i = 0; i < commits.size(); i++) {
+			if (saved.get(i)) {
+				this.acknowledged.add(hub, commits.get(i).save());
+			}
+		}
+		return saved;
 	}
 
 	@Override

@@ -134,7 +134,7 @@ public final class JdbcProcessStore implements ProcessStore {
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states);
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, ofTransactions, tablePrefix + "MESSAGE",
-				this.messageRows);
+				this.messageRows, this.states.acknowledged());
 		this.noMessages = noMessages;
 	}
 
@@ -151,6 +151,9 @@ public final class JdbcProcessStore implements ProcessStore {
 		List<StateSave> sorted = saves.stream().sorted(Comparator.comparing(StateSave::id)).toList();
 		Map<String, Boolean> saved = Objects
 			.requireNonNull(this.transaction.execute((status) -> this.states.save(this.jdbc, hub, sorted)));
+		saves.stream()
+			.filter((save) -> saved.getOrDefault(save.id(), false))
+			.forEach((save) -> this.states.acknowledged().add(hub, save));
 		return saves.stream().map((save) -> saved.getOrDefault(save.id(), false)).toList();
 	}
 
@@ -173,6 +176,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	@Override
 	public void remove(String hub, List<RemoveRequest> requests) {
 		List<RemoveRequest> sorted = requests.stream().sorted(Comparator.comparing(RemoveRequest::id)).toList();
+		sorted.forEach((request) -> this.states.acknowledged().forget(hub, request.id()));
 		long now = this.clock.millis();
 		this.transaction.executeWithoutResult((status) -> {
 			update(this.jdbc,
@@ -243,7 +247,9 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public void forgetRemoved(String hub, Duration age) {
-		this.removed.forget(hub, this.clock.millis() - age.toMillis());
+		long until = this.clock.millis() - age.toMillis();
+		this.states.acknowledged().forgetUntil(until);
+		this.removed.forget(hub, until);
 	}
 
 	@Override

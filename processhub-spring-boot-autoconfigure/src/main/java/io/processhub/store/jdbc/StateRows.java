@@ -32,9 +32,24 @@ final class StateRows {
 
 	private final Clock clock;
 
+	private final AcknowledgedSaves acknowledged;
+
 	StateRows(String table, Clock clock) {
 		this.table = table;
 		this.clock = clock;
+		this.acknowledged = new AcknowledgedSaves(clock);
+	}
+
+	AcknowledgedSaves acknowledged() {
+		return this.acknowledged;
+	}
+
+	/**
+	 * Check that the rows of some processes still have the saves of this node, before
+	 * they are changed in a way that would hide a loss.
+	 */
+	void verify(JdbcTemplate jdbc, String hub, Collection<String> ids) {
+		read(jdbc, hub, this.acknowledged.of(hub, ids).keySet(), false);
 	}
 
 	/**
@@ -56,12 +71,14 @@ final class StateRows {
 
 	private Map<String, Row> read(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates,
 			String rest) {
+		Map<String, AcknowledgedSaves.Save> expected = this.acknowledged.of(hub, ids);
 		Map<String, Row> rows = new HashMap<>();
 		RowsById.query(jdbc,
 				"SELECT PROCESS_ID, PHASE, INCARNATION, EPOCH, REVISION"
 						+ (withStates ? ", STATE_VERSION, STATE, BOOK" : "") + " FROM " + this.table,
 				rest, hub, ids, (row) -> rows.put(row.getString(1), new Row(row.getInt(2), row.getLong(3),
 						row.getLong(4), row.getLong(5), withStates ? state(row) : StoredState.NONE)));
+		this.acknowledged.compare(hub, expected, rows);
 		return rows;
 	}
 
@@ -76,7 +93,17 @@ final class StateRows {
 	 * @return whether each is durable now, by process id
 	 */
 	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves) {
-		int[] counts = write(jdbc, hub, saves, StateSave::revision);
+		return save(jdbc, hub, saves, true);
+	}
+
+	/**
+	 * Save states.
+	 * @param checked whether rows that have gone back in time are read, and so reported,
+	 * before they are overwritten
+	 */
+	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, boolean checked) {
+		int[] counts = write(jdbc, hub, saves,
+				(save) -> checked ? this.acknowledged.lowestRevision(hub, save) : Long.MIN_VALUE, StateSave::revision);
 		Map<String, Boolean> saved = new HashMap<>();
 		List<StateSave> doubtful = new ArrayList<>();
 		for (int i = 0; i < counts.length; i++) {
@@ -89,9 +116,16 @@ final class StateRows {
 		}
 		if (!doubtful.isEmpty()) {
 			Map<String, Row> rows = read(jdbc, hub, doubtful.stream().map(StateSave::id).toList(), false);
+			List<StateSave> behind = new ArrayList<>();
 			for (StateSave save : doubtful) {
 				Row row = rows.get(save.id());
 				saved.put(save.id(), row != null && row.accepts(save) && row.revision() >= save.revision());
+				if (checked && row != null && row.accepts(save) && row.revision() < save.revision()) {
+					behind.add(save);
+				}
+			}
+			if (!behind.isEmpty()) {
+				saved.putAll(save(jdbc, hub, behind, false));
 			}
 		}
 		return saved;
@@ -103,24 +137,26 @@ final class StateRows {
 	 * @param states the states, in the order of the process ids
 	 */
 	void replace(JdbcTemplate jdbc, String hub, List<StateSave> states) {
-		write(jdbc, hub, states, (state) -> Long.MAX_VALUE);
+		write(jdbc, hub, states, (state) -> Long.MIN_VALUE, (state) -> Long.MAX_VALUE);
 	}
 
 	/**
 	 * Write states.
+	 * @param lowest returns the lowest revision that a state replaces
 	 * @param highest returns the highest revision that a state replaces
 	 * @return the numbers of changed rows
 	 */
-	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, ToLongFunction<StateSave> highest) {
+	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, ToLongFunction<StateSave> lowest,
+			ToLongFunction<StateSave> highest) {
 		long now = this.clock.millis();
 		return jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, CHANGED_AT = ? "
 						+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNS
-						+ " AND EPOCH = ? AND REVISION <= ?",
+						+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?",
 				saves.stream()
 					.map((save) -> new @Nullable Object[] { save.state().version(), save.state().state(),
 							save.state().calls(), save.revision(), now, save.id(), hub, save.epoch(),
-							highest.applyAsLong(save) })
+							lowest.applyAsLong(save), highest.applyAsLong(save) })
 					.toList());
 	}
 

@@ -59,6 +59,7 @@ final class TakenRows {
 	 */
 	Map<String, TakeResult> take(String hub, List<TakeRequest> requests) {
 		long now = this.clock.millis();
+		this.states.verify(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList());
 		Map<String, StateSave> copies = missing(hub, requests);
 		// Under the same epoch, only the revision keeps out a save that arrives late. It
 		// is set first, as MySQL would see the new epoch

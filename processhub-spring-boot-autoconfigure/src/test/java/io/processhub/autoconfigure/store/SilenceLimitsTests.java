@@ -28,10 +28,19 @@ class SilenceLimitsTests {
 	void limitsOfTheApplicationStay() {
 		HikariConfig config = new HikariConfig();
 		config.setJdbcUrl("jdbc:postgresql://db/shop?socketTimeout=60");
-		config.setConnectionInitSql("SET search_path = shop");
+
 		SilenceLimits.set(config, 10);
 		assertThat(config.getJdbcUrl()).endsWith("?socketTimeout=60");
-		assertThat(config.getConnectionInitSql()).isEqualTo("SET search_path = shop");
+
+	}
+
+	@Test
+	void initSqlOfTheApplicationStays() {
+		HikariConfig config = new HikariConfig();
+		config.setJdbcUrl("jdbc:mariadb://db/shop");
+		config.setConnectionInitSql("SET time_zone = 'UTC'");
+		SilenceLimits.set(config, 10);
+		assertThat(config.getConnectionInitSql()).isEqualTo("SET time_zone = 'UTC'");
 	}
 
 	@Test

@@ -6,10 +6,11 @@
 package io.processhub.autoconfigure.store;
 
 import java.io.IOException;
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -22,18 +23,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
+import io.processhub.store.TakeResult;
+import io.processhub.store.jdbc.JdbcProcessStore;
 import io.processhub.testing.DatabaseServer;
 import io.processhub.testing.TcpProxy;
 import io.processhub.testing.TcpProxy.Trouble;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 
@@ -47,34 +54,56 @@ class StoreConnectionsTests {
 
 	private static final Duration CONNECTING = Duration.ofSeconds(3);
 
-	private static final String CHANGE = "UPDATE CHANGED SET NUMBER = NUMBER + 1";
+	private static final String TABLE = "PROCESSHUB_PROCESS";
 
 	@ParameterizedTest
 	@EnumSource
 	@Tag("database")
 	void connectionsThatGoSilentAreReplaced(Server kind) throws IOException {
 		try (DatabaseServer server = kind.start.get()) {
-			int port = URI.create(server.url().substring("jdbc:".length())).getPort();
+			int port = server.port();
 			try (TcpProxy proxy = new TcpProxy(port); HikariDataSource application = new HikariDataSource()) {
 				application.setConnectionTimeout(CONNECTING.toMillis());
 				application.setJdbcUrl(server.url().replace(":" + port, ":" + proxy.port()));
-				try (StoreConnections connections = StoreConnections.to(application, Duration.ofSeconds(1))) {
-					new JdbcTemplate(application).execute("CREATE TABLE CHANGED AS SELECT 1 AS NUMBER");
-					JdbcTemplate jdbc = new JdbcTemplate(connections.dataSource());
-					TransactionTemplate transaction = new TransactionTemplate(
-							new JdbcTransactionManager(connections.dataSource()));
-					assertThat(CompletableFuture.runAsync(() -> transaction.executeWithoutResult((status) -> {
-						jdbc.execute(CHANGE);
-						proxy.have(Trouble.SILENCE);
-					}))).failsWithin(LONG);
+				try (StoreConnections connections = StoreConnections.to(application, TABLE, Duration.ofSeconds(1))) {
+					String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(server.url().split(":")[1]);
+					new ResourceDatabasePopulator(new ClassPathResource(script)).execute(application);
+					DataSource silenced = beforeCommit(connections.dataSource(), () -> proxy.have(Trouble.SILENCE));
+					assertThat(CompletableFuture.runAsync(() -> take(silenced))).failsWithin(LONG);
 					// Tries to connect
-					assertThat(CompletableFuture.runAsync(() -> jdbc.execute(CHANGE))).failsWithin(LONG);
+					assertThat(CompletableFuture.runAsync(() -> take(connections.dataSource()))).failsWithin(LONG);
 					proxy.have(Trouble.NONE);
 					// The transaction has left no lock
-					Awaitility.await().atMost(LONG).ignoreExceptions().until(() -> jdbc.update(CHANGE) == 1);
+					Awaitility.await()
+						.atMost(LONG)
+						.ignoreExceptions()
+						.until(() -> take(connections.dataSource()).created());
 				}
 			}
 		}
+	}
+
+	private static TakeResult take(DataSource connections) {
+		TakeRequest request = new TakeRequest("locked", 1, 1, 1, "node", new byte[0], TakeCause.STARTED);
+		return new JdbcProcessStore(connections, "PROCESSHUB_", Clock.systemUTC()).take("hub", List.of(request)).get(0);
+	}
+
+	private static DataSource beforeCommit(DataSource target, Runnable action) {
+		return new DelegatingDataSource(target) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				Connection actual = super.getConnection();
+				Connection connection = mock(Connection.class, delegatesTo(actual));
+				willAnswer((invocation) -> {
+					action.run();
+					actual.commit();
+					return null;
+				}).given(connection).commit();
+				return connection;
+			}
+
+		};
 	}
 
 	@Test
@@ -102,12 +131,14 @@ class StoreConnectionsTests {
 	 * Take a connection of the store and give it back, some times.
 	 */
 	private static void borrow(Connection connection, int times) throws IOException, SQLException {
+		given(connection.getMetaData()).willReturn(mock());
+		given(connection.createStatement()).willReturn(mock());
 		DataSource driver = mock(DataSource.class);
 		given(driver.getConnection()).willReturn(connection);
 		try (HikariDataSource application = new HikariDataSource()) {
 			application.setDataSource(driver);
 			application.setConnectionTimeout(250);
-			try (StoreConnections connections = StoreConnections.to(application)) {
+			try (StoreConnections connections = StoreConnections.to(application, TABLE)) {
 				for (int i = 0; i < times; i++) {
 					connections.dataSource().getConnection().close();
 				}

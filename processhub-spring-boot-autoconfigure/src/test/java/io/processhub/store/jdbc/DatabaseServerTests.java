@@ -7,11 +7,14 @@ package io.processhub.store.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -20,6 +23,7 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +54,7 @@ import io.processhub.testing.DatabaseServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests for {@link JdbcProcessStore} on real database servers.
@@ -81,7 +86,7 @@ class DatabaseServerTests {
 				queues.recipients("burst", "", 10);
 				rows.remove(jdbc, List.of(new HandledMessage(0, null)));
 			};
-			long read = new IndexedAccess(jdbc, new CommittedReads(database())).read(() -> {
+			long read = new IndexedAccess(new CommittedReads(database())).read(() -> {
 				IntStream.range(0, 15).forEach((i) -> work.run());
 				rows.add(jdbc, "burst",
 						Collections.nCopies(2000, new NewMessage("a", null, "Text", new byte[1], Instant.EPOCH, null)));
@@ -251,6 +256,55 @@ class DatabaseServerTests {
 				assertThat(queues.recipients("backlog", "", 10).items()).containsExactly("busy");
 				assertThat(rowsRead.getAsLong() - before).isBetween(140L, 4000L);
 			});
+		}
+
+		@Test
+		void nodeStartsWhileTheTablesAreBeingWritten() throws SQLException {
+			store().take("hub", List.of(request("writing", "node")));
+			try (Connection other = this.database.getConnection(); Statement statement = other.createStatement()) {
+				other.setAutoCommit(false);
+				statement.execute(
+						"UPDATE PROCESSHUB_PROCESS SET EPOCH = 11 WHERE PROCESS_ID = 'writing' AND HUB_ID = 'hub'");
+				statement.execute("DELETE FROM PROCESSHUB_MESSAGE WHERE ID = -1");
+				if (this.server.url().contains(":postgresql:")) {
+					// The lock that VACUUM holds
+					statement.execute("LOCK PROCESSHUB_PROCESS, PROCESSHUB_MESSAGE IN SHARE UPDATE EXCLUSIVE MODE");
+				}
+				CompletableFuture<?> start = CompletableFuture.runAsync(() -> application(this.database, "PROCESSHUB_")
+					.run((context) -> assertThat(context).hasNotFailed()));
+				assertThat(start).succeedsWithin(Duration.ofSeconds(30));
+				other.rollback();
+			}
+		}
+
+		@Test
+		void connectionsAreEvictedWhenTheServerBecomesReadOnly() {
+			Assumptions.assumeFalse(this.server.url().contains(":postgresql:"),
+					"A primary of PostgreSQL is restarted to become a standby");
+			JdbcTemplate jdbc = new JdbcTemplate(this.database);
+			// The privileges of root would override read_only
+			jdbc.execute("CREATE USER shop@'127.0.0.1'");
+			jdbc.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON *.* TO shop@'127.0.0.1'");
+			try (HikariDataSource pool = new HikariDataSource()) {
+				pool.setJdbcUrl(this.server.url().replace("user=root", "user=shop"));
+				application(pool, "PROCESSHUB_").run((context) -> {
+					ProcessStore store = context.getBean(ProcessStore.class);
+					store.take("hub", List.of(request("demoted", "node")));
+					List<StateSave> saves = List.of(state("demoted", 1, new byte[1]));
+					jdbc.execute("SET GLOBAL read_only = ON");
+					try {
+						assertThatThrownBy(() -> store.save("hub", saves)).isNotInstanceOf(StoreRefusedException.class)
+							.hasStackTraceContaining("read-only");
+						assertThatThrownBy(() -> store.runningEpochs("hub", List.of("demoted")))
+							.as("on a new connection")
+							.hasStackTraceContaining("read-only");
+					}
+					finally {
+						jdbc.execute("SET GLOBAL read_only = OFF");
+					}
+					assertThat(store.save("hub", saves)).containsExactly(true);
+				});
+			}
 		}
 
 		@Test

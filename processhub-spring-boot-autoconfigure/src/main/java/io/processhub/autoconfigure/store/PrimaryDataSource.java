@@ -1,0 +1,96 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The target that an {@link AbstractRoutingDataSource} chooses for read-write
+ * transactions. Such a router may send statements outside of a transaction to a replica,
+ * where the store can neither write nor rely on what it reads.
+ */
+final class PrimaryDataSource extends DelegatingDataSource {
+
+	private PrimaryDataSource(DataSource router) {
+		super(router);
+	}
+
+	/**
+	 * Return the primary behind a data source.
+	 * @param dataSource the data source of the application
+	 * @return that data source itself unless it routes
+	 */
+	static DataSource of(DataSource dataSource) {
+		return routes(dataSource) ? new PrimaryDataSource(dataSource) : dataSource;
+	}
+
+	private static boolean routes(DataSource dataSource) {
+		return DataSourceUnwrapper.unwrap(dataSource, AbstractRoutingDataSource.class) != null;
+	}
+
+	/**
+	 * Perform a lookup while the calling thread appears to be in a read-write
+	 * transaction.
+	 */
+	static <T extends @Nullable Object, E extends Exception> T inReadWriteTransaction(Lookup<T, E> lookup) throws E {
+		boolean active = TransactionSynchronizationManager.isActualTransactionActive();
+		boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+		TransactionSynchronizationManager.setActualTransactionActive(true);
+		TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+		try {
+			return lookup.get();
+		}
+		finally {
+			TransactionSynchronizationManager.setActualTransactionActive(active);
+			TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+		}
+	}
+
+	@Override
+	public Connection getConnection() throws SQLException {
+		return inReadWriteTransaction(() -> {
+			Connection connection = super.getConnection();
+			try {
+				// A lazy proxy would otherwise be routed at its first statement
+				DataSourceUtils.getTargetConnection(connection);
+				return connection;
+			}
+			catch (RuntimeException ex) {
+				JdbcUtils.closeConnection(connection);
+				if (ex.getCause() instanceof SQLException cause) {
+					throw cause;
+				}
+				throw ex;
+			}
+		});
+	}
+
+	/**
+	 * A lookup whose result depends on the routing.
+	 *
+	 * @param <T> the type of the result
+	 * @param <E> the type of the exception
+	 */
+	@FunctionalInterface
+	interface Lookup<T extends @Nullable Object, E extends Exception> {
+
+		T get() throws E;
+
+	}
+
+}

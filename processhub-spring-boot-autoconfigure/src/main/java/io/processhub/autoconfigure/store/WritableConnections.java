@@ -1,0 +1,99 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+import javax.sql.DataSource;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+
+/**
+ * Hands out only connections that were able to write when they were first used. During a
+ * failover the address of the database may lead to a standby. Queries succeed there, but
+ * their results may be stale, and must not confirm that a node still owns a process.
+ */
+final class WritableConnections extends DelegatingDataSource {
+
+	/**
+	 * The SQLState of a write in a read-only transaction, which includes all transactions
+	 * on a standby of PostgreSQL.
+	 */
+	private static final String READ_ONLY_TRANSACTION = "25006";
+
+	/**
+	 * The errors of MySQL and MariaDB for {@code read_only} (1290) and
+	 * {@code innodb_read_only} (1036, 1836), whose SQLState is the general one.
+	 */
+	private static final Set<Integer> READ_ONLY_SERVER = Set.of(1036, 1290, 1836);
+
+	private final Set<Connection> verified = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+	private final String table;
+
+	/**
+	 * Create a new {@code WritableConnections}.
+	 * @param pool a pool that evicts connections after {@linkplain #isReadOnlyError
+	 * read-only errors}
+	 * @param table the table of processes
+	 */
+	WritableConnections(DataSource pool, String table) {
+		super(pool);
+		this.table = table;
+	}
+
+	/**
+	 * Return whether a statement has failed because the server does not accept writes.
+	 */
+	static boolean isReadOnlyError(SQLException ex) {
+		return READ_ONLY_TRANSACTION.equals(ex.getSQLState())
+				|| ("HY000".equals(ex.getSQLState()) && READ_ONLY_SERVER.contains(ex.getErrorCode()));
+	}
+
+	/**
+	 * Execute an update that matches no row.
+	 * @throws SQLException if the server is read-only, or the connection is lost
+	 */
+	static void verify(Connection connection, String table) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			statement.executeUpdate("UPDATE " + table + " SET SLOT = SLOT WHERE 1 = 0");
+		}
+		catch (SQLException ex) {
+			// Any other error, such as a missing table, is reported by the actual request
+			if (isReadOnlyError(ex) || connection.isClosed()) {
+				throw ex;
+			}
+		}
+		if (!connection.getAutoCommit()) {
+			connection.rollback();
+		}
+	}
+
+	@Override
+	public Connection getConnection() throws SQLException {
+		Connection connection = super.getConnection();
+		try {
+			Connection physical = connection.unwrap(Connection.class);
+			if (!this.verified.contains(physical)) {
+				verify(connection, this.table);
+				this.verified.add(physical);
+			}
+			return connection;
+		}
+		catch (SQLException | RuntimeException ex) {
+			JdbcUtils.closeConnection(connection);
+			throw ex;
+		}
+	}
+
+}
