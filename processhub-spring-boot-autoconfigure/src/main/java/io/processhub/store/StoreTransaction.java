@@ -35,11 +35,12 @@ public interface StoreTransaction {
 	}
 
 	/**
-	 * Return what becomes of what is saved in the transaction now. Called in the
-	 * transaction, before the state is saved.
-	 * @return completes when the transaction has ended, with whether that has committed:
-	 * {@code false}, too, if it was rolled back to a savepoint from before; fails if it
-	 * is not known
+	 * Return the outcome of the writes that follow in the transaction. Called in the
+	 * transaction, before the state is saved. From the first call on, the commit fails if
+	 * the database rolls the transaction back without the application noticing.
+	 * @return completes when the transaction has ended: with {@code true} only if the
+	 * database has committed, with {@code false} only if it certainly has not or has
+	 * rolled back to an earlier savepoint, and exceptionally if the outcome is unknown
 	 */
 	CompletionStage<Boolean> end();
 

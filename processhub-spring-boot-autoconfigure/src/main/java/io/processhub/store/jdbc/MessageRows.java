@@ -126,6 +126,10 @@ final class MessageRows {
 		};
 	}
 
+	boolean exists(JdbcTemplate jdbc, long id) {
+		return !jdbc.queryForList("SELECT ID FROM " + this.table + " WHERE ID = ?", Long.class, id).isEmpty();
+	}
+
 	void remove(JdbcTemplate jdbc, List<HandledMessage> messages) {
 		List<Long> deleted = new ArrayList<>();
 		List<Object[]> kept = new ArrayList<>();

@@ -7,6 +7,7 @@ package io.processhub.store.jdbc;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
@@ -74,27 +75,31 @@ final class OpenTransaction implements StoreTransaction {
 
 	@Override
 	public boolean save(String hub, StateSave save) {
-		return this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false);
+		return write(hub, save, () -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
 	}
 
 	@Override
 	public boolean saveWithMessages(String hub, StateCommit commit) {
-		return this.messages.save(this.jdbc, hub, List.of(commit)).get(0);
+		return write(hub, commit.save(), () -> this.messages.save(this.jdbc, hub, List.of(commit)).get(0));
+	}
+
+	private boolean write(String hub, StateSave save, BooleanSupplier write) {
+		AtomicBoolean accepted = new AtomicBoolean();
+		TransactionWatch.of(this.bound).write(() -> accepted.set(write.getAsBoolean()), () -> {
+			accepted.set(write.getAsBoolean());
+			return accepted.get() ? () -> isStored(hub, save) : null;
+		});
+		return accepted.get();
+	}
+
+	private boolean isStored(String hub, StateSave save) {
+		StateRows.Row row = this.states.read(this.jdbc, hub, List.of(save.id()), false).get(save.id());
+		return row != null && row.revision() >= save.revision();
 	}
 
 	@Override
 	public CompletionStage<Boolean> end() {
-		return endOn(this.bound);
-	}
-
-	/**
-	 * Return how the transaction of the calling thread ends in the database.
-	 * @param bound what it has its connection bound to
-	 * @return completes as {@link TransactionEnd#next()} does
-	 */
-	static CompletionStage<Boolean> endOn(DataSource bound) {
-		BooleanSupplier rolledBack = SilentRollback.watch(bound);
-		return TransactionEnd.next().thenApply((committed) -> committed && !rolledBack.getAsBoolean());
+		return TransactionWatch.of(this.bound).end();
 	}
 
 }

@@ -5,9 +5,10 @@
 
 package io.processhub.store.jdbc;
 
-import java.sql.Connection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
@@ -66,10 +66,25 @@ final class SendingTransaction implements MessageTransaction {
 
 	@Override
 	public CompletionStage<Boolean> add(String hub, NewMessage message) {
-		this.rows.add(this.jdbc, hub, List.of(message));
-		LateCommit late = new LateCommit();
-		TransactionSynchronizationManager.registerSynchronization(late);
-		return OpenTransaction.endOn(this.bound).thenApply((committed) -> committed && late.ensure());
+		TransactionWatch watch = TransactionWatch.of(this.bound);
+		Runnable insert = () -> this.rows.add(this.jdbc, hub, List.of(message));
+		watch.write(insert, () -> track(insert));
+		return watch.end();
+	}
+
+	/**
+	 * Insert a message into MySQL or MariaDB, and return a query for its row.
+	 */
+	private @Nullable BooleanSupplier track(Runnable insert) {
+		long before = lastInsertId();
+		insert.run();
+		long id = lastInsertId();
+		// A message whose key exists is not inserted
+		return (id != before) ? () -> this.rows.exists(this.jdbc, id) : null;
+	}
+
+	private long lastInsertId() {
+		return Objects.requireNonNull(this.jdbc.queryForObject("SELECT LAST_INSERT_ID()", Long.class));
 	}
 
 	@Override
@@ -79,34 +94,7 @@ final class SendingTransaction implements MessageTransaction {
 
 	@Override
 	public void unlessCommitted(Runnable action) {
-		TransactionEnd.unlessCommitted(SilentRollback.watch(this.bound), action);
-	}
-
-	/**
-	 * Commits a message that was sent in an {@code afterCommit} callback, where a
-	 * transaction still looks open.
-	 */
-	private final class LateCommit implements TransactionSynchronization {
-
-		private boolean inTime;
-
-		@Override
-		public void beforeCompletion() {
-			this.inTime = true;
-		}
-
-		boolean ensure() {
-			if (!this.inTime) {
-				SendingTransaction.this.jdbc.execute((Connection connection) -> {
-					if (!connection.getAutoCommit()) {
-						connection.commit();
-					}
-					return true;
-				});
-			}
-			return true;
-		}
-
+		TransactionWatch.of(this.bound).unlessCommitted(action);
 	}
 
 	/**

@@ -7,80 +7,144 @@ package io.processhub.store.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.function.BooleanSupplier;
 
-import javax.sql.DataSource;
+import jakarta.persistence.EntityManager;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
- * Finds out whether the commit of a transaction is going to be a rollback. After a
- * statement has failed, PostgreSQL rolls back when it is told to commit, and neither it
- * nor its driver reports an error. So an application that catches the exception of such a
- * statement seems to commit.
+ * Makes the commit of a transaction fail if the database has already rolled it back,
+ * which an application that has caught the exception of a statement does not notice.
+ * <p>
+ * The check runs in {@link #beforeCompletion()}, because that follows all
+ * {@code beforeCommit} callbacks and is also invoked on a synchronization that one of
+ * them has registered. An exception would be ignored there, so the transaction is marked
+ * as rollback-only, and its manager throws an {@link UnexpectedRollbackException}.
  */
 final class SilentRollback implements TransactionSynchronization {
 
-	private final Key key;
+	private static final Log logger = LogFactory.getLog(SilentRollback.class);
+
+	private static final boolean JPA_PRESENT = ClassUtils.isPresent("jakarta.persistence.EntityManager",
+			SilentRollback.class.getClassLoader())
+			&& ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder",
+					SilentRollback.class.getClassLoader());
+
+	private final ConnectionHolder holder;
 
 	private final Connection connection;
 
-	private boolean certain;
+	private final TransactionProbe probe;
 
-	private SilentRollback(Key key, Connection connection) {
-		this.key = key;
-		this.connection = connection;
+	private boolean commitRequested;
+
+	private boolean checked;
+
+	private @Nullable Exception cause;
+
+	SilentRollback(ConnectionHolder holder, TransactionProbe probe) {
+		this.holder = holder;
+		this.connection = holder.getConnection();
+		this.probe = probe;
 	}
 
-	/**
-	 * Watch the transaction of the calling thread. It costs one statement, however often
-	 * this is called.
-	 * @param bound what the transaction has its connection bound to
-	 * @return tells, once the transaction has ended, whether it could not commit
-	 */
-	static BooleanSupplier watch(DataSource bound) {
-		if (!(TransactionSynchronizationManager.getResource(bound) instanceof ConnectionHolder holder)
-				|| !"PostgreSQL".equals(StoreTemplate.product(new JdbcTemplate(bound)))) {
-			return () -> false;
-		}
-		Key key = new Key(holder);
-		SilentRollback watch = (TransactionSynchronizationManager.getResource(key) instanceof SilentRollback known)
-				? known : begin(key);
-		return () -> watch.certain;
-	}
-
-	private static SilentRollback begin(Key key) {
-		SilentRollback watch = new SilentRollback(key, key.holder().getConnection());
-		TransactionSynchronizationManager.registerSynchronization(watch);
-		TransactionSynchronizationManager.bindResource(key, watch);
-		return watch;
+	@Override
+	public void beforeCommit(boolean readOnly) {
+		this.commitRequested = true;
 	}
 
 	@Override
 	public void beforeCompletion() {
-		// What an afterCommit callback writes is another transaction for the database
-		TransactionSynchronizationManager.unbindResourceIfPossible(this.key);
-		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("SELECT 1");
+		check();
+		if (this.cause == null) {
+			return;
 		}
-		catch (SQLException ex) {
-			this.certain = true;
+		if (this.commitRequested) {
+			logger.warn(("Transaction '%s' cannot commit because the database has already ended it, typically after an "
+					+ "error or a deadlock that the application has caught. Retry the whole transaction instead of "
+					+ "the statement. The check failed with: %s")
+				.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), this.cause));
 		}
-	}
-
-	@Override
-	public void afterCompletion(int status) {
-		TransactionSynchronizationManager.unbindResourceIfPossible(this.key);
+		this.holder.setRollbackOnly();
+		if (JPA_PRESENT) {
+			Jpa.setRollbackOnly(this.connection);
+		}
 	}
 
 	/**
-	 * Tells a transaction from one that it has suspended.
+	 * Check the transaction, and roll back the remainder of it if it is not intact.
 	 */
-	private record Key(ConnectionHolder holder) {
+	void check() {
+		this.checked = true;
+		try {
+			this.probe.verify();
+		}
+		catch (SQLException | RuntimeException ex) {
+			// A transaction manager commits the connection in spite of the marker
+			if (discardChanges()) {
+				this.cause = ex;
+			}
+		}
+	}
+
+	private boolean discardChanges() {
+		try {
+			try {
+				this.connection.rollback();
+			}
+			catch (SQLException ex) {
+				if (!this.connection.isClosed()) {
+					this.connection.abort(Runnable::run);
+				}
+			}
+			return true;
+		}
+		catch (SQLException ex) {
+			logger.debug("Could neither roll back nor abort the connection", ex);
+			return false;
+		}
+	}
+
+	boolean isCommitRequested() {
+		return this.commitRequested;
+	}
+
+	boolean isChecked() {
+		return this.checked;
+	}
+
+	/**
+	 * Return the failure of the check, or {@code null} if it has not failed.
+	 */
+	@Nullable Exception cause() {
+		return this.cause;
+	}
+
+	/**
+	 * Inner class to avoid a hard dependency on JPA.
+	 */
+	private static final class Jpa {
+
+		static void setRollbackOnly(Connection connection) {
+			for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+				if (resource instanceof EntityManagerHolder holder && holder.isSynchronizedWithTransaction()) {
+					EntityManager manager = holder.getEntityManager();
+					if (manager.isJoinedToTransaction()
+							&& manager.<Connection, Boolean>callWithConnection((used) -> used == connection)) {
+						manager.getTransaction().setRollbackOnly();
+					}
+				}
+			}
+		}
+
 	}
 
 }

@@ -10,13 +10,13 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Tells what becomes of what is written in a transaction of Spring's from now on.
+ * Reports the outcome of the writes that follow in the current Spring transaction.
  *
  * @since 0.1.0
  */
@@ -30,9 +30,12 @@ public final class TransactionEnd implements TransactionSynchronization {
 	 */
 	private final Set<Object> later = Collections.newSetFromMap(new IdentityHashMap<>());
 
+	private final IntFunction<TransactionOutcome> outcome;
+
 	private boolean undone;
 
-	private TransactionEnd() {
+	private TransactionEnd(IntFunction<TransactionOutcome> outcome) {
+		this.outcome = outcome;
 	}
 
 	/**
@@ -45,12 +48,21 @@ public final class TransactionEnd implements TransactionSynchronization {
 	}
 
 	/**
-	 * Return how the transaction of the calling thread ends.
+	 * Return the outcome of the current transaction, as its transaction manager reports
+	 * it.
 	 * @return completes with whether it has committed, and was not rolled back to a
 	 * savepoint from before this call; fails if that is not known
 	 */
 	public static CompletionStage<Boolean> next() {
-		TransactionEnd end = new TransactionEnd();
+		return next(TransactionOutcome::of);
+	}
+
+	/**
+	 * Return the outcome of the current transaction.
+	 * @param outcome returns the outcome for the status that the manager reports
+	 */
+	static CompletionStage<Boolean> next(IntFunction<TransactionOutcome> outcome) {
+		TransactionEnd end = new TransactionEnd(outcome);
 		TransactionSynchronizationManager.registerSynchronization(end);
 		return end.committed;
 	}
@@ -60,15 +72,15 @@ public final class TransactionEnd implements TransactionSynchronization {
 	 * @param action the action
 	 */
 	public static void unlessCommitted(Runnable action) {
-		unlessCommitted(() -> false, action);
+		unlessCommitted(TransactionOutcome::of, action);
 	}
 
-	static void unlessCommitted(BooleanSupplier rolledBack, Runnable action) {
+	static void unlessCommitted(IntFunction<TransactionOutcome> outcome, Runnable action) {
 		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 
 			@Override
 			public void afterCompletion(int status) {
-				if (status != STATUS_COMMITTED || rolledBack.getAsBoolean()) {
+				if (outcome.apply(status) != TransactionOutcome.COMMITTED) {
 					action.run();
 				}
 			}
@@ -88,11 +100,13 @@ public final class TransactionEnd implements TransactionSynchronization {
 
 	@Override
 	public void afterCompletion(int status) {
-		if (status == STATUS_UNKNOWN && !this.undone) {
-			this.committed.completeExceptionally(new IllegalStateException("It is not known whether it has committed"));
+		TransactionOutcome outcome = this.undone ? TransactionOutcome.ROLLED_BACK : this.outcome.apply(status);
+		if (outcome == TransactionOutcome.UNKNOWN) {
+			this.committed.completeExceptionally(new IllegalStateException(
+					"The outcome of the transaction is unknown: the database may have committed it"));
 		}
 		else {
-			this.committed.complete(status == STATUS_COMMITTED && !this.undone);
+			this.committed.complete(outcome == TransactionOutcome.COMMITTED);
 		}
 	}
 

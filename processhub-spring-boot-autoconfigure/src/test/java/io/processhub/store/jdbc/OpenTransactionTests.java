@@ -5,142 +5,543 @@
 
 package io.processhub.store.jdbc;
 
+import java.io.IOException;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 
+import io.processhub.store.NewMessage;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreTransaction;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
+import io.processhub.testing.transaction.DatabaseRelay;
+import io.processhub.testing.transaction.DatabaseRelay.Moment;
+import io.processhub.testing.transaction.EmbeddedSetups;
+import io.processhub.testing.transaction.Ledger;
+import io.processhub.testing.transaction.TestDatabase;
+import io.processhub.testing.transaction.TransactionConfiguration;
+import io.processhub.testing.transaction.TransactionSetup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Tests for states that are part of a transaction of the application.
+ * Tests for {@link OpenTransaction} and {@link SendingTransaction}: states and messages
+ * in a transaction of the application, and the outcome that is reported for them.
  */
 class OpenTransactionTests {
 
-	private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
-		.generateUniqueName(true)
-		.addScript("io/processhub/store/jdbc/schema-h2.sql")
-		.build();
+	@Nested
+	@EmbeddedSetups
+	class Embedded extends Cases {
 
-	@AfterEach
-	void shutdown() {
-		this.database.shutdown();
-	}
-
-	static List<UnaryOperator<DataSource>> proxies() {
-		return List.of(UnaryOperator.identity(), TransactionAwareDataSourceProxy::new,
-				LazyConnectionDataSourceProxy::new,
-				(database) -> new DelegatingDataSource(new TransactionAwareDataSourceProxy(database)));
-	}
-
-	@ParameterizedTest
-	@MethodSource("proxies")
-	void stateIsPartOfTheTransactionWhateverProxyTheApplicationUses(UnaryOperator<DataSource> proxy) {
-		DataSource bean = proxy.apply(this.database);
-		for (DataSource managed : List.of(bean, this.database)) {
-			assertThat(saves(bean, managed)).isFalse();
-		}
-		assertThat(saves(this.database, bean)).isFalse();
 	}
 
 	/**
-	 * Save a state in a transaction that is rolled back.
-	 * @return whether it is there nevertheless
+	 * The outcome depends on both the driver and the manager, so no setup repeats
+	 * another.
 	 */
-	private boolean saves(DataSource ofStore, DataSource ofTransactions) {
-		JdbcProcessStore store = store(ofStore);
-		new TransactionTemplate(new JdbcTransactionManager(ofTransactions)).executeWithoutResult((status) -> {
-			StoreTransaction transaction = Objects.requireNonNull(store.transaction());
-			assertThat(transaction.save("hub", save(1))).isTrue();
-			status.setRollbackOnly();
-		});
-		return states() > 0;
+	@Nested
+	@Tag("database")
+	@Tag("slow")
+	@ParameterizedClass
+	@EnumSource(value = TransactionSetup.class, mode = EnumSource.Mode.MATCH_NONE, names = "H2_.*")
+	class OnServers extends Cases {
+
 	}
 
-	@Test
-	void transactionOfAnotherDatabaseIsNotJoined() {
-		JdbcProcessStore store = store(this.database);
-		EmbeddedDatabase other = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
-			.generateUniqueName(true)
-			.build();
-		try {
-			new TransactionTemplate(new JdbcTransactionManager(other))
-				.executeWithoutResult((status) -> assertThat(store.transaction()).isNull());
-		}
-		finally {
-			other.shutdown();
-		}
-	}
+	@Timeout(60)
+	@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+	@SuppressWarnings("NullAway.Init")
+	abstract static class Cases {
 
-	@Test
-	void rollbackToASavepointTakesBackWhatCameAfterIt() {
-		JdbcProcessStore store = store(this.database);
-		JdbcTransactionManager manager = new JdbcTransactionManager(this.database);
-		TransactionTemplate nested = new TransactionTemplate(manager);
-		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
-		Saved outer = new Saved();
-		Saved inner = new Saved();
-		new TransactionTemplate(manager).executeWithoutResult((status) -> {
-			outer.save(store, 1);
-			nested.executeWithoutResult((savepoint) -> {
-				inner.save(store, 2);
-				savepoint.setRollbackOnly();
+		@Parameter
+		private TransactionSetup setup;
+
+		private TestDatabase database;
+
+		private @Nullable DatabaseRelay relay;
+
+		private String url;
+
+		private ConfigurableApplicationContext context;
+
+		private JdbcTemplate jdbc;
+
+		private TransactionTemplate transaction;
+
+		private Ledger ledger;
+
+		private JdbcProcessStore store;
+
+		private String id;
+
+		private long revision;
+
+		private final List<CompletableFuture<Boolean>> outcomes = new ArrayList<>();
+
+		@BeforeParameterizedClassInvocation
+		void start() throws IOException {
+			this.database = this.setup.createDatabase();
+			this.relay = this.setup.isEmbedded() ? null : new DatabaseRelay(this.database);
+			this.url = (this.relay != null) ? this.relay.url() : this.database.url();
+			String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(this.url.split(":")[1]);
+			DatabasePopulatorUtils.execute(new ResourceDatabasePopulator(new ClassPathResource(script),
+					new ClassPathResource(script.replace("schema-", "messages-"))), direct());
+			this.context = application(UnaryOperator.identity());
+		}
+
+		@AfterParameterizedClassInvocation
+		void stop() throws IOException {
+			if (this.context != null) {
+				this.context.close();
+			}
+			if (this.relay != null) {
+				this.relay.close();
+			}
+		}
+
+		@BeforeEach
+		void createProcess() {
+			use(this.context);
+			this.outcomes.clear();
+			this.id = UUID.randomUUID().toString();
+			this.store.take("hub",
+					List.of(new TakeRequest(this.id, 1, 1, 1, "node", new byte[0], TakeCause.STARTED, null)));
+		}
+
+		@AfterEach
+		void nothingStaysBoundToTheThread() {
+			assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+		}
+
+		@Test
+		void commit() {
+			inTransaction(this::writeAll);
+			assertCommitted();
+		}
+
+		@Test
+		void rollback() {
+			this.transaction.executeWithoutResult((status) -> {
+				writeAll();
+				status.setRollbackOnly();
 			});
-		});
-		assertThat(outer.committed).isTrue();
-		assertThat(inner.committed).isFalse();
-	}
+			assertRolledBack();
+		}
 
-	private JdbcProcessStore store(DataSource ofTransactions) {
-		JdbcProcessStore store = new JdbcProcessStore(this.database, ofTransactions, "PROCESSHUB_", Clock.systemUTC());
-		store.take("hub", List.of(new TakeRequest("p", 1, 1, 1, "node", new byte[0], TakeCause.STARTED, null)));
-		return store;
-	}
+		static List<UnaryOperator<DataSource>> proxies() {
+			return List.of(TransactionAwareDataSourceProxy::new, LazyConnectionDataSourceProxy::new,
+					(pool) -> new DelegatingDataSource(new TransactionAwareDataSourceProxy(pool)));
+		}
 
-	private int states() {
-		return Objects.requireNonNull(new JdbcTemplate(this.database)
-			.queryForObject("SELECT COUNT(STATE) FROM PROCESSHUB_PROCESS", Integer.class));
-	}
+		@ParameterizedTest
+		@MethodSource("proxies")
+		void stateIsPartOfTheTransactionWhateverProxyTheApplicationUses(UnaryOperator<DataSource> proxy) {
+			this.store = store(proxy.apply(this.context.getBean(DataSource.class)));
+			saveAndRollBack();
+			try (ConfigurableApplicationContext proxied = application(proxy)) {
+				use(proxied);
+				saveAndRollBack();
+				this.store = store(
+						DataSourceUnwrapper.unwrap(proxied.getBean(DataSource.class), HikariDataSource.class));
+				saveAndRollBack();
+			}
+		}
 
-	private static StateSave save(long revision) {
-		return new StateSave("p", 1, revision, new StoredState(1, new byte[1], null));
-	}
+		private void saveAndRollBack() {
+			this.transaction.executeWithoutResult((status) -> {
+				save();
+				status.setRollbackOnly();
+			});
+			assertRolledBack();
+		}
 
-	/**
-	 * A state, and what became of it.
-	 */
-	private static final class Saved {
+		@Test
+		void transactionOfAnotherDatabaseIsNotJoined() {
+			new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+				.executeWithoutResult((status) -> assertThat(this.store.transaction()).isNull());
+		}
 
-		private boolean committed;
+		@Test
+		void rollbackToASavepointTakesBackWhatCameAfterIt() {
+			assumeSavepoints();
+			inTransaction(() -> {
+				save();
+				nested().executeWithoutResult((savepoint) -> {
+					save();
+					savepoint.setRollbackOnly();
+				});
+			});
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(true, false);
+		}
 
-		void save(JdbcProcessStore store, long revision) {
-			StoreTransaction transaction = Objects.requireNonNull(store.transaction());
-			transaction.end().thenAccept((committed) -> this.committed = committed);
-			assertThat(transaction.save("hub", OpenTransactionTests.save(revision))).isTrue();
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void nestedTransactionsThatEndInEitherWayLeaveTheOuterOneIntact(boolean state) {
+			assumeSavepoints();
+			Runnable write = state ? this::save : this::send;
+			Runnable failing = () -> assertThatException().isThrownBy(() -> nested().executeWithoutResult((status) -> {
+				write.run();
+				this.ledger.addInvalid(this.id);
+			}));
+			inTransaction(() -> {
+				failing.run();
+				nested().executeWithoutResult((status) -> write.run());
+				failing.run();
+			});
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(false, true, false);
+			assertThat(state ? states() : messages()).isOne();
+		}
+
+		@Test
+		void silentRollbackAfterTheWritesFailsTheCommit() {
+			assertCommitFailsUnexpectedly(() -> {
+				writeAll();
+				rollBackSilently();
+			});
+		}
+
+		@Test
+		void silentRollbackBeforeTheWritesFailsTheCommit() {
+			assumeFalse(this.setup.isPostgresql(), "PostgreSQL rejects the writes");
+			assertCommitFailsUnexpectedly(() -> {
+				watch();
+				this.ledger.add(this.id, "before");
+				rollBackSilently();
+				writeAll();
+			});
+		}
+
+		@Test
+		void silentRollbackInALateCallbackFailsTheCommit() {
+			assertCommitFailsUnexpectedly(() -> beforeCommit(() -> {
+				writeAll();
+				rollBackSilently();
+			}));
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void silentRollbackAfterANestedTransactionFailsTheCommit(boolean state) {
+			assumeSavepoints();
+			Runnable write = state ? this::save : this::send;
+			assertCommitFailsUnexpectedly(() -> {
+				nested().executeWithoutResult((status) -> write.run());
+				rollBackSilently();
+				if (!this.setup.isPostgresql()) {
+					write.run();
+				}
+			});
+		}
+
+		private void assertCommitFailsUnexpectedly(Runnable work) {
+			this.database.assumeSilentRollbacks();
+			assertThatExceptionOfType(UnexpectedRollbackException.class).isThrownBy(() -> inTransaction(work));
+			assertRolledBack();
+		}
+
+		@Test
+		void caughtErrorThatUndoesOnlyItsStatementLeavesTheTransactionIntact() {
+			assumeFalse(this.setup.isPostgresql(), "Each error ends a transaction of PostgreSQL");
+			inTransaction(() -> {
+				writeAll();
+				assertThatException().isThrownBy(() -> this.jdbc.update("INSERT INTO STOCK VALUES (1, 0)"));
+			});
+			assertCommitted();
+		}
+
+		@Test
+		void silentRollbackOfAnInnerTransactionLeavesTheSuspendedOneIntact() {
+			this.database.assumeSilentRollbacks();
+			TransactionTemplate inner = template(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+			inTransaction(() -> {
+				writeAll();
+				assertThatExceptionOfType(UnexpectedRollbackException.class)
+					.isThrownBy(() -> inner.executeWithoutResult((status) -> {
+						Objects.requireNonNull(this.store.transaction()).end();
+						rollBackSilently();
+					}));
+			});
+			assertCommitted();
+		}
+
+		@Test
+		void failedStatementOrFlushIsARollback() {
+			assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> inTransaction(() -> {
+				writeAll();
+				this.ledger.addInvalid(this.id);
+			}));
+			assertRolledBack();
+		}
+
+		@Test
+		void violationOfADeferredConstraintIsARollback() {
+			assumeTrue(this.setup.isPostgresql(), "Only PostgreSQL defers constraints");
+			assertThatException().isThrownBy(() -> inTransaction(() -> {
+				writeAll();
+				this.ledger.add(this.id, "entry");
+			})).withStackTraceContaining("duplicate key");
+			assertRolledBack();
+		}
+
+		@Test
+		void exceptionOfALateCallbackIsARollback() {
+			assertThatIllegalStateException().isThrownBy(() -> inTransaction(() -> {
+				writeAll();
+				beforeCommit(() -> Assert.state(false, "Vetoed"));
+			}));
+			assertRolledBack();
+		}
+
+		@Test
+		void rollbackIsCertainIfHibernateReleasesItsConnection() {
+			assumeTrue(this.setup.isJpa());
+			try (ConfigurableApplicationContext releasing = application(UnaryOperator.identity(),
+					"test.hold-connection=false")) {
+				use(releasing);
+				saveAndRollBack();
+			}
+		}
+
+		@Test
+		void connectionThatIsLostBeforeTheCommitBeginsIsARollback() {
+			assumeRelay();
+			assertThatException().isThrownBy(() -> inTransaction(() -> {
+				writeAll();
+				relay().cut(this.jdbc, (request) -> true, Moment.AFTER);
+			}));
+			assertRolledBack();
+		}
+
+		@Test
+		void lostReplyToTheCommitIsAnUnknownOutcome() {
+			assumeRelay();
+			assertUnknownIfTheReplyIsLost(this::writeAll);
+		}
+
+		@Test
+		void lostReplyIsAnUnknownOutcomeForTheWritesOfALateCallback() {
+			assumeRelay();
+			assertUnknownIfTheReplyIsLost(() -> beforeCommit(this::writeAll));
+		}
+
+		@Test
+		void lostReplyIsAnUnknownOutcomeIfTheDriverReconnects() {
+			assumeTrue(this.url.startsWith("jdbc:mariadb:"), "Needs a driver with failover");
+			try (ConfigurableApplicationContext reconnecting = application(UnaryOperator.identity(),
+					"spring.datasource.url=" + this.url.replace("jdbc:mariadb:", "jdbc:mariadb:sequential:"))) {
+				use(reconnecting);
+				assertUnknownIfTheReplyIsLost(this::writeAll);
+			}
+		}
+
+		private void assertUnknownIfTheReplyIsLost(Runnable work) {
+			assertThatException().isThrownBy(() -> inTransaction(() -> {
+				work.run();
+				relay().cut(this.jdbc, DatabaseRelay::isCommit, Moment.AFTER);
+			}));
+			assertRows(1);
+			assertThat(this.outcomes).hasSize(2).allMatch(CompletableFuture::isCompletedExceptionally);
+		}
+
+		@Test
+		void writesOfAnAfterCommitCallbackAreCommitted() {
+			inTransaction(() -> {
+				TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCommit() {
+						save();
+						send();
+					}
+
+				});
+				watch();
+				this.ledger.add(this.id, "entry");
+			});
+			assertCommitted();
+		}
+
+		private void writeAll() {
+			save();
+			send();
+			this.ledger.add(this.id, "entry");
+		}
+
+		private StoreTransaction watch() {
+			StoreTransaction open = Objects.requireNonNull(this.store.transaction());
+			this.outcomes.add(open.end().toCompletableFuture());
+			return open;
+		}
+
+		private void save() {
+			StateSave save = new StateSave(this.id, 1, ++this.revision, new StoredState(1, new byte[1], null));
+			assertThat(watch().save("hub", save)).isTrue();
+		}
+
+		private void send() {
+			this.outcomes.add(Objects.requireNonNull(this.store.messages().transaction())
+				.add("hub", new NewMessage(this.id, null, "Text", new byte[1], Instant.EPOCH, null))
+				.toCompletableFuture());
+		}
+
+		private void rollBackSilently() {
+			this.database.rollBackSilently(this.jdbc);
+		}
+
+		private void assertCommitted() {
+			assertRows(1);
+			assertThat(this.outcomes).isNotEmpty()
+				.allSatisfy((outcome) -> assertThat(outcome).isCompletedWithValue(true));
+		}
+
+		private void assertRolledBack() {
+			assertRows(0);
+			assertThat(this.outcomes).isNotEmpty()
+				.allSatisfy((outcome) -> assertThat(outcome).isCompletedWithValue(false));
+		}
+
+		private void assertRows(int count) {
+			assertThat(List.of(states(), messages(), this.database.ledger(this.id).size()))
+				.as("states, messages and entries")
+				.containsOnly(count);
+		}
+
+		private int states() {
+			return count("SELECT COUNT(STATE) FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ?");
+		}
+
+		private int messages() {
+			return count("SELECT COUNT(*) FROM PROCESSHUB_MESSAGE WHERE PROCESS_ID = ?");
+		}
+
+		private int count(String sql) {
+			return Objects.requireNonNull(this.database.jdbc().queryForObject(sql, Integer.class, this.id));
+		}
+
+		private void inTransaction(Runnable work) {
+			this.transaction.executeWithoutResult((status) -> work.run());
+		}
+
+		private static void beforeCommit(Runnable action) {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void beforeCommit(boolean readOnly) {
+					action.run();
+				}
+
+			});
+		}
+
+		private TransactionTemplate nested() {
+			return template(TransactionDefinition.PROPAGATION_NESTED);
+		}
+
+		private TransactionTemplate template(int propagation) {
+			TransactionTemplate template = new TransactionTemplate(
+					this.context.getBean(PlatformTransactionManager.class));
+			template.setPropagationBehavior(propagation);
+			return template;
+		}
+
+		private void assumeSavepoints() {
+			assumeFalse(this.setup.isJpa(), "Spring has no savepoints for Hibernate");
+		}
+
+		private void assumeRelay() {
+			assumeFalse(this.setup.isEmbedded(), "Needs a connection that can be cut");
+		}
+
+		private DatabaseRelay relay() {
+			return Objects.requireNonNull(this.relay);
+		}
+
+		private DataSource direct() {
+			return Objects.requireNonNull(this.database.jdbc().getDataSource());
+		}
+
+		private void use(ConfigurableApplicationContext application) {
+			this.jdbc = application.getBean(JdbcTemplate.class);
+			this.transaction = application.getBean(TransactionTemplate.class);
+			this.ledger = application.getBean(Ledger.class);
+			this.store = store(application.getBean(DataSource.class));
+		}
+
+		private JdbcProcessStore store(@Nullable DataSource ofTransactions) {
+			return new JdbcProcessStore(direct(), Objects.requireNonNull(ofTransactions), "PROCESSHUB_",
+					Clock.systemUTC(), null);
+		}
+
+		private ConfigurableApplicationContext application(UnaryOperator<DataSource> proxy, String... properties) {
+			AnnotationConfigApplicationContext application = new AnnotationConfigApplicationContext();
+			TestPropertyValues.of(this.database.properties(this.url)).and(properties).applyTo(application);
+			application.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
+
+				@Override
+				public Object postProcessAfterInitialization(Object bean, String name) {
+					return (bean instanceof DataSource pool) ? proxy.apply(pool) : bean;
+				}
+
+			});
+			application.register(TransactionConfiguration.class);
+			application.refresh();
+			return application;
 		}
 
 	}

@@ -1,0 +1,120 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.testing.transaction;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.PessimisticLockingFailureException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+/**
+ * A database of one test class, with the table of the {@link Ledger}.
+ */
+public final class TestDatabase {
+
+	private final TransactionSetup setup;
+
+	private final String url;
+
+	private final DataSource dataSource;
+
+	private final JdbcTemplate jdbc;
+
+	TestDatabase(TransactionSetup setup, String url) {
+		this.setup = setup;
+		this.url = url;
+		this.dataSource = setup.isEmbedded() ? new DriverManagerDataSource(url, "sa", "")
+				: new DriverManagerDataSource(url);
+		this.jdbc = new JdbcTemplate(this.dataSource);
+		this.jdbc.execute("CREATE TABLE LEDGER (ID VARCHAR(36) PRIMARY KEY, ACCOUNT VARCHAR(60), ENTRY VARCHAR(60), "
+				+ "UNIQUE (ACCOUNT, ENTRY)" + (setup.isPostgresql() ? " DEFERRABLE INITIALLY DEFERRED)" : ")"));
+		this.jdbc.execute("CREATE TABLE STOCK (ID INTEGER PRIMARY KEY, AMOUNT INTEGER)");
+		this.jdbc.batchUpdate("INSERT INTO STOCK VALUES (?, 0)",
+				IntStream.range(0, 50).mapToObj((id) -> new Object[] { id }).toList());
+	}
+
+	public String url() {
+		return this.url;
+	}
+
+	/**
+	 * Return the properties for a {@link TransactionConfiguration} and a store on this
+	 * database.
+	 */
+	public String[] properties() {
+		return properties(this.url);
+	}
+
+	/**
+	 * Return the same for another URL, such as that of a {@link DatabaseRelay}.
+	 */
+	public String[] properties(String url) {
+		return new String[] { "spring.datasource.url=" + url, "spring.datasource.hikari.minimum-idle=1",
+				TransactionConfiguration.JPA + "=" + this.setup.isJpa(), "processhub.store.type=jdbc",
+				"processhub.store.jdbc.initialize-schema=always" };
+	}
+
+	/**
+	 * Return a template that sees only committed data, whatever transaction is open.
+	 */
+	public JdbcTemplate jdbc() {
+		return this.jdbc;
+	}
+
+	/**
+	 * Return the committed entries of an account of the {@link Ledger}, sorted.
+	 */
+	public List<String> ledger(String account) {
+		return this.jdbc.queryForList("SELECT ENTRY FROM LEDGER WHERE ACCOUNT = ? ORDER BY ENTRY", String.class,
+				account);
+	}
+
+	/**
+	 * Skip the test if {@link #rollBackSilently(JdbcTemplate)} is not available.
+	 */
+	public void assumeSilentRollbacks() {
+		assumeFalse(this.setup.isEmbedded(), "Silent rollbacks are detected on servers only");
+	}
+
+	/**
+	 * Make the server roll back the current transaction, and catch the exception: that of
+	 * any failed statement on PostgreSQL, and that of a deadlock on MySQL and MariaDB.
+	 * @param application the template that takes part in the transaction
+	 */
+	public void rollBackSilently(JdbcTemplate application) {
+		if (this.setup.isPostgresql()) {
+			assertThatExceptionOfType(DataAccessException.class)
+				.isThrownBy(() -> application.execute("DELETE FROM NO_SUCH_TABLE"));
+			return;
+		}
+		application.update("UPDATE STOCK SET AMOUNT = AMOUNT + 1 WHERE ID = 0");
+		CompletableFuture<Void> locked = new CompletableFuture<>();
+		CompletableFuture<Void> rival = CompletableFuture
+			.runAsync(() -> new TransactionTemplate(new JdbcTransactionManager(this.dataSource))
+				.executeWithoutResult((status) -> {
+					// InnoDB rolls back the transaction that has changed fewer rows
+					this.jdbc.update("UPDATE STOCK SET AMOUNT = AMOUNT + 1 WHERE ID > 0");
+					locked.complete(null);
+					this.jdbc.update("UPDATE STOCK SET AMOUNT = AMOUNT + 1 WHERE ID = 0");
+				}), (task) -> new Thread(task).start());
+		CompletableFuture.anyOf(locked, rival).join();
+		assertThatExceptionOfType(PessimisticLockingFailureException.class)
+			.isThrownBy(() -> application.update("UPDATE STOCK SET AMOUNT = AMOUNT + 1 WHERE ID = 1"));
+		rival.join();
+	}
+
+}
