@@ -6,12 +6,14 @@
 package io.processhub.durable;
 
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +27,10 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.LoopbackCluster;
+import io.processhub.testing.transaction.EmbeddedSetups;
+import io.processhub.testing.transaction.ExtendedSetups;
+import io.processhub.testing.transaction.ServerSetups;
+import io.processhub.testing.transaction.TransactionSetup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -32,48 +38,79 @@ import static org.assertj.core.api.Assertions.assertThatException;
 /**
  * Senders that wait for a commit which comes after them.
  */
-@Timeout(60)
 class WaitingSenderTests {
 
-	private static final String ADVICE = "cannot wait for it";
+	@Nested
+	@EmbeddedSetups
+	class Embedded extends Cases {
 
-	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withUserConfiguration(MessageTransactionTests.Application.class, Promising.class)
-		.withPropertyValues(new LoopbackCluster().properties(0))
-		.withPropertyValues("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID(), "processhub.store.type=jdbc",
-				"processhub.store.jdbc.initialize-schema=always", "processhub.hubs.default.call-timeout=100ms");
-
-	@Test
-	void transactionThatWaitsForAllOfItsMessagesIsTold() {
-		this.runner.run((context) -> {
-			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-			assertThatException()
-				.isThrownBy(() -> context.getBean(TransactionTemplate.class).execute((status) -> all(hub).join()))
-				.withMessageContaining(ADVICE);
-		});
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void handlerThatWaitsForAllOfItsMessagesIsTold(boolean blocking) {
-		this.runner.run(
-				(context) -> assertThatException()
-					.isThrownBy(() -> context.getBean(ProcessHubOperations.class)
-						.call("promising-1", blocking, Object.class, Duration.ofSeconds(50))
-						.join())
-					.withMessageContaining(ADVICE));
+	@Nested
+	@ServerSetups
+	class OnServers extends Cases {
+
 	}
 
-	@Test
-	void transactionMayWaitForSomethingElse() {
-		this.runner.run((context) -> {
-			CompletableFuture<Void> sent = context.getBean(TransactionTemplate.class).execute((status) -> {
-				CompletableFuture<Void> commit = send(context.getBean(ProcessHubOperations.class));
-				new CompletableFuture<>().completeOnTimeout("late", 500, TimeUnit.MILLISECONDS).join();
-				return commit;
+	@Nested
+	@ExtendedSetups
+	class Extended extends Cases {
+
+	}
+
+	@Timeout(60)
+	@SuppressWarnings("NullAway.Init")
+	abstract static class Cases {
+
+		@Parameter
+		private TransactionSetup setup;
+
+		private static final String ADVICE = "cannot wait for it";
+
+		private ApplicationContextRunner runner;
+
+		@BeforeEach
+		void configure() {
+			this.runner = new ApplicationContextRunner()
+				.withUserConfiguration(MessageTransactionTests.Application.class, Promising.class)
+				.withPropertyValues(new LoopbackCluster().properties(0))
+				.withPropertyValues(this.setup.createDatabase().properties())
+				.withPropertyValues("processhub.hubs.default.call-timeout=100ms");
+		}
+
+		@Test
+		void transactionThatWaitsForAllOfItsMessagesIsTold() {
+			this.runner.run((context) -> {
+				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+				assertThatException()
+					.isThrownBy(() -> context.getBean(TransactionTemplate.class).execute((status) -> all(hub).join()))
+					.withMessageContaining(ADVICE);
 			});
-			assertThat(sent).succeedsWithin(Duration.ofSeconds(50));
-		});
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void handlerThatWaitsForAllOfItsMessagesIsTold(boolean blocking) {
+			this.runner.run(
+					(context) -> assertThatException()
+						.isThrownBy(() -> context.getBean(ProcessHubOperations.class)
+							.call("promising-1", blocking, Object.class, Duration.ofSeconds(50))
+							.join())
+						.withMessageContaining(ADVICE));
+		}
+
+		@Test
+		void transactionMayWaitForSomethingElse() {
+			this.runner.run((context) -> {
+				CompletableFuture<Void> sent = context.getBean(TransactionTemplate.class).execute((status) -> {
+					CompletableFuture<Void> commit = send(context.getBean(ProcessHubOperations.class));
+					new CompletableFuture<>().completeOnTimeout("late", 500, TimeUnit.MILLISECONDS).join();
+					return commit;
+				});
+				assertThat(sent).succeedsWithin(Duration.ofSeconds(50));
+			});
+		}
+
 	}
 
 	private static CompletableFuture<Void> all(ProcessHubOperations hub) {

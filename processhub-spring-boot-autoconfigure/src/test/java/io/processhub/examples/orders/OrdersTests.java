@@ -7,17 +7,15 @@ package io.processhub.examples.orders;
 
 import java.time.Duration;
 
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
-import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.MessageInfo;
@@ -27,6 +25,7 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.examples.orders.Warehouse.Order;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
+import io.processhub.testing.transaction.TransactionConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,10 +58,21 @@ class OrdersTests {
 		assertThat(warehouse.reserved()).containsExactly(3L);
 	}
 
+	@Nested
+	@TestPropertySource(properties = "test.jpa=true")
+	class WithJpa {
+
+		@Test
+		void orderThatHasFailedIsRepeated(@Autowired ProcessHubOperations hub, @Autowired Orders orders,
+				@Autowired ManualTime time, @Autowired JdbcTemplate jdbc, @Autowired TransactionTemplate transaction) {
+			assertThat(transaction.getTransactionManager()).isInstanceOf(JpaTransactionManager.class);
+			OrdersTests.this.orderThatHasFailedIsRepeated(hub, orders, time, jdbc, transaction);
+		}
+
+	}
+
 	@SpringBootConfiguration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
-			JdbcTemplateAutoConfiguration.class, TransactionAutoConfiguration.class })
-	@Import({ Orders.class, WarehouseProcess.class })
+	@Import({ TransactionConfiguration.class, Orders.class, WarehouseProcess.class })
 	static class Application {
 
 	}

@@ -5,20 +5,17 @@
 
 package io.processhub.examples.stored;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -31,6 +28,12 @@ import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
+import io.processhub.testing.transaction.EmbeddedSetups;
+import io.processhub.testing.transaction.ExtendedSetups;
+import io.processhub.testing.transaction.ServerSetups;
+import io.processhub.testing.transaction.TestDatabase;
+import io.processhub.testing.transaction.TransactionConfiguration;
+import io.processhub.testing.transaction.TransactionSetup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -40,60 +43,88 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class InboxTests {
 
-	@TempDir
+	@Nested
+	@EmbeddedSetups
+	class Embedded extends Cases {
+
+	}
+
+	@Nested
+	@ServerSetups
+	class OnServers extends Cases {
+
+	}
+
+	@Nested
+	@ExtendedSetups
+	class Extended extends Cases {
+
+	}
+
 	@SuppressWarnings("NullAway.Init")
-	private Path directory;
+	abstract static class Cases {
 
-	@Test
-	void stateAndTableChangeTogether() {
-		application().run((context) -> {
-			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-			JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
-			jdbc.execute("CREATE TABLE ORDERS (ITEM VARCHAR(10) NOT NULL)");
-			hub.start(ProcessSpec.of("shop", "inbox")).join();
-			assertThat(hub.<Long>call("shop", new Inbox.Order("book")).join()).isOne();
-			assertThatExceptionOfType(CompletionException.class)
-				.isThrownBy(() -> hub.call("shop", new Inbox.Order("too long for it")).join());
-			assertThat(hub.<Long>call("shop", new Inbox.Order("pen")).join()).isEqualTo(2);
-			assertThat(jdbc.queryForList("SELECT ITEM FROM ORDERS", String.class)).containsExactly("book", "pen");
-		});
-		application().run((context) -> {
-			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> hub.lookup("shop").isPresent());
-			assertThat(hub.<Long>call("shop", new Inbox.Order("ink")).join()).isEqualTo(3);
-		});
-	}
+		@Parameter
+		private TransactionSetup setup;
 
-	@Test
-	void rollbackAfterTheCheckpointTakesTheStateBack() {
-		application().withUserConfiguration(Undecided.class).run((context) -> {
-			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-			hub.start(ProcessSpec.of("poll", "undecided")).join();
-			assertThat(hub.<Long>call("poll", "commit").join()).isOne();
-			assertUndone(hub, "roll back");
-			assertThat(hub.<Long>call("poll", "commit").join()).isEqualTo(2);
-			assertUndone(hub, "commit without it");
-			assertThat(hub.<Long>call("poll", "commit").join()).isEqualTo(3);
-		});
-	}
+		private TestDatabase database;
 
-	/**
-	 * Nobody gets an answer that rests on a state which is gone.
-	 */
-	private static void assertUndone(ProcessHubOperations hub, String decision) {
-		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> hub.call("poll", decision).join())
-			.withMessageContaining("did not commit");
-	}
+		@BeforeEach
+		void createDatabase() {
+			this.database = this.setup.createDatabase();
+		}
 
-	private ApplicationContextRunner application() {
-		return new LoopbackCluster().application(0)
-			.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class,
-					DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
-					JdbcTemplateAutoConfiguration.class, TransactionAutoConfiguration.class))
-			.withPropertyValues("processhub.store.type=jdbc", "processhub.store.jdbc.initialize-schema=always",
-					"spring.datasource.url=jdbc:h2:file:" + this.directory.resolve("shop"),
-					"spring.datasource.type=org.springframework.jdbc.datasource.SimpleDriverDataSource")
-			.withUserConfiguration(Inbox.class);
+		@Test
+		void stateAndTableChangeTogether() {
+			application().run((context) -> {
+				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+				JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
+				jdbc.execute("CREATE TABLE ORDERS (ITEM VARCHAR(10) NOT NULL)");
+				hub.start(ProcessSpec.of("shop", "inbox")).join();
+				assertThat(hub.<Long>call("shop", new Inbox.Order("book")).join()).isOne();
+				assertThatExceptionOfType(CompletionException.class)
+					.isThrownBy(() -> hub.call("shop", new Inbox.Order("too long for it")).join());
+				assertThat(hub.<Long>call("shop", new Inbox.Order("pen")).join()).isEqualTo(2);
+				assertThat(jdbc.queryForList("SELECT ITEM FROM ORDERS ORDER BY ITEM", String.class))
+					.containsExactly("book", "pen");
+			});
+			application().run((context) -> {
+				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+				Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> hub.lookup("shop").isPresent());
+				assertThat(hub.<Long>call("shop", new Inbox.Order("ink")).join()).isEqualTo(3);
+			});
+		}
+
+		@Test
+		void rollbackAfterTheCheckpointTakesTheStateBack() {
+			application().withUserConfiguration(Undecided.class).run((context) -> {
+				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+				hub.start(ProcessSpec.of("poll", "undecided")).join();
+				assertThat(hub.<Long>call("poll", "commit").join()).isOne();
+				assertUndone(hub, "roll back");
+				assertThat(hub.<Long>call("poll", "commit").join()).isEqualTo(2);
+				// Spring has no savepoints for Hibernate
+				assertUndone(hub, this.setup.isJpa() ? "roll back" : "commit without it");
+				assertThat(hub.<Long>call("poll", "commit").join()).isEqualTo(3);
+			});
+		}
+
+		/**
+		 * Nobody gets an answer that rests on a state which is gone.
+		 */
+		private static void assertUndone(ProcessHubOperations hub, String decision) {
+			assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> hub.call("poll", decision).join())
+				.withMessageContaining("did not commit");
+		}
+
+		private ApplicationContextRunner application() {
+			return new LoopbackCluster().application(0)
+				.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class))
+				.withPropertyValues(this.database.properties())
+				.withPropertyValues("spring.datasource.type=org.springframework.jdbc.datasource.SimpleDriverDataSource")
+				.withUserConfiguration(TransactionConfiguration.class, Inbox.class);
+		}
+
 	}
 
 	/**
@@ -113,13 +144,13 @@ class InboxTests {
 		@OnMessage
 		long vote(String decision, ProcessContext context) {
 			this.transaction.executeWithoutResult((status) -> {
-				Object savepoint = status.createSavepoint();
+				Object savepoint = decision.equals("commit without it") ? status.createSavepoint() : null;
 				this.votes++;
 				context.checkpoint();
 				if (decision.equals("roll back")) {
 					status.setRollbackOnly();
 				}
-				if (decision.equals("commit without it")) {
+				if (savepoint != null) {
 					status.rollbackToSavepoint(savepoint);
 				}
 			});

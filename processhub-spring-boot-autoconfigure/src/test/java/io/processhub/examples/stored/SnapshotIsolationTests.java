@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
-import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.ProcessHubOperations;
@@ -29,7 +29,12 @@ import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
-import io.processhub.testing.DatabaseServer;
+import io.processhub.testing.transaction.ExtendedSetups;
+import io.processhub.testing.transaction.Ledger;
+import io.processhub.testing.transaction.ServerSetups;
+import io.processhub.testing.transaction.TestDatabase;
+import io.processhub.testing.transaction.TransactionConfiguration;
+import io.processhub.testing.transaction.TransactionSetup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,45 +42,56 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for states in transactions of the application that may only change what nobody
  * has changed since they began.
  */
-@Tag("database")
-@Tag("slow")
 class SnapshotIsolationTests {
 
-	private static final int CALLS = 20;
+	@Nested
+	@ServerSetups
+	class OnServers extends Cases {
 
-	@Test
-	void postgresqlAtRepeatableRead() {
-		try (DatabaseServer server = DatabaseServer.postgresql()) {
-			sellAll(server, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL REPEATABLE READ");
-		}
 	}
 
-	@Test
-	void mariadbWithSnapshotIsolation() {
-		try (DatabaseServer server = DatabaseServer.mariadb("")) {
-			sellAll(server, "SET innodb_snapshot_isolation = ON");
-		}
+	@Nested
+	@ExtendedSetups
+	class Extended extends Cases {
+
 	}
 
-	private static void sellAll(DatabaseServer server, String isolation) {
-		new LoopbackCluster().application(0)
-			.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class,
-					DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
-					JdbcTemplateAutoConfiguration.class, TransactionAutoConfiguration.class))
-			.withPropertyValues("processhub.store.type=jdbc", "processhub.store.jdbc.initialize-schema=always",
-					"spring.datasource.url=" + server.url(),
-					"spring.datasource.hikari.connection-init-sql=" + isolation)
-			.withUserConfiguration(Shop.class)
-			.run((context) -> {
-				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-				context.getBean(JdbcTemplate.class).execute("CREATE TABLE SALES (ITEM INT NOT NULL)");
-				hub.start(ProcessSpec.of("shop", "shop")).join();
-				List<CompletableFuture<Long>> calls = IntStream.range(0, CALLS)
-					.mapToObj((item) -> hub.<Long>call("shop", item))
-					.toList();
-				assertThat(calls).extracting(CompletableFuture::join)
-					.containsExactlyElementsOf(IntStream.rangeClosed(1, CALLS).mapToObj(Long::valueOf).toList());
-			});
+	@SuppressWarnings("NullAway.Init")
+	abstract static class Cases {
+
+		@Parameter
+		private TransactionSetup setup;
+
+		private static final int CALLS = 20;
+
+		/**
+		 * The shared MariaDB runs with {@code innodb_snapshot_isolation}.
+		 */
+		@Test
+		void callsInQuickSuccessionDoNotConflictWithTheSavesOfEarlierOnes() {
+			TestDatabase database = this.setup.createDatabase();
+			ApplicationContextRunner application = new LoopbackCluster().application(0);
+			if (this.setup.name().startsWith("POSTGRESQL")) {
+				// The pool of the store inherits this
+				application = application.withPropertyValues("spring.datasource.hikari.connection-init-sql="
+						+ "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+			}
+			application.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class))
+				.withPropertyValues(database.properties())
+				.withPropertyValues("processhub.hubs.default.call-timeout=30s")
+				.withUserConfiguration(TransactionConfiguration.class, Shop.class)
+				.run((context) -> {
+					ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+					hub.start(ProcessSpec.of("shop", "shop")).join();
+					List<CompletableFuture<Long>> calls = IntStream.range(0, CALLS)
+						.mapToObj((item) -> hub.<Long>call("shop", item))
+						.toList();
+					assertThat(calls).extracting(CompletableFuture::join)
+						.containsExactlyElementsOf(IntStream.rangeClosed(1, CALLS).mapToObj(Long::valueOf).toList());
+					assertThat(database.ledger("shop")).hasSize(CALLS);
+				});
+		}
+
 	}
 
 	/**
@@ -88,18 +104,22 @@ class SnapshotIsolationTests {
 
 		private final TransactionTemplate transaction;
 
+		private final Ledger ledger;
+
 		private long sales;
 
-		Shop(JdbcTemplate jdbc, TransactionTemplate transaction) {
+		Shop(JdbcTemplate jdbc, PlatformTransactionManager manager, Ledger ledger) {
 			this.jdbc = jdbc;
-			this.transaction = transaction;
+			this.transaction = new TransactionTemplate(manager);
+			this.transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+			this.ledger = ledger;
 		}
 
 		@OnMessage
 		long sell(Integer item, ProcessContext context) {
 			this.transaction.executeWithoutResult((status) -> {
-				this.jdbc.queryForObject("SELECT COUNT(*) FROM SALES", Long.class);
-				this.jdbc.update("INSERT INTO SALES (ITEM) VALUES (?)", item);
+				this.jdbc.queryForObject("SELECT COUNT(*) FROM LEDGER", Long.class);
+				this.ledger.add(context.id(), "item " + item);
 				this.sales++;
 				context.checkpoint();
 			});
