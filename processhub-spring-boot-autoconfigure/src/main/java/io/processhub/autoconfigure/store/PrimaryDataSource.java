@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * The target that an {@link AbstractRoutingDataSource} chooses for read-write
  * transactions. Such a router may send statements outside of a transaction to a replica,
- * where the store can neither write nor rely on what it reads.
+ * where the store can neither write nor rely on the results of queries.
  */
 final class PrimaryDataSource extends DelegatingDataSource {
 

@@ -75,8 +75,8 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Query the store again and again until it has answered. What it refuses is asked
-	 * again after a longer time: somebody may have removed the cause.
+	 * Query the store, and retry until it has answered. A refused query is retried after
+	 * a longer delay, in case an operator has removed the cause.
 	 */
 	<T extends @Nullable Object> CompletionStage<T> untilDone(StoreAccess.Request<T> request) {
 		return repeat(() -> attempt(request), Long.MAX_VALUE);

@@ -7,9 +7,9 @@ package io.processhub.store.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
@@ -44,7 +44,11 @@ final class CommittedReads extends TransactionTemplate {
 
 	private volatile boolean postgresql;
 
+	private volatile boolean readCommitted;
+
 	private volatile boolean readsNeedTransaction;
+
+	private volatile long idleMillis;
 
 	CommittedReads(DataSource dataSource) {
 		super(new JdbcTransactionManager(dataSource));
@@ -67,11 +71,24 @@ final class CommittedReads extends TransactionTemplate {
 		boolean local = isPostgresql();
 		return untilFailure((status) -> {
 			if (local) {
-				this.jdbc.execute((Statement statement) -> statement
-					.execute(LOCAL_SETTINGS + idleMillis(statement.getConnection()) + settings));
+				this.jdbc.execute(LOCAL_SETTINGS + this.idleMillis + settings);
 			}
 			return action.doInTransaction(status);
 		});
+	}
+
+	/**
+	 * Run a transaction that takes its locks with a single kind of {@code UPDATE}. Where
+	 * possible, that statement applies the settings itself, which saves a round trip.
+	 * @param update receives the text to append to its {@code WHERE} clause
+	 */
+	<T> T update(Function<String, T> update) {
+		if (!isPostgresql() || !this.readCommitted) {
+			return Objects.requireNonNull(execute((status) -> update.apply("")));
+		}
+		return Objects.requireNonNull(
+				untilFailure((status) -> update.apply(" AND SET_CONFIG('idle_in_transaction_session_timeout', '"
+						+ this.idleMillis + "', TRUE) IS NOT NULL")));
 	}
 
 	private static long idleMillis(Connection connection) throws SQLException {
@@ -102,10 +119,13 @@ final class CommittedReads extends TransactionTemplate {
 	}
 
 	private boolean learnDefaults(Connection connection) throws SQLException {
-		boolean readCommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED;
+		this.readCommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED;
 		this.postgresql = "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
-		this.readsNeedTransaction = !connection.getAutoCommit() || (this.postgresql && !readCommitted);
-		if (!readCommitted && !this.postgresql) {
+		this.readsNeedTransaction = !connection.getAutoCommit() || (this.postgresql && !this.readCommitted);
+		if (this.postgresql) {
+			this.idleMillis = idleMillis(connection);
+		}
+		else if (!this.readCommitted) {
 			setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
 		}
 		return true;

@@ -149,8 +149,8 @@ public final class JdbcProcessStore implements ProcessStore {
 	@Override
 	public List<Boolean> save(String hub, List<StateSave> saves) {
 		List<StateSave> sorted = saves.stream().sorted(Comparator.comparing(StateSave::id)).toList();
-		Map<String, Boolean> saved = Objects
-			.requireNonNull(this.transaction.execute((status) -> this.states.save(this.jdbc, hub, sorted)));
+		Map<String, Boolean> saved = this.transaction
+			.update((condition) -> this.states.save(this.jdbc, hub, sorted, condition));
 		saves.stream()
 			.filter((save) -> saved.getOrDefault(save.id(), false))
 			.forEach((save) -> this.states.acknowledged().add(hub, save));

@@ -93,7 +93,15 @@ final class StateRows {
 	 * @return whether each is durable now, by process id
 	 */
 	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves) {
-		return save(jdbc, hub, saves, true);
+		return save(jdbc, hub, saves, "");
+	}
+
+	/**
+	 * Save states as {@link #save(JdbcTemplate, String, List)} does.
+	 * @param condition the text to append to the {@code WHERE} clause of the update
+	 */
+	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition) {
+		return save(jdbc, hub, saves, condition, true);
 	}
 
 	/**
@@ -101,8 +109,9 @@ final class StateRows {
 	 * @param checked whether rows that have gone back in time are read, and so reported,
 	 * before they are overwritten
 	 */
-	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, boolean checked) {
-		int[] counts = write(jdbc, hub, saves,
+	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
+			boolean checked) {
+		int[] counts = write(jdbc, hub, saves, condition,
 				(save) -> checked ? this.acknowledged.lowestRevision(hub, save) : Long.MIN_VALUE, StateSave::revision);
 		Map<String, Boolean> saved = new HashMap<>();
 		List<StateSave> doubtful = new ArrayList<>();
@@ -125,7 +134,7 @@ final class StateRows {
 				}
 			}
 			if (!behind.isEmpty()) {
-				saved.putAll(save(jdbc, hub, behind, false));
+				saved.putAll(save(jdbc, hub, behind, condition, false));
 			}
 		}
 		return saved;
@@ -137,7 +146,7 @@ final class StateRows {
 	 * @param states the states, in the order of the process ids
 	 */
 	void replace(JdbcTemplate jdbc, String hub, List<StateSave> states) {
-		write(jdbc, hub, states, (state) -> Long.MIN_VALUE, (state) -> Long.MAX_VALUE);
+		write(jdbc, hub, states, "", (state) -> Long.MIN_VALUE, (state) -> Long.MAX_VALUE);
 	}
 
 	/**
@@ -146,13 +155,13 @@ final class StateRows {
 	 * @param highest returns the highest revision that a state replaces
 	 * @return the numbers of changed rows
 	 */
-	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, ToLongFunction<StateSave> lowest,
-			ToLongFunction<StateSave> highest) {
+	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
+			ToLongFunction<StateSave> lowest, ToLongFunction<StateSave> highest) {
 		long now = this.clock.millis();
 		return jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, CHANGED_AT = ? "
 						+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNS
-						+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?",
+						+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?" + condition,
 				saves.stream()
 					.map((save) -> new @Nullable Object[] { save.state().version(), save.state().state(),
 							save.state().calls(), save.revision(), now, save.id(), hub, save.epoch(),

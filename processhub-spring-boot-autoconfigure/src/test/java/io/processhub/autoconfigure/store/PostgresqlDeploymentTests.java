@@ -66,6 +66,16 @@ class PostgresqlDeploymentTests {
 
 	private static final String LOSS = "has gone back in time";
 
+	private static final String RECORD_SETTINGS = """
+			CREATE TABLE SETTINGS (ISOLATION TEXT, IDLE TEXT);
+			CREATE FUNCTION RECORD_SETTINGS() RETURNS TRIGGER LANGUAGE plpgsql AS 'BEGIN
+				INSERT INTO SETTINGS VALUES (CURRENT_SETTING(''transaction_isolation''),
+					CURRENT_SETTING(''idle_in_transaction_session_timeout''));
+				RETURN NULL;
+			END';
+			CREATE TRIGGER RECORDED AFTER INSERT OR UPDATE ON PROCESSHUB_PROCESS
+				FOR EACH ROW EXECUTE FUNCTION RECORD_SETTINGS()""";
+
 	private final List<AutoCloseable> servers = new ArrayList<>();
 
 	private DatabaseServer primary;
@@ -122,8 +132,7 @@ class PostgresqlDeploymentTests {
 			String session = "SELECT NAME || '=' || SETTING FROM PG_SETTINGS WHERE NAME NOT LIKE 'plpgsql.%'";
 			List<String> before = jdbc.queryForList(session, String.class);
 			application(pool, "PROCESSHUB_").run((context) -> {
-				jdbc.execute("ALTER TABLE PROCESSHUB_PROCESS ADD SETTINGS TEXT DEFAULT CURRENT_SETTING("
-						+ "'transaction_isolation') || ', ' || CURRENT_SETTING('idle_in_transaction_session_timeout')");
+				jdbc.execute(RECORD_SETTINGS);
 				ProcessStore store = context.getBean(ProcessStore.class);
 				take(store, 1, "pooled");
 				assertThat(store.save(HUB, List.of(state("pooled", 1)))).containsExactly(true);
@@ -131,9 +140,8 @@ class PostgresqlDeploymentTests {
 				store.messages()
 					.add(HUB, List.of(new NewMessage("pooled", null, "Text", new byte[1], Instant.EPOCH, null)));
 				assertThat(store.messages().read(HUB, List.of("pooled"), 1)).containsOnlyKeys("pooled");
-				assertThat(jdbc.queryForObject("SELECT SETTINGS FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = 'pooled'",
-						String.class))
-					.isEqualTo("read committed, 20s");
+				assertThat(jdbc.queryForList("SELECT ISOLATION || ', ' || IDLE FROM SETTINGS", String.class))
+					.containsExactly("read committed, 20s", "read committed, 20s");
 				assertThat(jdbc.queryForList(session, String.class)).isEqualTo(before);
 			});
 		}
