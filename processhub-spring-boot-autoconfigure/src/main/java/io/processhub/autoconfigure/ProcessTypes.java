@@ -23,11 +23,11 @@ import io.processhub.context.HubProcesses;
 import io.processhub.engine.HubEngineStrategies;
 import io.processhub.logging.ErrorText;
 import io.processhub.process.StateUpgrade;
+import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.NamedValues;
 import io.processhub.store.StoreCodec;
 import io.processhub.strategy.redundancy.Replication;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.state.StateForm;
 
 /**
  * Checks whether a hub can do what its process types ask for, and prepares them for
@@ -39,7 +39,7 @@ final class ProcessTypes {
 	}
 
 	static void check(String hub, HubEngineStrategies strategies, Map<String, ProcessType> types, boolean store) {
-		List<String> savedFirst = names(types, ProcessType::isSavedFirst);
+		List<String> savedFirst = names(types, (type) -> type.states().isWriteThrough());
 		if (!savedFirst.isEmpty() && strategies.redundancy() instanceof Replication) {
 			String property = "processhub.hubs." + hub + ".redundancy.strategy";
 			throw new InvalidHubPropertyException(property,
@@ -85,12 +85,15 @@ final class ProcessTypes {
 		if (codec != null) {
 			beans.states().forEach((name, state) -> check(name, state, codec));
 			beans.states()
-				.forEach((name, state) -> types.computeIfPresent(name, (key, type) -> type.storedAs(new StateForm(codec,
-						state, beans.arguments().getOrDefault(name, Object.class), upgrade(state, beanFactory)))));
+				.forEach(
+						(name, state) -> types.computeIfPresent(name,
+								(key, type) -> type.storedAs(new JsonStateSerializer(codec, state,
+										beans.arguments().getOrDefault(name, Object.class),
+										upgrade(state, beanFactory)))));
 		}
 		types.values()
 			.stream()
-			.filter((type) -> type.states().access() != null && type.readForm() == null)
+			.filter((type) -> type.states().access() != null && type.states().json() == null)
 			.forEach((type) -> {
 				throw new HubConfigurationException("",
 						"The state of the process type '%s' is in @ProcessState fields, but nothing turns them into JSON."

@@ -29,9 +29,9 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.directory.Labels;
 import io.processhub.directory.OuterBlanks;
+import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.state.StateKeeping;
 
 /**
  * Finds the process beans of an application by their definitions, checks them, and makes
@@ -158,7 +158,8 @@ public final class HubProcessScanner {
 			.continuing(annotation.onError());
 		ProcessType processType = annotation.callerRuns() ? onWorkers.runByCallers() : onWorkers;
 		Durability durability = methods.durability(hub, annotation.durable(), fields);
-		return processType.keeping(new StateKeeping(durability, stateVersion(beanName, annotation, hub), null, fields))
+		return processType
+			.keeping(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields))
 			.startedBy(onDemand(methods, annotation, hub, durability, fields))
 			.needing(labels(beanName, annotation, hub));
 	}

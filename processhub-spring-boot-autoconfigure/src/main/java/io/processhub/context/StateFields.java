@@ -32,8 +32,8 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.HandoverAware;
+import io.processhub.state.StateAccess;
 import io.processhub.store.NamedValues;
-import io.processhub.supervisor.state.StateAccess;
 
 /**
  * The fields of a process class that are its state.

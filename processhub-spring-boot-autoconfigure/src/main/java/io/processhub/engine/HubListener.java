@@ -7,9 +7,8 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +18,12 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.Envelope;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.StateTransaction;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
 import io.processhub.supervisor.SupervisorListener;
-import io.processhub.supervisor.state.Checkpoint;
+import io.processhub.supervisor.persistence.StateWriter;
 
 /**
  * Forwards the events of supervisor, registry and cluster to the parts of the hub that
@@ -105,42 +102,8 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	}
 
 	@Override
-	public boolean savesStates(ProcessType type) {
-		return type.form() != null || this.hub.checkpoints.isReady();
-	}
-
-	@Override
-	public CompletionStage<Void> save(String id, ProcessType type, Supplier<@Nullable Assignment> assignment,
-			Checkpoint state) {
-		long began = this.hub.context.now();
-		CompletionStage<Void> saved = (type.form() != null) ? this.hub.sharedCopies.save(id, type, assignment, state)
-				: saveInCluster(id, type, assignment, state.toBytes());
-		saved.thenRun(() -> this.hub.ports.monitor().saved(Duration.ofNanos(this.hub.context.now() - began)));
-		return saved;
-	}
-
-	private CompletionStage<Void> saveInCluster(String id, ProcessType type, Supplier<@Nullable Assignment> assignment,
-			byte @Nullable [] state) {
-		if (!this.hub.replicated.isReplicated(type.name())) {
-			return this.hub.checkpoints.save(id, assignment, state);
-		}
-		// A node that does not replicate the type may join, and reads only the directory
-		return this.hub.replicated.save(id, assignment, state)
-			.thenCombine(this.hub.checkpoints.saveSecondary(id, assignment, state), (first, second) -> null);
-	}
-
-	@Override
-	public CompletionStage<Void> confirm(String id, ProcessType type, Supplier<@Nullable Assignment> assignment) {
-		if (type.form() != null) {
-			return this.hub.sharedCopies.confirm(id, type, assignment);
-		}
-		return this.hub.replicated.hasLease(id) ? this.hub.replicated.confirm(id, assignment)
-				: this.hub.checkpoints.confirm(id, assignment);
-	}
-
-	@Override
-	public @Nullable StateTransaction transaction(ProcessType type) {
-		return (type.form() != null) ? this.hub.outageCopies.transaction() : null;
+	public StateWriter stateWriter(ProcessType type) {
+		return Objects.requireNonNull(this.hub.stateWriters.get(type.name()));
 	}
 
 	@Override

@@ -6,6 +6,7 @@
 package io.processhub.engine;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -68,6 +69,15 @@ import io.processhub.engine.move.Mover;
 import io.processhub.engine.move.Parking;
 import io.processhub.engine.move.ProcessReturner;
 import io.processhub.engine.move.SpecReplacer;
+import io.processhub.engine.persistence.DirectoryStateWriter;
+import io.processhub.engine.persistence.FailoverStateWriter;
+import io.processhub.engine.persistence.Fence;
+import io.processhub.engine.persistence.MixedClusterCopies;
+import io.processhub.engine.persistence.MixedClusterStateWriter;
+import io.processhub.engine.persistence.MonitoredStateWriter;
+import io.processhub.engine.persistence.SavedStates;
+import io.processhub.engine.persistence.StateSaver;
+import io.processhub.engine.persistence.StoreStateWriter;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Pins;
 import io.processhub.engine.placement.ProcessLookup;
@@ -86,6 +96,7 @@ import io.processhub.engine.reconcile.Sweep;
 import io.processhub.engine.reconcile.Takeover;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.replication.ReplicatedStateWriter;
 import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.routing.CallContext;
@@ -96,22 +107,15 @@ import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.routing.WaitProbes;
-import io.processhub.engine.saving.CheckpointWriter;
-import io.processhub.engine.saving.Fence;
-import io.processhub.engine.saving.LostProcesses;
-import io.processhub.engine.saving.OrphanedRowRecovery;
-import io.processhub.engine.saving.OutageCopies;
-import io.processhub.engine.saving.RowConfirmer;
-import io.processhub.engine.saving.SavedStates;
-import io.processhub.engine.saving.SharedCopies;
-import io.processhub.engine.saving.SleepingProcesses;
-import io.processhub.engine.saving.StateSaver;
-import io.processhub.engine.saving.StoreAccess;
-import io.processhub.engine.saving.StoreCatalog;
-import io.processhub.engine.saving.StoreReachability;
-import io.processhub.engine.saving.StoreRequests;
-import io.processhub.engine.saving.StoreWriter;
-import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.store.LostProcesses;
+import io.processhub.engine.store.OrphanedRowRecovery;
+import io.processhub.engine.store.SleepingProcesses;
+import io.processhub.engine.store.StateTranscoder;
+import io.processhub.engine.store.StoreAccess;
+import io.processhub.engine.store.StoreCatalog;
+import io.processhub.engine.store.StoreReachability;
+import io.processhub.engine.store.StoreRequests;
+import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.streams.Inlets;
 import io.processhub.engine.streams.Outlets;
 import io.processhub.engine.streams.StreamCalls;
@@ -129,7 +133,7 @@ import io.processhub.store.StateSave;
 import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.SharedStates;
+import io.processhub.supervisor.persistence.StateWriter;
 
 /**
  * Creates the parts of a hub on this node from the bottom up, and gives each only the
@@ -227,7 +231,10 @@ final class HubParts {
 
 	final StateSaver saver;
 
-	final CheckpointWriter checkpoints;
+	/**
+	 * The writers by the name of the process type.
+	 */
+	final Map<String, StateWriter> stateWriters = new HashMap<>();
 
 	final ReplicatedStates replicated;
 
@@ -247,9 +254,9 @@ final class HubParts {
 
 	final OrphanedRowRecovery orphanedRows;
 
-	final OutageCopies outageCopies;
+	final FailoverStateWriter outageCopies;
 
-	final SharedCopies sharedCopies;
+	final MixedClusterCopies sharedCopies;
 
 	final DeclaredSets sets;
 
@@ -329,7 +336,7 @@ final class HubParts {
 		StoreRequests requests = new StoreRequests(this.context, this.store, types.values());
 		this.sleeping = new SleepingProcesses(this.context, types, requests);
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
-		SharedStates states = new SharedStates(codec);
+		StateTranscoder states = new StateTranscoder(codec);
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, types, requests,
 				this.busy, this::stateLeft, this.sleeping, states);
 		this.lost = new LostProcesses(this.context, this.registry, this.directory, types, requests);
@@ -349,15 +356,22 @@ final class HubParts {
 		this.savedStates = new SavedStates(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 
 		HubEngineDurability durability = settings.durability();
-		StoreWriter storeWriter = new StoreWriter(this.context, this.supervisor, this.store, fence, ports.monitor(),
-				durability.writers(), durability.batchSize());
-		this.checkpoints = new CheckpointWriter(this.context, this.directory, this.synchronizer, this.nodes, clearance,
-				fence, ports.monitor());
-		this.outageCopies = new OutageCopies(this.context, this.registry, this.nodes, this.store, this.stored,
-				storeWriter, new RowConfirmer(this.context, this.store, fence, durability.writers()), this.checkpoints,
-				durability.copiedInOutages());
-		this.sharedCopies = new SharedCopies(this.context, this.registry, this.nodes, this.supervisor, types,
-				this.stored, this.outageCopies, this.checkpoints, states, this.replicated::leave);
+		StoreStateWriter storeWriter = new StoreStateWriter(this.context, this.supervisor, this.store, fence,
+				ports.monitor(), durability.writers(), durability.batchSize());
+		DirectoryStateWriter directoryWriter = new DirectoryStateWriter(this.context, this.directory, this.synchronizer,
+				this.nodes, clearance, fence, ports.monitor());
+		this.outageCopies = new FailoverStateWriter(this.context, this.registry, this.nodes, this.store, storeWriter,
+				directoryWriter);
+		this.sharedCopies = new MixedClusterCopies(this.context, this.registry, this.nodes, this.supervisor,
+				this.stored, this.outageCopies, durability.copiedInOutages(), directoryWriter, states,
+				this.replicated::leave);
+		types.forEach((name, type) -> {
+			StateWriter writer = type.isStored()
+					? new MixedClusterStateWriter(durability.copiedInOutages() ? this.outageCopies : storeWriter, type,
+							this.nodes, this.outageCopies, directoryWriter, states)
+					: new ReplicatedStateWriter(name, this.replicated, directoryWriter);
+			this.stateWriters.put(name, new MonitoredStateWriter(writer, this.context, ports.monitor()));
+		});
 		this.stopper = new Stopper(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.supervisor, this.requests, errors, this.stored, this.sleeping);
 		this.reports = new DirectoryReports(this.context, this.registry, this.directory, this.synchronizer, this.nodes,

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.ProcessStart;
+import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
  * The order to run a process here.
@@ -50,7 +51,8 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	 * store is known only when it was taken.
 	 */
 	boolean mayBegin() {
-		return this.source == StateSource.TAKEN || (this.source == StateSource.HANDOVER && this.type.form() == null);
+		return this.source == StateSource.TAKEN
+				|| (this.source == StateSource.HANDOVER && StatePersistence.acceptsHandover(this.type.states()));
 	}
 
 	/**

@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import io.processhub.directory.StoredSpec;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * What a process is, and what it runs under on this node.

@@ -23,10 +23,11 @@ import io.processhub.process.HandoverAware;
 import io.processhub.process.MoveAware;
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.process.RoleAware;
-import io.processhub.supervisor.state.StateAccess;
-import io.processhub.supervisor.state.StateForm;
-import io.processhub.supervisor.state.UnopenedStateException;
-import io.processhub.supervisor.state.VersionedState;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+import io.processhub.state.StateAccess;
+import io.processhub.state.StateSerializer;
+import io.processhub.state.UnopenedStateException;
 
 /**
  * Calls the user's code at the beginning and at the end of an instance. Whatever that
@@ -46,7 +47,7 @@ final class Callbacks {
 	 * @param role the role that it is told of, or {@code null}
 	 * @return what went wrong, or {@code null}
 	 */
-	static @Nullable Throwable start(Instance instance, ProcessType type, byte @Nullable [] state,
+	static @Nullable Throwable start(Instance instance, ProcessType type, @Nullable EncodedState state,
 			@Nullable ProcessRole role) {
 		try {
 			Object prepared = instance.cell().supervision.preparation.take(instance.id(), type);
@@ -89,7 +90,7 @@ final class Callbacks {
 	private static void checkFirst(Instance instance, ProcessType type) {
 		Set<String> checked = instance.cell().supervision.checkedTypes;
 		if (!checked.contains(type.name())) {
-			byte[] state = serialize(instance);
+			EncodedState state = serialize(instance);
 			if (state != null) {
 				check(instance, state);
 			}
@@ -130,9 +131,10 @@ final class Callbacks {
 	}
 
 	@SuppressWarnings("unchecked")
-	private static <S> boolean restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec, byte[] state) {
+	private static <S> boolean restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec,
+			EncodedState state) {
 		try {
-			Object restored = decode(type, codec, state);
+			Object restored = type.serializer(codec).decode(state);
 			if (restored != null) {
 				target.restoreState((S) restored);
 			}
@@ -144,39 +146,26 @@ final class Callbacks {
 		}
 	}
 
-	static @Nullable Object decode(ProcessType type, PayloadCodec codec, byte[] state) {
-		VersionedState versioned = VersionedState.of(state);
-		if (versioned.version() > type.stateVersion()) {
-			throw new IllegalStateException("It is of version %d of its class, but this node has version %d"
-				.formatted(versioned.version(), type.stateVersion()));
-		}
-		StateForm form = type.readForm();
-		if (form != null && versioned.version() < type.stateVersion() && StateForm.isJson(versioned.state())) {
-			return form.readEarlier(versioned);
-		}
-		return StateForm.read(form, versioned.state(), StateForm::stateType, codec::decode);
-	}
-
 	/**
 	 * Take the state of an instance.
 	 * @param otherwise what it means if that fails, for the log
 	 * @return the state, or {@code null} if it could not be taken
 	 */
-	static @Nullable Taken take(Instance instance, String otherwise) {
+	static @Nullable Snapshot take(Instance instance, String otherwise) {
 		return take(instance, false, (failure) -> warn(instance, otherwise, failure));
 	}
 
 	/**
 	 * Take the state of an instance that ends.
 	 */
-	static @Nullable Taken takeLast(Instance instance) {
+	static @Nullable Snapshot takeLast(Instance instance) {
 		return take(instance, LOST);
 	}
 
 	/**
 	 * Take a copy of the state of an instance that goes on.
 	 */
-	static @Nullable Taken copy(Instance instance) {
+	static @Nullable Snapshot copy(Instance instance) {
 		Supervision supervision = instance.cell().supervision;
 		return take(instance, true,
 				(failure) -> supervision.uncopied.warn(() -> supervision.text(instance.id(),
@@ -184,14 +173,13 @@ final class Callbacks {
 								+ ErrorText.of(failure))));
 	}
 
-	private static @Nullable Taken take(Instance instance, boolean checked, Consumer<Throwable> failed) {
+	private static @Nullable Snapshot take(Instance instance, boolean checked, Consumer<Throwable> failed) {
 		try {
-			byte[] state = serialize(instance);
-			if (checked && state != null && instance.cell().type().writeForm() != null
-					&& instance.isToBeCheckedClosely()) {
+			EncodedState state = serialize(instance);
+			if (checked && state != null && serializer(instance).isVerifying() && instance.isToBeCheckedClosely()) {
 				check(instance, state);
 			}
-			return new Taken(state);
+			return instance.cell().persistence().snapshot(state);
 		}
 		catch (Throwable ex) {
 			keepInterrupt(ex);
@@ -204,7 +192,7 @@ final class Callbacks {
 	 * Return the state of an instance, to be serialized later.
 	 * @return what serializes it, or {@code null} if there is none
 	 */
-	static @Nullable Supplier<byte @Nullable []> exportLater(Instance instance) {
+	static @Nullable Supplier<@Nullable EncodedState> exportLater(Instance instance) {
 		try {
 			Object state = state(instance);
 			return (state != null) ? () -> encodeOrNull(instance, state) : null;
@@ -216,9 +204,9 @@ final class Callbacks {
 		return null;
 	}
 
-	private static byte @Nullable [] encodeOrNull(Instance instance, Object state) {
+	private static @Nullable EncodedState encodeOrNull(Instance instance, Object state) {
 		try {
-			return encode(instance, state);
+			return serializer(instance).encode(state);
 		}
 		catch (Throwable ex) {
 			keepInterrupt(ex);
@@ -236,9 +224,9 @@ final class Callbacks {
 	 * Return the state of an instance.
 	 * @return the serialized state, or {@code null} if there is none
 	 */
-	static byte @Nullable [] serialize(Instance instance) {
+	static @Nullable EncodedState serialize(Instance instance) {
 		Object state = state(instance);
-		return (state != null) ? encode(instance, state) : null;
+		return (state != null) ? serializer(instance).encode(state) : null;
 	}
 
 	/**
@@ -246,20 +234,15 @@ final class Callbacks {
 	 * @param state the serialized state
 	 * @throws RuntimeException if it cannot be
 	 */
-	static void check(Instance instance, byte[] state) {
-		StateForm form = instance.cell().type().writeForm();
-		if (form != null) {
-			form.check(VersionedState.of(state).state(), instance.isToBeCheckedClosely());
+	static void check(Instance instance, EncodedState state) {
+		StateSerializer serializer = serializer(instance);
+		if (serializer.isVerifying()) {
+			serializer.verify(state, instance.isToBeCheckedClosely());
 		}
 	}
 
-	private static byte[] encode(Instance instance, Object state) {
-		ProcessType type = instance.cell().type();
-		StateForm form = type.writeForm();
-		byte[] bytes = (form != null) ? form.writeState(state) : instance.cell().supervision.codec.encode(state);
-		Assert.state(bytes.length <= PayloadCodec.MAX_SIZE, () -> "The state takes %d bytes, more than the limit of %d"
-			.formatted(bytes.length, PayloadCodec.MAX_SIZE));
-		return new VersionedState(type.stateVersion(), bytes).toBytes();
+	private static StateSerializer serializer(Instance instance) {
+		return instance.cell().type().serializer(instance.cell().supervision.codec);
 	}
 
 	/**
@@ -304,15 +287,6 @@ final class Callbacks {
 
 	private static void warn(Instance instance, String what, Throwable cause) {
 		SafeLog.warn(Supervision.logger, instance.cell().supervision.text(instance.id(), what), cause);
-	}
-
-	/**
-	 * A state that was taken.
-	 *
-	 * @param state the serialized state, or {@code null} if the instance has none
-	 */
-	record Taken(byte @Nullable [] state) {
-
 	}
 
 }

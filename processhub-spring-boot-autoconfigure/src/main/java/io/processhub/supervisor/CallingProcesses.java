@@ -9,6 +9,8 @@ import java.util.Collection;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.supervisor.persistence.StoreCommits;
+
 /**
  * The processes of this node as callers: what they send, and whom they wait for.
  * Thread-safe.
@@ -93,8 +95,9 @@ public final class CallingProcesses {
 	 */
 	public void beforeTransaction() {
 		Turn current = this.supervision.waits.present();
-		if (current != null) {
-			RequestedSave.beforeTransaction(current.cell());
+		StoreCommits commits = (current != null) ? current.cell().persistence().storeCommits() : null;
+		if (commits != null) {
+			commits.beforeTransaction();
 		}
 	}
 
@@ -106,7 +109,7 @@ public final class CallingProcesses {
 	 */
 	public @Nullable StoredSender storedSender() {
 		Turn current = this.supervision.waits.present();
-		if (current == null || current.cell().type().form() == null) {
+		if (current == null || current.cell().persistence().storeCommits() == null) {
 			return null;
 		}
 		Cell cell = current.cell();

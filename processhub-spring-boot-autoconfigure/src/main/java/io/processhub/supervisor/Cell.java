@@ -8,7 +8,6 @@ package io.processhub.supervisor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -17,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.StopReason;
 import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.Turn.Work;
-import io.processhub.supervisor.state.Checkpoint;
+import io.processhub.supervisor.persistence.MessageOutput;
+import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
  * The place of one process in a supervisor, from its start to its end.
@@ -81,6 +81,15 @@ final class Cell extends CellEnding {
 		return true;
 	}
 
+	@Override
+	public void update(Runnable change) {
+		change(() -> {
+			change.run();
+			notifyAll();
+			return true;
+		});
+	}
+
 	/**
 	 * Have the cell worked on if there is something to do.
 	 */
@@ -131,7 +140,14 @@ final class Cell extends CellEnding {
 		return (current != null) ? current.current() : null;
 	}
 
-	boolean isOnCallersThread() {
+	@Override
+	public long currentCallId() {
+		Envelope current = current();
+		return (current != null) ? current.callId() : 0;
+	}
+
+	@Override
+	public boolean isOnCallersThread() {
 		Turn current = this.turn;
 		return current != null && current.isOnCallersThread();
 	}
@@ -162,15 +178,15 @@ final class Cell extends CellEnding {
 
 	private Work next(Instance running) {
 		boolean leaving = running.crash() != null || running.isEnded() || suspending() != null;
-		Gate gate = (saving() != null) ? saving().gate() : null;
-		if (gate != null && gate.isSaving() && (leaving || isEnding())) {
+		StatePersistence persistence = persistence();
+		if (persistence.isWriting() && (leaving || isEnding())) {
 			// What the next instance begins with is not known yet
 			return Work.NONE;
 		}
 		if (running.crash() != null) {
 			return Work.CRASH;
 		}
-		if (gate != null && gate.isSerializationDue() && !running.isRunnable()) {
+		if (persistence.isFlushDue() && !running.isRunnable()) {
 			return Work.SAVE;
 		}
 		if (running.isEnded()) {
@@ -179,18 +195,15 @@ final class Cell extends CellEnding {
 		if (suspending() != null) {
 			return Work.SUSPEND;
 		}
-		if (hasUnsavedReminders()) {
+		if (persistence.hasUnsavedReminders()) {
 			return Work.KEEP;
 		}
 		if (this.asking != null) {
 			return Work.ASK;
 		}
 		boolean anything = running.isRoleUntold() || isToBeCopied() || !isEmpty();
-		if (this.blocked || !anything || this.supervision.pulse.isStalled() || (gate != null && gate.isFull())) {
-			return Work.NONE;
-		}
-		if (gate != null && isDurableNext() && gate.isLastAtRisk()) {
-			// If its handler fails, that must not cost the calls before it
+		if (this.blocked || !anything || this.supervision.pulse.isStalled()
+				|| !persistence.acceptsMessage(isDurableNext())) {
 			return Work.NONE;
 		}
 		return running.isRoleUntold() ? Work.TELL_ROLE : (isToBeCopied()) ? Work.COPY : Work.HANDLE;
@@ -201,12 +214,12 @@ final class Cell extends CellEnding {
 	 * the last copy if it moved. It is soon given up here if it never can be.
 	 */
 	private boolean isMisread() {
-		return type().isCopied() && nextStart() != null && nextStart().isMisread();
+		return persistence().canFallBackToCheckpoint() && nextStart() != null && nextStart().isMisread();
 	}
 
 	private boolean isUnsaved(@Nullable Instance running) {
-		return saving() != null && running != null && phase() == Phase.UP && running.crash() == null
-				&& !running.isRunnable() && (saving().gate().isUnderWay() || saving().gate().isChanged());
+		return running != null && phase() == Phase.UP && running.crash() == null && !running.isRunnable()
+				&& (persistence().isFlushing() || persistence().hasUnflushedChanges());
 	}
 
 	// Messages
@@ -238,7 +251,7 @@ final class Cell extends CellEnding {
 				return DeliveryResult.ABSENT;
 			}
 			if (inline && phase() == Phase.UP && this.turn == null && !this.blocked && isEmpty() && next() == Work.NONE
-					&& (saving() == null || !saving().gate().isFull())) {
+					&& persistence().acceptsMessage(false)) {
 				here = new Turn(this, envelope);
 				this.turn = here;
 			}
@@ -432,20 +445,11 @@ final class Cell extends CellEnding {
 		}
 	}
 
-	/**
-	 * Save a state where the next instance finds it.
-	 * @return completes when it would outlive this node
-	 */
-	CompletionStage<Void> save(Checkpoint checkpoint) {
-		return this.supervision.listener.save(this.id, type(), this::assignmentToSaveUnder, checkpoint);
-	}
-
-	/**
-	 * Confirm that no other instance has replaced this one.
-	 * @see SupervisorListener#confirm
-	 */
-	CompletionStage<Void> confirm() {
-		return this.supervision.listener.confirm(this.id, type(), this::assignmentToSaveUnder);
+	@Override
+	public void retryElsewhere(List<MessageOutput> calls) {
+		List<Envelope> envelopes = calls.stream().map((call) -> ((HandlerOutput) call).envelope()).toList();
+		envelopes.forEach(Envelope::repeat);
+		CellEnd.turnAway(this, envelopes, false);
 	}
 
 	/**
@@ -453,16 +457,7 @@ final class Cell extends CellEnding {
 	 */
 	void saveAgain() {
 		change(() -> {
-			boolean up = phase() == Phase.UP;
-			if (saving() != null && up) {
-				saving().gate().saveAgain();
-			}
-			if (saving() == null && up && !reminders().isEmpty()) {
-				reminding().saveAgain();
-			}
-			if (type().isCopied()) {
-				this.supervision.changed.add(this.id);
-			}
+			persistence().onSnapshotLost(phase() == Phase.UP);
 			return true;
 		});
 	}
@@ -496,7 +491,7 @@ final class Cell extends CellEnding {
 		return this.turn != null || switch (phase()) {
 			case GONE -> false;
 			case WAITING -> waiting;
-			case UP -> !isEmpty() || next() != Work.NONE || (saving() != null && saving().gate().isUnderWay());
+			case UP -> !isEmpty() || next() != Work.NONE || persistence().isFlushing();
 			default -> true;
 		};
 	}
@@ -508,7 +503,7 @@ final class Cell extends CellEnding {
 	@Nullable StopBatch unsavedFor() {
 		Turn current = this.turn;
 		boolean working = current != null && current.thread() != null;
-		return (!working && type().isSavedFirst()) ? stopping() : null;
+		return (!working && persistence().gatesOutput()) ? stopping() : null;
 	}
 
 	/**
@@ -532,8 +527,7 @@ final class Cell extends CellEnding {
 			return false;
 		}
 		return phase() == Phase.UP && this.turn == null && !isEnding() && next() == Work.NONE && isEmpty()
-				&& !requiredInstance().hasSubscribers() && (saving() == null || saving().gate().size() == 0)
-				&& (type().form() != null || reminders().isEmpty());
+				&& !requiredInstance().hasSubscribers() && persistence().canPassivate();
 	}
 
 }

@@ -61,10 +61,7 @@ final class CellEnd {
 			whenGone = cell.whenGone();
 		}
 		cell.supervision.remove(cell);
-		Saving saving = cell.saving();
-		if (saving != null) {
-			saving.gone(regular);
-		}
+		cell.persistence().onStop(regular);
 		if (event != null) {
 			cell.supervision.tell(cell.id, event);
 		}

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
 import io.processhub.supervisor.CellPhase.Phase;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * How a cell comes to its end, or its process to another node. Guarded by the monitor of
@@ -64,10 +65,8 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 		return true;
 	}
 
-	/**
-	 * Return whether the process was told to stop.
-	 */
-	boolean isEnding() {
+	@Override
+	public boolean isEnding() {
 		return this.ending != null;
 	}
 
@@ -212,16 +211,12 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 		return (millis >= 0) ? millis : this.supervision.settings.shutdownTimeout().toMillis();
 	}
 
-	/**
-	 * Return what a state may be saved under, or {@code null} if another instance may
-	 * take the place of this one. A store knows the assignment as it was when the process
-	 * came here.
-	 */
-	synchronized @Nullable Assignment assignmentToSaveUnder() {
+	@Override
+	public synchronized @Nullable Assignment assignmentForWrites(boolean initial) {
 		if (phase() == Phase.GONE || (this.ending != null && this.ending.reason() != StopReason.SHUTDOWN)) {
 			return null;
 		}
-		return (type().form() != null) ? assigned().taken() : assigned().assignment();
+		return initial ? assigned().taken() : assigned().assignment();
 	}
 
 }

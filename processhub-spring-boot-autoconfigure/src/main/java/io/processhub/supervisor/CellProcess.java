@@ -14,18 +14,21 @@ import org.springframework.util.Assert;
 import io.processhub.directory.StoredSpec;
 import io.processhub.observation.ProcessMonitor;
 import io.processhub.process.ProcessStart;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
 import io.processhub.supervisor.CellPhase.Phase;
-import io.processhub.supervisor.state.Checkpoint;
-import io.processhub.supervisor.state.HandledCalls;
-import io.processhub.supervisor.state.Reminders;
-import io.processhub.supervisor.state.SavedMark;
+import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.supervisor.persistence.CellHandle;
+import io.processhub.supervisor.persistence.PersistenceContext;
+import io.processhub.supervisor.persistence.StatePersistence;
+import io.processhub.supervisor.persistence.StateWriter;
 
 /**
  * What is known of the process in a cell: its assignment, its instance, and what is saved
  * of it. Guarded by the monitor of the cell, but for what the thread alone needs that has
  * the turn.
  */
-abstract sealed class CellProcess extends CellPhase permits CellEnding {
+abstract sealed class CellProcess extends CellPhase implements CellHandle permits CellEnding {
 
 	final String id;
 
@@ -37,16 +40,7 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 
 	private @Nullable Restarts restarts;
 
-	/**
-	 * Saves the state before answers, or {@code null} if these do not wait for it.
-	 */
-	private final @Nullable Saving saving;
-
-	/**
-	 * Whether the state may have changed since it was copied, if answers do not wait for
-	 * that.
-	 */
-	private boolean changed;
+	private final StatePersistence persistence;
 
 	/**
 	 * Who waits for a copy of the state.
@@ -55,17 +49,12 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 
 	private @Nullable Reminding reminding;
 
-	/**
-	 * The last state that was saved, or {@code null} if none was.
-	 */
-	private @Nullable SavedMark saved;
-
 	CellProcess(Supervision supervision, Assigned assigned, @Nullable NextStart nextStart, Phase first) {
 		super(supervision, first);
 		this.id = assigned.spec().id();
 		this.assigned = assigned;
 		this.nextStart = nextStart;
-		this.saving = assigned.type().isSavedFirst() ? new Saving(whole()) : null;
+		this.persistence = StatePersistence.of(whole(), assigned.type().states());
 		this.restarts = (nextStart != null) ? supervision.recalled.take(this.id) : null;
 	}
 
@@ -118,7 +107,8 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 
 	// The instance
 
-	@Nullable Instance instance() {
+	@Override
+	public @Nullable Instance instance() {
 		return this.instance;
 	}
 
@@ -197,24 +187,11 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 	/**
 	 * Make an instance that begins with a state. Called under the monitor.
 	 */
-	Instance beginInstance(ProcessStart cause, Checkpoint state) {
+	Instance beginInstance(ProcessStart cause, Snapshot state) {
 		assert Thread.holdsLock(this);
 		Instance made = new Instance(whole(), spec(), this.assigned.epoch(), replica().role(), cause);
 		this.instance = made;
-		if (this.saving != null || state.calls() != null) {
-			Reminders before = Reminders.of(state.calls());
-			if (this.reminding != null || !before.isEmpty()) {
-				reminding().begin(before);
-			}
-		}
-		if (this.saving != null) {
-			this.saving.gate().begin(state, reminders(), type().form() != null);
-		}
-		else if (!type().isCopied() && state.state() != null && !reminders().isEmpty()) {
-			// The directory has kept the state of the move with them, which must not come
-			// back
-			reminding().saveAgain();
-		}
+		this.persistence.onStart(state);
 		return made;
 	}
 
@@ -239,10 +216,11 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 			return false;
 		}
 		this.instance = null;
-		if (this.saving != null) {
-			this.nextStart = NextStart.again(this.nextStart, this.saving.gate().restart().toBytes());
+		Snapshot persisted = this.persistence.stateAfterCrash();
+		if (persisted != null) {
+			this.nextStart = NextStart.again(this.nextStart, persisted);
 		}
-		touch();
+		this.persistence.onStateChanged();
 		this.restarts = counted;
 		if (pause.isZero() || pause.isNegative()) {
 			startAgain();
@@ -271,15 +249,35 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 
 	// States
 
-	@Nullable Saving saving() {
-		return this.saving;
+	StatePersistence persistence() {
+		return this.persistence;
 	}
 
-	/**
-	 * Return the reminders of the process, whichever instance it has.
-	 */
-	Reminders reminders() {
+	@Override
+	public String id() {
+		return this.id;
+	}
+
+	@Override
+	public PersistenceContext persistenceContext() {
+		return this.supervision.persistence;
+	}
+
+	@Override
+	public StateWriter stateWriter() {
+		return this.supervision.listener.stateWriter(type());
+	}
+
+	@Override
+	public Reminders reminders() {
 		return (this.reminding != null) ? this.reminding.reminders() : Reminders.NONE;
+	}
+
+	@Override
+	public void restoreReminders(Reminders reminders) {
+		if (this.reminding != null || !reminders.isEmpty()) {
+			reminding().begin(reminders);
+		}
 	}
 
 	/**
@@ -297,10 +295,6 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 		return current;
 	}
 
-	boolean hasUnsavedReminders() {
-		return this.reminding != null && this.reminding.isUnsaved();
-	}
-
 	void listenToReminders() {
 		if (this.reminding != null) {
 			this.reminding.listen();
@@ -310,32 +304,6 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 	void closeReminders() {
 		if (this.reminding != null) {
 			this.reminding.close();
-		}
-	}
-
-	/**
-	 * Return a state with the calls that are counted in it and the reminders.
-	 */
-	synchronized Checkpoint checkpoint(byte @Nullable [] state) {
-		return Checkpoint.of(state, (this.saving != null) ? this.saving.gate().calls() : new HandledCalls(),
-				reminders());
-	}
-
-	/**
-	 * Return a state as it goes to the next instance.
-	 */
-	synchronized byte @Nullable [] handover(byte @Nullable [] state) {
-		return (this.saving == null && reminders().isEmpty()) ? state : checkpoint(state).toBytes();
-	}
-
-	/**
-	 * Note that the state may have changed, if it is copied. Called by the thread that
-	 * has the turn.
-	 */
-	void touch() {
-		if (!this.changed && type().isCopied()) {
-			this.changed = true;
-			this.supervision.changed.add(this.id);
 		}
 	}
 
@@ -357,26 +325,15 @@ abstract sealed class CellProcess extends CellPhase permits CellEnding {
 	@Nullable StateCopies takeCopying() {
 		StateCopies copies = this.copying;
 		this.copying = null;
-		this.changed = false;
+		this.persistence.onCopying();
 		return copies;
-	}
-
-	/**
-	 * Note that a state is safe.
-	 */
-	synchronized void noteSaved(byte @Nullable [] state) {
-		this.saved = SavedMark.after(this.saved, state, this.supervision.scheduler.nanoTime());
-	}
-
-	synchronized @Nullable SavedMark saved() {
-		return this.saved;
 	}
 
 	/**
 	 * Return how many answers wait for a state to be saved.
 	 */
 	synchronized int heldAnswers() {
-		return (this.saving != null) ? this.saving.gate().size() : 0;
+		return this.persistence.bufferedOutput();
 	}
 
 }

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
 import io.processhub.process.ConflictAware;
-import io.processhub.supervisor.Callbacks.Taken;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.StopBatch.Keep;
-import io.processhub.supervisor.state.Checkpoint;
+import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
  * The end of an instance that was asked for, by the thread that has the turn: the process
@@ -23,10 +25,13 @@ final class Departure {
 
 	private final Cell cell;
 
+	private final StatePersistence persistence;
+
 	private final @Nullable Instance instance;
 
 	Departure(Cell cell) {
 		this.cell = cell;
+		this.persistence = cell.persistence();
 		this.instance = cell.instance();
 	}
 
@@ -64,10 +69,10 @@ final class Departure {
 	 */
 	private void pause(Instance running, StopBatch batch) {
 		boolean withState = batch.keep() != Keep.INSTANCE;
-		Taken taken = withState ? Callbacks.take(running, "its state could not be handed over, so it stays here")
-				: new Taken(null);
+		Snapshot taken = withState ? Callbacks.take(running, "its state could not be handed over, so it stays here")
+				: Snapshot.EMPTY;
 		if (taken != null) {
-			suspended(batch, withState ? this.cell.handover(taken.state()) : null, false);
+			suspended(batch, taken, false);
 		}
 		else if (this.cell.endSuspending(batch, false, false)) {
 			batch.gone();
@@ -75,27 +80,28 @@ final class Departure {
 	}
 
 	private void release(StopBatch batch) {
-		byte[] state;
+		Snapshot snapshot;
 		if (this.instance != null) {
 			this.instance.endStreams(false);
-			Taken taken = Callbacks.takeLast(this.instance);
-			// The directory has the last copy, and the reminders with it
-			state = (taken == null && this.cell.type().isCopied()) ? null
-					: this.cell.handover((taken != null) ? taken.state() : null);
+			snapshot = Callbacks.takeLast(this.instance);
+			if (snapshot == null) {
+				// An empty handover leaves the checkpoint and its reminders in place
+				snapshot = this.persistence.canFallBackToCheckpoint() ? Snapshot.EMPTY
+						: this.persistence.snapshot(null);
+			}
 			Callbacks.stopping(this.instance, batch.reason());
 			Callbacks.destroy(this.instance, this.cell.type());
 		}
 		else {
 			NextStart next = this.cell.nextStart();
-			byte[] last = (next != null) ? next.state() : null;
-			state = (this.cell.saving() != null) ? last : this.cell.handover(Checkpoint.of(last).state());
+			snapshot = this.persistence.stateForHandover(SnapshotFormat.read((next != null) ? next.state() : null));
 		}
-		suspended(batch, state, true);
+		suspended(batch, snapshot, true);
 	}
 
-	private void suspended(StopBatch batch, byte @Nullable [] state, boolean released) {
+	private void suspended(StopBatch batch, Snapshot snapshot, boolean released) {
 		// From then on it may be resumed under another epoch
-		Suspended left = new Suspended(this.cell.epoch(), state);
+		Suspended left = new Suspended(this.cell.epoch(), SnapshotFormat.write(snapshot));
 		if (this.cell.endSuspending(batch, true, released)) {
 			batch.suspended(this.cell.id, left);
 		}
@@ -111,7 +117,7 @@ final class Departure {
 			if (this.instance != null) {
 				this.instance.endStreams(reason == StopReason.STOPPED);
 			}
-			if (!crashed || this.cell.saving() == null) {
+			if (this.persistence.retainsStateWhenDisplaced(crashed)) {
 				leaveState(reason);
 			}
 			if (this.instance != null && !crashed) {
@@ -129,10 +135,7 @@ final class Departure {
 	 * sides of the cluster.
 	 */
 	private void leaveState(StopReason reason) {
-		if (this.cell.type().form() != null) {
-			// The next instance finds it in the store
-			return;
-		}
+
 		Instance up = this.cell.wasUp() ? this.instance : null;
 		boolean mergeable = up != null && up.target() instanceof ConflictAware;
 		if (reason != StopReason.PARTITIONED && !(reason == StopReason.FENCED && mergeable)) {
@@ -140,8 +143,8 @@ final class Departure {
 		}
 		Supplier<byte @Nullable []> state = null;
 		if (up != null) {
-			Supplier<byte @Nullable []> exported = Callbacks.exportLater(up);
-			state = (exported != null) ? () -> this.cell.handover(exported.get()) : null;
+			Supplier<@Nullable EncodedState> exported = Callbacks.exportLater(up);
+			state = (exported != null) ? () -> SnapshotFormat.write(this.persistence.snapshot(exported.get())) : null;
 		}
 		else {
 			NextStart next = this.cell.nextStart();

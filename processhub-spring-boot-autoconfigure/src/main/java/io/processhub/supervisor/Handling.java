@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -13,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.ProcessCallException;
 import io.processhub.annotation.ErrorPolicy;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.propagation.Propagation;
+import io.processhub.state.CallDeduplicationTable.Answer;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.Publishers;
+import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.work.WorkerFuture;
 
 /**
@@ -36,6 +40,8 @@ final class Handling {
 	private final Cell cell;
 
 	private final Supervision supervision;
+
+	private final StatePersistence persistence;
 
 	private final Instance instance;
 
@@ -58,6 +64,7 @@ final class Handling {
 		this.turn = turn;
 		this.cell = turn.cell();
 		this.supervision = this.cell.supervision;
+		this.persistence = this.cell.persistence();
 		this.instance = this.cell.requiredInstance();
 		Envelope current = turn.current();
 		Assert.state(current != null, "There is nothing to handle");
@@ -100,14 +107,10 @@ final class Handling {
 			this.turn.shelve();
 			return null;
 		}
-		Saving saving = this.cell.saving();
-		this.turn.collectSent(saving != null && saving.isReady());
+		this.readOnly = errand.readOnly();
+		this.turn.collectSent(this.persistence.beforeMessage());
 		errand.task().run();
-		if (!errand.readOnly()) {
-			this.cell.touch();
-		}
-		Outcome outcome = Outcome.handled(errand, null);
-		return (saving != null) ? saving.hold(this.turn, outcome, errand.readOnly()) : outcome;
+		return persist(Outcome.handled(errand, null));
 	}
 
 	private Object message() {
@@ -133,10 +136,10 @@ final class Handling {
 		if (this.envelope.isVoid()) {
 			return Outcome.dropped(this.envelope);
 		}
-		Saving saving = this.cell.saving();
-		Outcome before = (saving != null) ? saving.recall(this.envelope) : null;
-		if (saving != null && before != null) {
-			return saving.holdRecalled(before);
+		Answer recorded = this.persistence.findReply(this.envelope.callId(), this.envelope.isRepeated());
+		if (recorded != null) {
+			HandlerOutput output = new HandlerOutput(this.cell, replay(recorded), List.of());
+			return output.proceed(this.persistence.afterDuplicate(output));
 		}
 		this.readOnly = handler.isReadOnly();
 		this.observation = this.supervision.observe(this.cell, this.envelope, message);
@@ -147,7 +150,7 @@ final class Handling {
 		if (!(this.envelope instanceof InstanceTimer)) {
 			this.cell.needed(began);
 		}
-		this.turn.collectSent(saving != null && saving.isReady());
+		this.turn.collectSent(this.persistence.beforeMessage());
 		if (this.envelope instanceof ReminderTick reminder) {
 			reminder.begin();
 		}
@@ -162,6 +165,20 @@ final class Handling {
 		}
 		this.observation.end(outcome.error());
 		return settle(outcome);
+	}
+
+	/**
+	 * Return the outcome that a call had when it was handled the first time.
+	 */
+	private Outcome replay(Answer recorded) {
+		if (recorded.exceptionType() != null) {
+			return Outcome.failed(this.envelope, new ProcessCallException(this.supervision.hub, this.cell.id,
+					recorded.exceptionType(), recorded.text(), null));
+		}
+		byte[] value = recorded.value();
+		return (value != null) ? Outcome.handled(this.envelope, this.supervision.codec.decode(value))
+				: Outcome.failed(this.envelope, this.supervision.persistence.unavailable(this.cell.id,
+						"a call was repeated: " + recorded.reason(), null));
 	}
 
 	private Outcome call(MessageHandler handler, Object message) {
@@ -240,11 +257,19 @@ final class Handling {
 		if (error == null) {
 			this.instance.worked();
 		}
+		return persist(outcome);
+	}
+
+	/**
+	 * Let the output of the handler wait for the state, if the durability requires that.
+	 * @return the outcome to reply with now
+	 */
+	private Outcome persist(Outcome outcome) {
 		if (!this.readOnly) {
-			this.cell.touch();
+			this.persistence.onStateChanged();
 		}
-		Saving saving = this.cell.saving();
-		return (saving != null) ? saving.hold(this.turn, outcome, this.readOnly) : outcome;
+		HandlerOutput output = new HandlerOutput(this.cell, outcome, this.turn.takeSent());
+		return output.proceed(outcome.isFromHandler() && this.persistence.afterMessage(output, this.readOnly));
 	}
 
 	/**

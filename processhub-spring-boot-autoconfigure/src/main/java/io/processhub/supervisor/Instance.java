@@ -27,13 +27,16 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessStart;
 import io.processhub.process.ProcessTimer;
 import io.processhub.process.When;
-import io.processhub.supervisor.state.StateForm;
+import io.processhub.state.EncodedState;
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.Snapshot;
+import io.processhub.supervisor.persistence.InstanceHandle;
 
 /**
  * One instance of a process: its context, its timers and its loop. What changes is
  * guarded by the monitor of the cell, which is never shown to the user's code.
  */
-final class Instance implements ProcessContext {
+final class Instance implements ProcessContext, InstanceHandle {
 
 	/**
 	 * How many timers an instance may have at a time.
@@ -156,7 +159,23 @@ final class Instance implements ProcessContext {
 		}
 	}
 
-	boolean isRunnable() {
+	@Override
+	public @Nullable EncodedState captureState() {
+		return Callbacks.serialize(this);
+	}
+
+	@Override
+	public void verifyState(EncodedState state) {
+		Callbacks.check(this, state);
+	}
+
+	@Override
+	public @Nullable Snapshot copyState() {
+		return Callbacks.copy(this);
+	}
+
+	@Override
+	public boolean isRunnable() {
 		return this.target instanceof HubRunnable;
 	}
 
@@ -170,11 +189,8 @@ final class Instance implements ProcessContext {
 		}
 	}
 
-	/**
-	 * Let the instance crash.
-	 * @param cause why
-	 */
-	void crash(Throwable cause) {
+	@Override
+	public void crash(Throwable cause) {
 		boolean looping;
 		synchronized (this.cell) {
 			this.crash = (this.crash != null) ? this.crash : cause;
@@ -306,11 +322,13 @@ final class Instance implements ProcessContext {
 		this.overMessage = true;
 	}
 
-	boolean hasCrashedOverMessage() {
+	@Override
+	public boolean hasCrashedOverMessage() {
 		return this.overMessage;
 	}
 
-	@Nullable Throwable crash() {
+	@Override
+	public @Nullable Throwable crash() {
 		return this.crash;
 	}
 
@@ -343,7 +361,7 @@ final class Instance implements ProcessContext {
 	@Override
 	public @Nullable Object argument() {
 		byte[] argument = this.spec.argument();
-		return (argument != null) ? StateForm.read(this.cell.type().readForm(), argument, StateForm::argumentType,
+		return (argument != null) ? JsonStateSerializer.readArgument(this.cell.type().states().json(), argument,
 				this.cell.supervision.codec::decode) : null;
 	}
 
@@ -425,7 +443,7 @@ final class Instance implements ProcessContext {
 
 	@Override
 	public CompletableFuture<Void> checkpoint() {
-		return RequestedSave.save(this);
+		return this.cell.persistence().checkpoint(this);
 	}
 
 	@Override

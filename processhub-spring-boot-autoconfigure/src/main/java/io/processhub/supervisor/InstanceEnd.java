@@ -13,7 +13,10 @@ import io.processhub.RestartPolicy;
 import io.processhub.StopReason;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.SafeLog;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
+import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
  * The end of an instance, by the thread that has the turn, and what comes after it: the
@@ -44,10 +47,7 @@ final class InstanceEnd {
 	void crash() {
 		Throwable crash = this.instance.crash();
 		this.instance.endStreams(false);
-		Saving saving = this.cell.saving();
-		if (saving != null) {
-			saving.crashed(crash);
-		}
+		this.cell.persistence().onCrash(this.instance);
 		keepState(crash);
 		Callbacks.destroy(this.instance, this.cell.type());
 		if (this.instance.isRolledBack()) {
@@ -81,7 +81,7 @@ final class InstanceEnd {
 			NextStart next = this.cell.nextStart();
 			lost = next != null && next.failed(this.instance.isStateRestored(), error);
 			if (next != null && lost) {
-				next.replaceState(this.cell.handover(null));
+				next.replaceState(SnapshotFormat.write(this.cell.persistence().snapshot(null)));
 			}
 		}
 		if (lost) {
@@ -91,23 +91,25 @@ final class InstanceEnd {
 	}
 
 	/**
-	 * Keep the state for the next instance. One that is saved before answers is not asked
-	 * for: the next instance begins with what was saved.
+	 * Keep the state of the instance for the next one, unless that starts from the last
+	 * persisted snapshot.
 	 */
 	private void keepState(@Nullable Throwable crash) {
-		if (this.cell.saving() != null || !isFollowed(crash)) {
+		if (!isFollowed(crash)) {
 			return;
 		}
-		NextStart next;
+		StatePersistence persistence = this.cell.persistence();
 		try {
-			next = NextStart.after(this.cell.handover(Callbacks.serialize(this.instance)));
+			Snapshot snapshot = persistence.captureForRestart(this.instance);
+			if (snapshot != null) {
+				this.cell.startNext(NextStart.after(snapshot));
+			}
 		}
 		catch (Throwable ex) {
 			Callbacks.keepInterrupt(ex);
 			warnOfLoss("it cannot be taken from the instance that has ended", ex);
-			next = NextStart.afterLoss(this.cell.handover(null));
+			this.cell.startNext(NextStart.afterLoss(persistence.snapshot(null)));
 		}
-		this.cell.startNext(next);
 	}
 
 	private void warnOfLoss(String why, Throwable cause) {
@@ -189,8 +191,8 @@ final class InstanceEnd {
 
 	private void restart(Restarts restarts, Duration delay) {
 		NextStart next = this.cell.nextStart();
-		if (next != null && next.isLost() && this.cell.type().isCopied()
-				&& this.supervision.listener.savesStates(this.cell.type())) {
+		if (next != null && next.isLost() && this.cell.persistence().canFallBackToCheckpoint()
+				&& this.cell.stateWriter().isAvailable()) {
 			recall(restarts, delay);
 			return;
 		}

@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.state.UnopenedStateException;
 import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.StopBatch.Keep;
-import io.processhub.supervisor.state.Checkpoint;
-import io.processhub.supervisor.state.UnopenedStateException;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * The start of an instance, by the thread that has the turn.
@@ -32,7 +34,7 @@ final class InstanceStart {
 		UnmergedState left = takeLeftState();
 		byte[] leftState = (left != null) ? left.state() : null;
 		Instance instance;
-		Checkpoint saved;
+		Snapshot saved;
 		Replica replica;
 		synchronized (this.cell) {
 			NextStart next = this.cell.nextStart();
@@ -40,7 +42,7 @@ final class InstanceStart {
 			if (leftState != null) {
 				next.replaceState(leftState);
 			}
-			saved = Checkpoint.of(next.state());
+			saved = SnapshotFormat.read(next.state());
 			instance = this.cell.beginInstance(next.cause(), saved);
 			replica = this.cell.replica();
 			StopBatch suspending = this.cell.suspending();
@@ -99,7 +101,7 @@ final class InstanceStart {
 	}
 
 	private void started(Instance instance, @Nullable StartBatch batch) {
-		this.cell.touch();
+		this.cell.persistence().onStateChanged();
 		this.cell.needed(this.supervision.scheduler.nanoTime());
 		Restarts restarts = this.cell.restarts();
 		if (batch != null) {

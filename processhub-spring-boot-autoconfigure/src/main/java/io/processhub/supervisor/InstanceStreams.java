@@ -11,6 +11,7 @@ import java.util.Set;
 
 import io.processhub.ProcessRole;
 import io.processhub.supervisor.CellPhase.Phase;
+import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
  * The streams that come from one instance. What they have to do with the user's code, or
@@ -114,7 +115,7 @@ public final class InstanceStreams {
 	 * Return whether items have to wait until the state is safe.
 	 */
 	public boolean isSavedFirst() {
-		return this.cell.saving() != null && !this.instance.isRunnable();
+		return this.cell.persistence().gatesOutput() && !this.instance.isRunnable();
 	}
 
 	/**
@@ -158,9 +159,8 @@ public final class InstanceStreams {
 		synchronized (this.cell) {
 			this.ended = true;
 			open = List.copyOf(this.streams);
-			Saving saving = this.cell.saving();
-			safe = this.instance.crash() == null
-					&& (saving == null || !(saving.gate().isChanged() || saving.gate().isSaving()));
+			StatePersistence persistence = this.cell.persistence();
+			safe = this.instance.crash() == null && !persistence.hasUnflushedChanges() && !persistence.isWriting();
 		}
 		open.forEach((stream) -> stream.instanceEnds(safe || forGood, forGood));
 	}

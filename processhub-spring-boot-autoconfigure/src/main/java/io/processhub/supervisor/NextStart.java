@@ -8,7 +8,9 @@ package io.processhub.supervisor;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.process.ProcessStart;
-import io.processhub.supervisor.state.UnopenedStateException;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.state.UnopenedStateException;
 
 /**
  * What the next instance of a process begins with, and who waits for it. Exists until
@@ -52,16 +54,16 @@ final class NextStart {
 	/**
 	 * Begin with the state of an instance that has just ended.
 	 */
-	static NextStart after(byte @Nullable [] state) {
-		return new NextStart(ProcessStart.RESTARTED, state, Origin.ENDED, null);
+	static NextStart after(Snapshot snapshot) {
+		return new NextStart(ProcessStart.RESTARTED, SnapshotFormat.write(snapshot), Origin.ENDED, null);
 	}
 
 	/**
 	 * Begin without the state of an instance that has just ended.
-	 * @param reminders its reminders, or {@code null} if it had none
+	 * @param reminders a snapshot with its reminders
 	 */
-	static NextStart afterLoss(byte @Nullable [] reminders) {
-		return new NextStart(ProcessStart.RESTARTED, reminders, Origin.LOST, null);
+	static NextStart afterLoss(Snapshot reminders) {
+		return new NextStart(ProcessStart.RESTARTED, SnapshotFormat.write(reminders), Origin.LOST, null);
 	}
 
 	/**
@@ -69,8 +71,9 @@ final class NextStart {
 	 * @param before what the instance before was to begin with, or {@code null} if that
 	 * was up
 	 */
-	static NextStart again(@Nullable NextStart before, byte @Nullable [] state) {
-		return new NextStart((before != null) ? before.cause : ProcessStart.RESTARTED, state, Origin.SAVED, null);
+	static NextStart again(@Nullable NextStart before, Snapshot snapshot) {
+		return new NextStart((before != null) ? before.cause : ProcessStart.RESTARTED, SnapshotFormat.write(snapshot),
+				Origin.SAVED, null);
 	}
 
 	ProcessStart cause() {
@@ -78,7 +81,8 @@ final class NextStart {
 	}
 
 	/**
-	 * Return the serialized state with its calls and reminders.
+	 * Return the serialized snapshot. It is parsed only by the turn of its own process,
+	 * so that damaged bytes do not fail the batch that they arrive in.
 	 */
 	byte @Nullable [] state() {
 		return this.state;

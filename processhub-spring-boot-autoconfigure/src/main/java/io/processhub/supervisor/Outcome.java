@@ -85,27 +85,6 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 	}
 
 	/**
-	 * Take something that a handler has sent like an answer to the message.
-	 * @param envelope the message
-	 * @param sending sends it
-	 * @return the outcome
-	 */
-	static Outcome sent(Envelope envelope, Runnable sending) {
-		return new Outcome(Kind.SENT, envelope, sending, null);
-	}
-
-	/**
-	 * Return whether the outcome shows the state to others, as a reply or a sent message.
-	 */
-	boolean isOutput() {
-		return isSent() || this.envelope.isCall();
-	}
-
-	boolean isSent() {
-		return this.kind == Kind.SENT;
-	}
-
-	/**
 	 * Return whether a handler was called, which may have changed the state.
 	 */
 	boolean isFromHandler() {
@@ -120,10 +99,7 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 			return;
 		}
 		try {
-			if (this.kind == Kind.SENT && this.value instanceof Runnable sending) {
-				sending.run();
-			}
-			else if (this.envelope instanceof DurableDelivery delivery) {
+			if (this.envelope instanceof DurableDelivery delivery) {
 				delivery.handled(this.error);
 			}
 			else if (this.envelope.isCall()) {
@@ -175,12 +151,7 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 		/**
 		 * No handler was called, and nobody is to be told.
 		 */
-		DROPPED,
-
-		/**
-		 * Not what came of the message, but what its handler has sent.
-		 */
-		SENT
+		DROPPED
 
 	}
 

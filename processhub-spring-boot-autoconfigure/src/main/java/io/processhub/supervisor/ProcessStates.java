@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.supervisor.state.SavedMark;
+import io.processhub.supervisor.persistence.SavedMark;
 
 /**
  * The states of the processes of this node, for those who keep them elsewhere: which have
@@ -69,7 +69,8 @@ public final class ProcessStates {
 		copies.forEach((id, copy) -> {
 			Cell cell = this.supervision.cells.get(id);
 			if (cell != null) {
-				cell.noteSaved(copy.state());
+				byte[] state = copy.state();
+				cell.persistence().onSaved((state != null) ? state.length : 0);
 			}
 		});
 	}
@@ -81,7 +82,7 @@ public final class ProcessStates {
 	 */
 	public @Nullable SavedMark saved(String id) {
 		Cell cell = this.supervision.cells.get(id);
-		return (cell != null) ? cell.saved() : null;
+		return (cell != null) ? cell.persistence().saved() : null;
 	}
 
 	/**

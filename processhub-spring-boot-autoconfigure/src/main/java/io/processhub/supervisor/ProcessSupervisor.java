@@ -34,8 +34,9 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.observation.HubObservations;
 import io.processhub.process.MoveAware;
 import io.processhub.propagation.Propagation;
+import io.processhub.state.UnopenedStateException;
 import io.processhub.supervisor.StopBatch.Keep;
-import io.processhub.supervisor.state.UnopenedStateException;
+import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 

@@ -17,12 +17,13 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.observation.ProcessMonitor;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.PersistenceSettings;
+import io.processhub.state.Reminder;
+import io.processhub.state.ReminderMessage;
+import io.processhub.state.StateAccess;
+import io.processhub.state.StateSerializer;
 import io.processhub.supervisor.handler.MessageHandlers;
-import io.processhub.supervisor.state.Reminder;
-import io.processhub.supervisor.state.ReminderMessage;
-import io.processhub.supervisor.state.StateAccess;
-import io.processhub.supervisor.state.StateForm;
-import io.processhub.supervisor.state.StateKeeping;
 
 /**
  * A process type that this node knows: how instances are made, and what they do unless
@@ -46,7 +47,7 @@ import io.processhub.supervisor.state.StateKeeping;
  */
 public record ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 		ErrorPolicy onError, InstanceFactory factory, MessageHandlers handlers, ProcessMonitor monitor,
-		boolean callerRuns, StateKeeping states, @Nullable OnDemand onDemand, List<String> labels) {
+		boolean callerRuns, PersistenceSettings states, @Nullable OnDemand onDemand, List<String> labels) {
 
 	/**
 	 * Create a type whose handlers run on workers only, and keep no state when a node is
@@ -61,7 +62,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 			InstanceFactory factory, MessageHandlers handlers) {
 		this(name, restart, shutdownTimeout, tag, ErrorPolicy.REPLY, factory, handlers, ProcessMonitor.NONE, false,
-				StateKeeping.NONE, null, List.of());
+				PersistenceSettings.NONE, null, List.of());
 	}
 
 	/**
@@ -99,7 +100,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 * @return the copy
 	 */
 	public ProcessType durable(Durability durability) {
-		return keeping(new StateKeeping(durability, stateVersion(), this.states.form(), this.states.access()));
+		return keeping(
+				new PersistenceSettings(durability, this.states.version(), this.states.json(), this.states.access()));
 	}
 
 	/**
@@ -107,8 +109,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 * @param form how they are stored, if they are durable enough
 	 * @return the copy
 	 */
-	public ProcessType storedAs(StateForm form) {
-		return keeping(new StateKeeping(durability(), stateVersion(), form, this.states.access()));
+	public ProcessType storedAs(JsonStateSerializer form) {
+		return keeping(new PersistenceSettings(durability(), this.states.version(), form, this.states.access()));
 	}
 
 	/**
@@ -116,7 +118,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 * @param states what becomes of them
 	 * @return the copy
 	 */
-	public ProcessType keeping(StateKeeping states) {
+	public ProcessType keeping(PersistenceSettings states) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels);
 	}
@@ -155,28 +157,20 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	}
 
 	/**
-	 * Return how states are stored.
-	 * @return the form, or {@code null} if they are not
+	 * Return whether the state is kept in the process store.
+	 * @return whether the type is stored
 	 */
-	public @Nullable StateForm form() {
-		return (durability() == Durability.STORE) ? this.states.form() : null;
+	public boolean isStored() {
+		return this.states.isStored();
 	}
 
 	/**
-	 * Return how to read what comes from nodes that store the processes, be it that this
-	 * one does not.
-	 * @return the form, or {@code null} if it is not known
+	 * Return the serializer for the state.
+	 * @param codec the codec for values that are not JSON
+	 * @return the serializer
 	 */
-	public @Nullable StateForm readForm() {
-		return this.states.form();
-	}
-
-	/**
-	 * Return how states are written.
-	 * @return the form, or {@code null} if they are messages
-	 */
-	@Nullable StateForm writeForm() {
-		return (this.states.access() != null) ? this.states.form() : form();
+	public StateSerializer serializer(PayloadCodec codec) {
+		return new StateSerializer(this.states, codec);
 	}
 
 	/**
@@ -193,28 +187,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 * Return the message of a reminder.
 	 * @throws RuntimeException if it cannot be read
 	 */
-	Object readMessage(Reminder reminder, PayloadCodec codec) {
-		return ReminderMessage.read(reminder, readForm(), codec, handlers()::messageClass);
-	}
-
-	int stateVersion() {
-		return this.states.version();
-	}
-
-	/**
-	 * Return whether states are copied while the processes work, rather than before they
-	 * answer.
-	 */
-	boolean isCopied() {
-		return durability() == Durability.AUTO;
-	}
-
-	/**
-	 * Return whether an answer waits until the state that it rests on is safe.
-	 * @return whether it does
-	 */
-	public boolean isSavedFirst() {
-		return durability() == Durability.CLUSTER || durability() == Durability.STORE;
+	public Object readMessage(Reminder reminder, PayloadCodec codec) {
+		return ReminderMessage.read(reminder, this.states.json(), codec, handlers()::messageClass);
 	}
 
 	/**

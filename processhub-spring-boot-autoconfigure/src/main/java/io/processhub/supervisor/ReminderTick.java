@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.logging.SafeLog;
-import io.processhub.supervisor.state.Reminder;
+import io.processhub.state.Reminder;
 
 /**
  * A reminder that is due, in the mailbox of its process. Before it is handled, it is
@@ -88,10 +88,8 @@ final class ReminderTick implements Tick {
 			if (again) {
 				comeAgain();
 			}
-			Saving saving = this.cell.saving();
-			if (failed && saving != null) {
-				// Or that of the last saved state would come at once
-				saving.gate().replaceReminder(this.name, this.cell.reminders().get(this.name));
+			if (failed) {
+				this.cell.persistence().onReminderFailed(this.name, this.cell.reminders().get(this.name));
 			}
 			this.cell.reminding().silence(this.name);
 		}
@@ -102,11 +100,7 @@ final class ReminderTick implements Tick {
 	 * has done counts.
 	 */
 	private void comeAgain() {
-		Saving saving = this.cell.saving();
-		Instance instance = this.cell.instance();
-		boolean undone = saving != null
-				&& (saving.gate().isRefused() || (instance != null && instance.crash() != null));
-		if (!undone && this.cell.reminders().get(this.name) != this.next) {
+		if (!this.cell.persistence().isDiscardingChanges() && this.cell.reminders().get(this.name) != this.next) {
 			return;
 		}
 		Reminder after = this.reminder.afterFailure(this.cell.supervision.scheduler);

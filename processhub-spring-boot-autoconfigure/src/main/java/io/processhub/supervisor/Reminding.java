@@ -19,20 +19,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.process.When;
-import io.processhub.supervisor.Callbacks.Taken;
+import io.processhub.state.Reminder;
+import io.processhub.state.Reminders;
 import io.processhub.supervisor.CellPhase.Phase;
-import io.processhub.supervisor.state.Checkpoint;
-import io.processhub.supervisor.state.HandledCalls;
-import io.processhub.supervisor.state.Reminder;
-import io.processhub.supervisor.state.ReminderMessage;
-import io.processhub.supervisor.state.Reminders;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * The reminders of a process: delivers them when they are due, and sees to it that they
- * outlive its node, with the states that are saved before answers, or else at once.
- * Guarded by the monitor of the cell.
+ * Holds the reminders of a process, delivers them when they are due, and reports their
+ * changes to the persistence. Guarded by the monitor of the cell.
  */
 final class Reminding implements Runnable {
 
@@ -46,11 +41,6 @@ final class Reminding implements Runnable {
 	private final Cell cell;
 
 	private Reminders reminders = Reminders.NONE;
-
-	/**
-	 * Whether the reminders are to be saved, because answers do not wait for it.
-	 */
-	private boolean unsaved;
 
 	/**
 	 * The names of the reminders that wait in the mailbox, or are being handled.
@@ -81,12 +71,12 @@ final class Reminding implements Runnable {
 		Supervision supervision = cell.supervision;
 		Assert.state(!instance.isRunnable(), () -> supervision.text(cell.id,
 				"a loop has no reminders; let another process have them, or wait in the loop"));
-		Assert.state(supervision.listener.savesStates(cell.type()),
+		Assert.state(cell.stateWriter().isAvailable(),
 				() -> supervision.text(cell.id, "only processes with one instance have reminders"));
 		// A message that nobody handles would come too late to be noticed
 		cell.type().handlers().find(cell.id, message);
 		Reminder reminder = Reminder.of(when, supervision.scheduler,
-				ReminderMessage.of(cell.type().form(), supervision.codec, message));
+				cell.type().serializer(supervision.codec).encodeReminderMessage(message));
 		cell.type().readMessage(reminder, supervision.codec);
 		replace(instance, name, reminder.in(supervision.propagation.captureTexts()));
 	}
@@ -146,21 +136,7 @@ final class Reminding implements Runnable {
 	 */
 	void change(String name, @Nullable Reminder reminder) {
 		this.reminders = this.reminders.with(name, reminder);
-		saveAgain();
-	}
-
-	void saveAgain() {
-		Saving saving = this.cell.saving();
-		if (saving != null) {
-			saving.gate().saveAgain();
-		}
-		else {
-			this.unsaved = true;
-		}
-	}
-
-	boolean isUnsaved() {
-		return this.unsaved;
+		this.cell.persistence().onRemindersChanged();
 	}
 
 	/**
@@ -269,25 +245,6 @@ final class Reminding implements Runnable {
 			}
 		}
 		setTimer();
-	}
-
-	/**
-	 * Save the reminders, for answers do not wait for it. Called by the thread that has
-	 * the turn.
-	 */
-	void save() {
-		Reminders current;
-		synchronized (this.cell) {
-			this.unsaved = false;
-			current = this.reminders;
-		}
-		Taken taken = this.cell.type().isCopied() ? Callbacks.copy(this.cell.requiredInstance()) : new Taken(null);
-		if (taken == null) {
-			// The copy before is better than one without the state
-			this.cell.touch();
-			return;
-		}
-		this.cell.save(Checkpoint.of(taken.state(), new HandledCalls(), current));
 	}
 
 }

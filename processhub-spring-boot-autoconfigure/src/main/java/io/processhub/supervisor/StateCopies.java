@@ -9,7 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.processhub.supervisor.Callbacks.Taken;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.time.HubScheduler;
 
@@ -63,14 +64,14 @@ final class StateCopies {
 		if (copies == null) {
 			return;
 		}
-		Taken taken = Callbacks.copy(cell.requiredInstance());
+		Snapshot taken = cell.requiredInstance().copyState();
 		if (taken == null) {
 			// The copy before is better than none
 			copies.copies.skip();
 		}
-		else if (!copies.copies.add(cell.id, new Suspended(epoch, cell.handover(taken.state())))) {
+		else if (!copies.copies.add(cell.id, new Suspended(epoch, SnapshotFormat.write(taken)))) {
 			// It was busy for too long, and is copied next time
-			cell.touch();
+			cell.persistence().onStateChanged();
 		}
 	}
 

@@ -7,8 +7,9 @@ package io.processhub.supervisor;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.process.ConflictAware;
+import io.processhub.state.EncodedState;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.handler.MessageHandler;
-import io.processhub.supervisor.state.Checkpoint;
 import io.processhub.wire.WireException;
 
 /**
@@ -21,8 +22,8 @@ import io.processhub.wire.WireException;
 public record StateOffer(byte[] state) {
 
 	OtherState decode(ProcessType type, PayloadCodec codec) {
-		byte[] bytes = Checkpoint.of(this.state).state();
-		Object value = (bytes != null) ? Callbacks.decode(type, codec, bytes) : null;
+		EncodedState encoded = SnapshotFormat.read(this.state).state();
+		Object value = (encoded != null) ? type.serializer(codec).decode(encoded) : null;
 		if (value == null) {
 			throw new WireException("Offer of a state lacks the state");
 		}

@@ -11,9 +11,10 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.state.PendingMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
-import io.processhub.supervisor.state.UnsavedMessage;
+import io.processhub.supervisor.persistence.StoreCommits;
 import io.processhub.work.Worker;
 
 /**
@@ -26,19 +27,19 @@ public final class StoredSender {
 
 	private final Instance instance;
 
-	private final Saving saving;
+	private final StoreCommits commits;
 
-	private StoredSender(Instance instance, Saving saving) {
+	private StoredSender(Instance instance, StoreCommits commits) {
 		this.instance = instance;
-		this.saving = saving;
+		this.commits = commits;
 	}
 
 	static @Nullable StoredSender of(Cell cell) {
 		synchronized (cell) {
 			Instance instance = cell.instance();
-			Saving saving = cell.saving();
-			return (instance != null && saving != null && cell.type().form() != null && !instance.isRunnable())
-					? new StoredSender(instance, saving) : null;
+			StoreCommits commits = cell.persistence().storeCommits();
+			return (instance != null && commits != null && !instance.isRunnable()) ? new StoredSender(instance, commits)
+					: null;
 		}
 	}
 
@@ -82,7 +83,7 @@ public final class StoredSender {
 	 * @return completes with whether it is known to be committed
 	 */
 	public CompletionStage<Boolean> include(MessageChange change) {
-		return this.saving.include(change).committed();
+		return this.commits.include(change).committed();
 	}
 
 	/**
@@ -98,7 +99,7 @@ public final class StoredSender {
 		Objects.requireNonNull(this.instance.cell().turn()).noteSentInTransaction();
 		transaction.unlessCommitted(() -> this.instance
 			.crash(new IllegalStateException("The transaction that it sent a durable message in did not commit")));
-		if (this.saving.unsavedMessages().stream().anyMatch(UnsavedMessage::isSent)) {
+		if (this.commits.pending().stream().anyMatch(PendingMessage::isSent)) {
 			// What was sent before gets the lower numbers
 			saveIn(transaction);
 		}
@@ -117,7 +118,7 @@ public final class StoredSender {
 			throw new IllegalStateException(
 					"The process goes back to its last saved state, so its transaction cannot commit", crash);
 		}
-		RequestedSave.save(this.instance);
+		this.instance.checkpoint();
 	}
 
 	private boolean isAroundHandler(MessageTransaction transaction) {

@@ -32,6 +32,7 @@ import io.processhub.observation.HubObservation;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.handler.MessageNames;
+import io.processhub.supervisor.persistence.PersistenceContext;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -111,6 +112,8 @@ final class Supervision {
 
 	final WaitGraph waits;
 
+	final PersistenceContext persistence;
+
 	private final Executor workers;
 
 	private final RandomGenerator random;
@@ -140,6 +143,7 @@ final class Supervision {
 		this.preparation = new PreparedInstances(this);
 		this.recalled = new RecalledProcesses(scheduler::nanoTime);
 		this.pulse = new PauseDetector(scheduler, listener::stalled);
+		this.persistence = new PersistenceContext(hub, codec, scheduler, this::execute, this.changed);
 	}
 
 	/**
@@ -243,7 +247,7 @@ final class Supervision {
 	}
 
 	String text(String id, String what) {
-		return "Hub '%s', process '%s': %s".formatted(this.hub, id, what);
+		return this.persistence.describe(id, what);
 	}
 
 }

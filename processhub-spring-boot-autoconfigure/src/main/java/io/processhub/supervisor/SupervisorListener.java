@@ -7,13 +7,8 @@ package io.processhub.supervisor;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
-import io.processhub.supervisor.state.Checkpoint;
+import io.processhub.supervisor.persistence.StateWriter;
 
 /**
  * Told what becomes of the processes of a supervisor without having been ordered. Called
@@ -65,45 +60,9 @@ public interface SupervisorListener {
 	}
 
 	/**
-	 * Return whether states can be saved before processes answer.
-	 * @return whether all nodes take part in it
+	 * Return the writer for the snapshots of a process type.
 	 */
-	default boolean savesStates(ProcessType type) {
-		return false;
-	}
-
-	/**
-	 * Save the state of a process for its next instance.
-	 * @param assignment returns what the instance runs under now, or {@code null} once it
-	 * has ended
-	 * @return completes when it would survive the loss of this node, or exceptionally if
-	 * it can never be saved; never if another instance takes the place of this one before
-	 */
-	default CompletionStage<Void> save(String id, ProcessType type, Supplier<@Nullable Assignment> assignment,
-			Checkpoint state) {
-		return new CompletableFuture<>();
-	}
-
-	/**
-	 * Confirm that an instance still owns its process, without saving its state. Called
-	 * instead of {@link #save} before a reply that depends on an unchanged state is sent.
-	 * @param assignment returns the current assignment of the instance, or {@code null}
-	 * once it has ended
-	 * @return completes when the instance is known to have been the owner at some time
-	 * after this method was called, or exceptionally if that can never be checked; never
-	 * completes if another instance has replaced this one
-	 */
-	default CompletionStage<Void> confirm(String id, ProcessType type, Supplier<@Nullable Assignment> assignment) {
-		return new CompletableFuture<>();
-	}
-
-	/**
-	 * Return the transaction of the calling thread that a state can be saved in.
-	 * @return the transaction, or {@code null} if there is none
-	 */
-	default @Nullable StateTransaction transaction(ProcessType type) {
-		return null;
-	}
+	StateWriter stateWriter(ProcessType type);
 
 	/**
 	 * A method has returned a stream, which is to be subscribed to before the process

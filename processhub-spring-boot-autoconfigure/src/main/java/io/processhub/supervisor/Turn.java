@@ -71,12 +71,6 @@ final class Turn implements Runnable {
 	 */
 	private boolean sentInTransaction;
 
-	/**
-	 * Whether the store has accepted the state in a transaction of the current handler.
-	 * The write confirms the ownership, whether or not the transaction commits.
-	 */
-	private volatile boolean ownershipConfirmed;
-
 	Turn(Cell cell) {
 		this.cell = cell;
 	}
@@ -143,15 +137,7 @@ final class Turn implements Runnable {
 	void collectSent(boolean waiting) {
 		this.sent = waiting ? new ArrayList<>(0) : null;
 		this.sentInTransaction = false;
-		this.ownershipConfirmed = false;
-	}
 
-	void noteOwnershipConfirmed() {
-		this.ownershipConfirmed = true;
-	}
-
-	boolean isOwnershipConfirmed() {
-		return this.ownershipConfirmed;
 	}
 
 	void noteSentInTransaction() {
@@ -302,10 +288,10 @@ final class Turn implements Runnable {
 				}
 				case START -> new InstanceStart(cell).run();
 				case TELL_ROLE -> cell.requiredInstance().tellRole();
-				case KEEP -> cell.reminding().save();
+				case KEEP -> cell.persistence().saveReminders(cell.requiredInstance());
 				case ASK -> cell.answer();
 				case COPY -> StateCopies.copy(cell);
-				case SAVE -> save();
+				case SAVE -> cell.persistence().flush(cell.requiredInstance());
 				case CRASH -> new InstanceEnd(cell, cell.requiredInstance()).crash();
 				case END -> new InstanceEnd(cell, cell.requiredInstance()).end();
 				case SUSPEND -> new Departure(cell).suspend();
@@ -323,13 +309,6 @@ final class Turn implements Runnable {
 					}
 				}
 			}
-		}
-	}
-
-	private void save() {
-		Saving saving = this.cell.saving();
-		if (saving != null) {
-			saving.save();
 		}
 	}
 

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.supervisor.persistence.Assignment;
+
 /**
  * The state of an instance that was stopped because this side of the cluster must not
  * work, or because another instance has taken its place. Thread-safe.

@@ -10,7 +10,8 @@
  * {@link io.processhub.supervisor.ProcessSupervisor} is the entry point. It has a
  * {@code Cell} for each process, whose {@code next()} says what is to be done. A thread
  * takes a {@code Turn}, and does it until nothing is left: it starts and ends an
- * {@code Instance}, handles messages, and has states saved by {@code Saving}.
+ * {@code Instance}, handles messages, and has states saved by its
+ * {@code StatePersistence}.
  * <p>
  * Each field has one owner, and only that writes it. A cell is one object in layers, from
  * {@code Mailbox} and {@code CellPhase} to {@code Cell}; what it has only at times are
@@ -27,8 +28,8 @@
  * up.</li>
  * <li>{@code Turn} knows the thread, the message at work, what its handler has sent. It
  * exists during work.</li>
- * <li>{@code Saving} with its {@code Gate} knows the answers that wait for a save. It
- * exists with {@code CLUSTER} and {@code STORE}.</li>
+ * <li>{@code StatePersistence} knows how the state is persisted, and buffers the replies
+ * that wait for a write. It exists always.</li>
  * <li>{@code Reminding} knows the reminders and their timer. It exists if the process has
  * any.</li>
  * <li>{@code Ending} knows why the process stops, and who takes its place. It exists once

@@ -99,7 +99,7 @@ final class InMemoryHub {
 	boolean hasSleepers() {
 		return first().engine().isAlive() && this.types.values()
 			.stream()
-			.anyMatch((type) -> type.form() != null && type.onDemand() != null && type.onDemand().idle() != null);
+			.anyMatch((type) -> type.isStored() && type.onDemand() != null && type.onDemand().idle() != null);
 	}
 
 	/**

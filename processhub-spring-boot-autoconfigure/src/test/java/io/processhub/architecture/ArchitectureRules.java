@@ -32,6 +32,8 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import org.jspecify.annotations.NullMarked;
 
+import io.processhub.annotation.Durability;
+
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -52,20 +54,20 @@ final class ArchitectureRules {
 			"strategy.distribution", "strategy.redundancy", "strategy.migration", "strategy.synchronization",
 			"strategy.partition", "time", "logging", "wire", "directory", "registry", "cluster", "cluster.direct",
 			"cluster.tls", "cluster.netty", "cluster.hazelcast", "observation", "propagation", "work", "store",
-			"store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler", "supervisor.state", "engine",
-			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.saving", "engine.replication",
-			"engine.placement", "engine.events", "engine.routing", "engine.lifecycle", "engine.move",
-			"engine.reconcile", "engine.heal", "engine.control", "engine.durable", "engine.streams", "core", "health",
-			"metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
-			"autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics", "autoconfigure.store",
-			"autoconfigure.web", "test");
+			"store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler", "supervisor.persistence",
+			"state", "engine", "engine.support", "engine.protocol", "engine.view", "engine.records", "engine.store",
+			"engine.persistence", "engine.replication", "engine.placement", "engine.events", "engine.routing",
+			"engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal", "engine.control", "engine.durable",
+			"engine.streams", "core", "health", "metrics", "context", "actuate.endpoint", "dashboard", "web",
+			"autoconfigure", "autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health",
+			"autoconfigure.metrics", "autoconfigure.store", "autoconfigure.web", "test");
 
 	/**
 	 * The rooms that run without Spring Boot, from the root through {@code core}.
 	 */
 	private static final List<String> LOWER_ROOMS = List.of("", "annotation..", "process..", "hook..", "strategy..",
 			"time..", "logging..", "wire..", "directory..", "registry..", "cluster..", "observation..", "propagation..",
-			"work..", "store", "client..", "supervisor..", "engine..", "core..");
+			"work..", "store", "client..", "state..", "supervisor..", "engine..", "core..");
 
 	/**
 	 * The rooms whose public types applications and extensions see.
@@ -77,9 +79,9 @@ final class ArchitectureRules {
 	 * The rooms of the engine, from the bottom to the top. Above them is the engine's own
 	 * package, which puts them together.
 	 */
-	private static final List<String> ENGINE_ROOMS = List.of("support", "protocol", "view", "records", "saving",
-			"replication", "placement", "events", "routing", "lifecycle", "move", "reconcile", "heal", "control",
-			"durable", "streams");
+	private static final List<String> ENGINE_ROOMS = List.of("support", "protocol", "view", "records", "store",
+			"persistence", "replication", "placement", "events", "routing", "lifecycle", "move", "reconcile", "heal",
+			"control", "durable", "streams");
 
 	/**
 	 * What the names of the public types of a closed room start with.
@@ -90,6 +92,12 @@ final class ArchitectureRules {
 
 	private static final Set<String> AMBIENT_CLOCK_CONSTRUCTORS = Set.of(Date.class.getName(), "java.util.Timer",
 			"java.util.GregorianCalendar");
+
+	/**
+	 * The methods of the process type and its settings that reveal the durability mode.
+	 */
+	private static final Set<String> DURABILITY_METHODS = Set.of("durability", "isStored", "isWriteThrough",
+			"storeSerializer");
 
 	private final String base;
 
@@ -119,6 +127,8 @@ final class ArchitectureRules {
 		named.put("strategiesKnowNoSibling", rules.strategiesKnowNoSibling());
 		named.put("publicTypesAreListed", rules.publicTypesAreListed());
 		named.put("micrometerCoreStaysInMetrics", rules.micrometerCoreStaysInMetrics());
+		named.put("durabilityIsTestedInPersistenceOnly", rules.durabilityIsTestedInPersistenceOnly());
+		named.put("markerBytesStayInSnapshotFormat", rules.markerBytesStayInSnapshotFormat());
 		named.put("noAmbientClock", rules.noAmbientClock());
 		named.put("packagesAreNullMarked", rules.packagesAreNullMarked());
 		named.replaceAll((name, rule) -> rule.allowEmptyShould(true).as(name));
@@ -257,9 +267,33 @@ final class ArchitectureRules {
 			.resideInAPackage("io.micrometer.core..");
 	}
 
+	private ArchRule durabilityIsTestedInPersistenceOnly() {
+		// ProcessType only carries the settings
+		return noClasses().that()
+			.resideInAPackage(room("supervisor.."))
+			.and()
+			.resideOutsideOfPackage(room("supervisor.persistence"))
+			.and()
+			.doNotHaveSimpleName("ProcessType")
+			.should()
+			.dependOnClassesThat()
+			.areAssignableTo(Durability.class)
+			.orShould()
+			.accessTargetWhere(DescribedPredicate.describe("the target tells the durability",
+					(access) -> DURABILITY_METHODS.contains(access.getTarget().getName())));
+	}
+
+	private ArchRule markerBytesStayInSnapshotFormat() {
+		return classes().that()
+			.resideInAnyPackage(rooms(List.of("state..", "supervisor..", "engine..", "directory..", "store..")))
+			.and()
+			.doNotHaveSimpleName("SnapshotFormat")
+			.should(new MarkerByteCondition());
+	}
+
 	private ArchRule noAmbientClock() {
 		return noClasses().that()
-			.resideInAnyPackage(room("engine.."), room("strategy.."), room("supervisor.."))
+			.resideInAnyPackage(room("engine.."), room("strategy.."), room("supervisor.."), room("state.."))
 			.should()
 			.accessTargetWhere(DescribedPredicate.describe("the target reads the ambient clock",
 					ArchitectureRules::readsAmbientClock));

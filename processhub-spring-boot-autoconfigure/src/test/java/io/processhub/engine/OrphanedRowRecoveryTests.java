@@ -16,7 +16,7 @@ import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
-import io.processhub.engine.saving.OrphanedRowRecovery;
+import io.processhub.engine.store.OrphanedRowRecovery;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.TakeCause;

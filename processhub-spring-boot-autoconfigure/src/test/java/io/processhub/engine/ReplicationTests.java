@@ -41,7 +41,6 @@ import io.processhub.directory.Slot;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
-import io.processhub.supervisor.SupervisorSettings;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.RedundancySignal;
@@ -49,7 +48,8 @@ import io.processhub.strategy.ReplicationModel;
 import io.processhub.strategy.distribution.ConsistentHashing;
 import io.processhub.strategy.distribution.Sticky;
 import io.processhub.strategy.redundancy.Replication;
-import io.processhub.supervisor.Assignment;
+import io.processhub.supervisor.SupervisorSettings;
+import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 

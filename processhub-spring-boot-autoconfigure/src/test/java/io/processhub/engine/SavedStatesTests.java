@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.processhub.StateInfo;
 import io.processhub.annotation.Durability;
-import io.processhub.engine.saving.SavedStates;
-import io.processhub.engine.saving.StoreAccess;
+import io.processhub.engine.persistence.SavedStates;
+import io.processhub.engine.store.StoreAccess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

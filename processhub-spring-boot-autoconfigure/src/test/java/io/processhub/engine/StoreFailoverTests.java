@@ -20,9 +20,9 @@ import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.reconcile.StoreFailover;
-import io.processhub.engine.saving.StoreReachability;
+import io.processhub.engine.store.StoreReachability;
+import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.state.StateKeeping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -94,7 +94,7 @@ class StoreFailoverTests {
 	void nodeWithoutTheStoreKeepsItsOtherProcesses() {
 		this.cluster.types = (name) -> List.of(TestCluster.TYPE, "plain");
 		this.cluster.typeChange = (type) -> type.name().equals("plain")
-				? type.keeping(new StateKeeping(Durability.NONE, 1, null)) : type;
+				? type.keeping(new PersistenceSettings(Durability.NONE, 1, null)) : type;
 		start();
 		IDS.forEach((each) -> this.cluster.await(this.first.hub.start(ProcessSpec.of("plain-" + each, "plain"))));
 		List<String> plain = processesOn(this.third).stream().filter((id) -> id.startsWith("plain")).toList();

@@ -47,6 +47,8 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.PersistenceSettings;
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -72,8 +74,6 @@ import io.processhub.supervisor.ProcessType.InstanceFactory;
 import io.processhub.supervisor.SupervisorSettings;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.handler.MessageHandlers;
-import io.processhub.supervisor.state.StateForm;
-import io.processhub.supervisor.state.StateKeeping;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
 import io.processhub.testing.QueueingExecutor;
@@ -369,7 +369,7 @@ final class TestCluster {
 
 	};
 
-	private final StateForm form = new StateForm(new JacksonStoreCodec(), Long.class, Object.class);
+	private final JsonStateSerializer form = new JsonStateSerializer(new JacksonStoreCodec(), Long.class, Object.class);
 
 	/**
 	 * What hubs that join from now on place by.
@@ -503,7 +503,7 @@ final class TestCluster {
 		return new ProcessType(name, RestartPolicy.PERMANENT, null, null, this.instances.apply(member),
 				MessageHandlers.forAll((instance, message, context) -> ((Counter) instance).handle(message)))
 			.runByCallers()
-			.keeping(new StateKeeping(this.durability, this.stateVersion,
+			.keeping(new PersistenceSettings(this.durability, this.stateVersion,
 					(this.durability == Durability.STORE) ? this.form : null))
 			.startedBy(this.onDemand);
 	}

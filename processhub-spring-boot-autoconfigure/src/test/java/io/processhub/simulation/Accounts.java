@@ -25,12 +25,12 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
+import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
-import io.processhub.supervisor.state.StateForm;
 
 /**
  * Stored processes that sleep at times, and pass payments on as durable messages. Each
@@ -71,7 +71,7 @@ final class Accounts {
 		return new ProcessType(TYPE, RestartPolicy.PERMANENT, null, null, () -> new Account(member),
 				OnMessageHandlers.of(Account.class, UnaryOperator.identity(), "sim", TYPE))
 			.durable(Durability.STORE)
-			.storedAs(new StateForm(POLICY.codec(), Hop[].class, Object.class))
+			.storedAs(new JsonStateSerializer(POLICY.codec(), Hop[].class, Object.class))
 			.startedBy(new OnDemand(TYPE + "-*", Duration.ofSeconds(2)));
 	}
 

@@ -19,6 +19,7 @@ import io.processhub.engine.HubEngineDurability;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStrategies;
+import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.strategy.distribution.ConsistentHashing;
 import io.processhub.strategy.migration.ColdSwap;
@@ -29,7 +30,6 @@ import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.SupervisorSettings;
 import io.processhub.supervisor.handler.MessageHandlers;
-import io.processhub.supervisor.state.StateForm;
 
 /**
  * What the nodes of a simulated cluster are made of. Subclasses plant bugs.
@@ -40,8 +40,8 @@ class SimulationPlan {
 
 	static final int MAILBOX_CAPACITY = 50;
 
-	private static final StateForm FORM = new StateForm(new JacksonStoreCodec(), SimulatedTwin.Handled.class,
-			Object.class);
+	private static final JsonStateSerializer FORM = new JsonStateSerializer(new JacksonStoreCodec(),
+			SimulatedTwin.Handled.class, Object.class);
 
 	/**
 	 * Return the course of a seed.

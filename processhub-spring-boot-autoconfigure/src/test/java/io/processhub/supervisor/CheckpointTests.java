@@ -22,10 +22,12 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.When;
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.Snapshot;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.handler.MessageHandler;
-import io.processhub.supervisor.state.Checkpoint;
-import io.processhub.supervisor.state.StateForm;
+import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.supervisor.persistence.StateTransaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -181,7 +183,7 @@ class CheckpointTests {
 				(instance, message, context) -> ((Handler) message).handle((Text) instance, context));
 		ProcessType type = this.fixture.type(Text::new, (id, message) -> handler)
 			.durable(durability)
-			.storedAs(new StateForm(new JacksonStoreCodec(), String.class, Object.class));
+			.storedAs(new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class));
 		StoredSpec spec = new StoredSpec("p", "type", null, RestartPolicy.PERMANENT, 1000, null, Map.of());
 		Activation activation = new Activation(spec, type, 1, 0, null, Replica.FIRST, 0).taken(null);
 		assertThat(this.fixture.run(this.fixture.supervisor.start(List.of(activation), false))).isEmpty();
@@ -219,7 +221,7 @@ class CheckpointTests {
 		private boolean refusing;
 
 		@Override
-		public void save(String id, @Nullable Assignment assignment, Checkpoint state) {
+		public void write(String id, @Nullable Assignment assignment, Snapshot state) {
 			if (this.refusing) {
 				throw new IllegalStateException("Told to refuse");
 			}

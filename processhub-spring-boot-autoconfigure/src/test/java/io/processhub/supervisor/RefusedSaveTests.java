@@ -21,7 +21,6 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.When;
 import io.processhub.supervisor.SupervisorFixture.Save;
 import io.processhub.supervisor.handler.MessageHandler;
-import io.processhub.supervisor.state.Checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,7 +92,7 @@ class RefusedSaveTests {
 	private void saveGood(Duration time) {
 		for (long i = 0; i < time.toMillis(); i += 10) {
 			for (Save save : List.copyOf(this.fixture.saves)) {
-				Object state = this.fixture.codec.decode(Checkpoint.of(save.state()).state());
+				Object state = this.fixture.codec.decode(SavedStates.withoutCalls(save.state()));
 				if (String.valueOf(state).startsWith("bad")) {
 					save.done().completeExceptionally(new IllegalStateException("Told to refuse"));
 				}

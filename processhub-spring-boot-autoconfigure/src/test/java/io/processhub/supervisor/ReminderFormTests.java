@@ -8,11 +8,14 @@ package io.processhub.supervisor;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import io.processhub.supervisor.state.HandledCalls;
-import io.processhub.supervisor.state.Reminder;
-import io.processhub.supervisor.state.Reminders;
+import io.processhub.state.Reminder;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.StoredState;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +38,7 @@ class ReminderFormTests {
 
 	@Test
 	void firstFormOpens() {
-		Reminders reminders = Reminders.of(STORED);
+		Reminders reminders = read(STORED).reminders();
 		assertThat(reminders.byName()).containsOnlyKeys("invoice", "retry");
 		Reminder invoice = reminders.get("invoice");
 		assertThat(invoice).isNotNull()
@@ -49,12 +52,12 @@ class ReminderFormTests {
 			.returns(30_000L, Reminder::period)
 			.returns(null, Reminder::cron)
 			.returns(-1L, Reminder::patience);
-		assertThat(HandledCalls.of(STORED).find(7, false)).isNotNull();
+		assertThat(read(STORED).deduplicationTable().find(7, false)).isNotNull();
 	}
 
 	@Test
 	void secondFormOpens() {
-		Reminder invoice = Reminders.of(SECOND).get("invoice");
+		Reminder invoice = read(SECOND).reminders().get("invoice");
 		assertThat(invoice).isNotNull()
 			.returns(1_798_061_651_000L, Reminder::due)
 			.returns(1_798_061_600_000L, Reminder::planned)
@@ -64,8 +67,12 @@ class ReminderFormTests {
 
 	@Test
 	void bookWithoutRemindersOpens() {
-		assertThat(Reminders.of(HexFormat.of().parseHex("01070102010200000000")).isEmpty()).isTrue();
-		assertThat(Reminders.of(null).isEmpty()).isTrue();
+		assertThat(read(HexFormat.of().parseHex("01070102010200000000")).reminders().isEmpty()).isTrue();
+		assertThat(read(null).reminders().isEmpty()).isTrue();
+	}
+
+	private static Snapshot read(byte @Nullable [] book) {
+		return SnapshotFormat.fromColumns(new StoredState(1, null, book));
 	}
 
 }

@@ -26,10 +26,10 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.SupervisorFixture.Save;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.MessageHandlers;
-import io.processhub.supervisor.state.Checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -38,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for answers that {@link ProcessSupervisor} holds back until the state is safe.
  */
 class SavedAnswerTests {
+
+	private static final int GATE_CAPACITY = 1000;
 
 	private final SupervisorFixture fixture = new SupervisorFixture();
 
@@ -143,7 +145,7 @@ class SavedAnswerTests {
 		call("undo", 2);
 		confirm(0);
 		assertThat(state(save(1))).isEqualTo("a");
-		assertThat(Checkpoint.of(save(1).state()).calls()).isNotNull();
+		assertThat(SnapshotFormat.read(save(1).state()).handledCalls()).isNotNull();
 	}
 
 	@Test
@@ -303,10 +305,10 @@ class SavedAnswerTests {
 	@Test
 	void processTakesNoMoreWhenTooManyAnswersWait() {
 		start();
-		List<TestEnvelope> calls = IntStream.rangeClosed(0, Gate.CAPACITY).mapToObj((i) -> call("a")).toList();
+		List<TestEnvelope> calls = IntStream.rangeClosed(0, GATE_CAPACITY).mapToObj((i) -> call("a")).toList();
 		finish(0);
 		finish(1);
-		assertThat(calls.subList(0, Gate.CAPACITY)).allSatisfy((call) -> assertThat(call.answer).isCompleted());
+		assertThat(calls.subList(0, GATE_CAPACITY)).allSatisfy((call) -> assertThat(call.answer).isCompleted());
 		finish(2);
 		assertThat(calls).allSatisfy((call) -> assertThat(call.answer).isCompleted());
 	}
@@ -345,7 +347,7 @@ class SavedAnswerTests {
 	}
 
 	private @Nullable Object state(Save save) {
-		return this.fixture.codec.decode(Checkpoint.of(save.state()).state());
+		return this.fixture.codec.decode(SavedStates.withoutCalls(save.state()));
 	}
 
 	private void start() {

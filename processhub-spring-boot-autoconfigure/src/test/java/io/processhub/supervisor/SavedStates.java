@@ -7,7 +7,9 @@ package io.processhub.supervisor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.supervisor.state.Checkpoint;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 
 /**
  * Changes what is saved of a process.
@@ -21,7 +23,7 @@ public final class SavedStates {
 	 * Return a state without the calls that are counted in it.
 	 */
 	public static byte @Nullable [] withoutCalls(byte @Nullable [] saved) {
-		return Checkpoint.of(saved).state();
+		return SnapshotFormat.write(Snapshot.of(SnapshotFormat.read(saved).state(), Reminders.NONE));
 	}
 
 }

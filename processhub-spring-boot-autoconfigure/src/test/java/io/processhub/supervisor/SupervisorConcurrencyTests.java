@@ -40,6 +40,7 @@ import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
@@ -364,6 +365,11 @@ class SupervisorConcurrencyTests {
 	}
 
 	private static final class SilentListener implements SupervisorListener {
+
+		@Override
+		public StateWriter stateWriter(ProcessType type) {
+			throw new UnsupportedOperationException("No process has a state to write");
+		}
 
 		@Override
 		public void restarted(String id, long epoch, int restarts) {

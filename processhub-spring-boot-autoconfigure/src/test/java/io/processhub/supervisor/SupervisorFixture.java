@@ -25,10 +25,14 @@ import io.processhub.annotation.ErrorPolicy;
 import io.processhub.directory.StoredSpec;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.OnMessageHandlers;
-import io.processhub.supervisor.state.Checkpoint;
+import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.supervisor.persistence.StateTransaction;
+import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.test.ManualTime;
 import io.processhub.testing.QueueingExecutor;
 import io.processhub.time.HubScheduler;
@@ -145,35 +149,8 @@ final class SupervisorFixture {
 					}
 
 					@Override
-					public boolean savesStates(ProcessType type) {
-						return true;
-					}
-
-					@Override
-					public CompletionStage<Void> save(String id, ProcessType type,
-							Supplier<@Nullable Assignment> assignment, Checkpoint state) {
-						Error error = SupervisorFixture.this.saveFailure;
-						if (error != null) {
-							SupervisorFixture.this.saveFailure = null;
-							throw error;
-						}
-						Save save = new Save(id, assignment, state.toBytes(), new CompletableFuture<>());
-						SupervisorFixture.this.saves.add(save);
-						return save.done();
-					}
-
-					@Override
-					public CompletionStage<Void> confirm(String id, ProcessType type,
-							Supplier<@Nullable Assignment> assignment) {
-						CompletableFuture<Void> confirmed = SupervisorFixture.this.confirmsManually
-								? new CompletableFuture<>() : CompletableFuture.completedFuture(null);
-						SupervisorFixture.this.confirmations.add(confirmed);
-						return confirmed;
-					}
-
-					@Override
-					public @Nullable StateTransaction transaction(ProcessType type) {
-						return SupervisorFixture.this.transaction;
+					public StateWriter stateWriter(ProcessType type) {
+						return new RecordingWriter();
 					}
 
 					@Override
@@ -320,6 +297,38 @@ final class SupervisorFixture {
 		@Override
 		public Cancellable schedule(Duration delay, Runnable task) {
 			return SupervisorFixture.this.scheduler.schedule(delay, task);
+		}
+
+	}
+
+	/**
+	 * Records the writes, which the test completes.
+	 */
+	private final class RecordingWriter implements StateWriter {
+
+		@Override
+		public CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot state) {
+			Error error = SupervisorFixture.this.saveFailure;
+			if (error != null) {
+				SupervisorFixture.this.saveFailure = null;
+				throw error;
+			}
+			Save save = new Save(id, assignment, SnapshotFormat.write(state), new CompletableFuture<>());
+			SupervisorFixture.this.saves.add(save);
+			return save.done();
+		}
+
+		@Override
+		public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
+			CompletableFuture<Void> confirmed = SupervisorFixture.this.confirmsManually ? new CompletableFuture<>()
+					: CompletableFuture.completedFuture(null);
+			SupervisorFixture.this.confirmations.add(confirmed);
+			return confirmed;
+		}
+
+		@Override
+		public @Nullable StateTransaction transaction() {
+			return SupervisorFixture.this.transaction;
 		}
 
 	}

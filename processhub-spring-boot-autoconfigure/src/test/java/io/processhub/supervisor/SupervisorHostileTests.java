@@ -28,7 +28,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.StopReason;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.ProcessTimer;
-import io.processhub.supervisor.state.UnopenedStateException;
+import io.processhub.state.UnopenedStateException;
 import io.processhub.testing.HostileExceptions;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessRole;
 import io.processhub.process.RoleAware;
+import io.processhub.supervisor.persistence.Assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

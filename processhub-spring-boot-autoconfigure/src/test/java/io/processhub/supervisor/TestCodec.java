@@ -16,9 +16,9 @@ import io.processhub.cluster.PayloadCodec;
 /**
  * A codec whose bytes are the number of the value.
  */
-final class TestCodec implements PayloadCodec {
+public final class TestCodec implements PayloadCodec {
 
-	static final String UNDECODABLE = "undecodable";
+	public static final String UNDECODABLE = "undecodable";
 
 	/**
 	 * How many bytes too much there are.

@@ -40,6 +40,7 @@ import io.processhub.supervisor.Replica;
 import io.processhub.supervisor.SupervisorListener;
 import io.processhub.supervisor.SupervisorSettings;
 import io.processhub.supervisor.handler.OnMessageHandlers;
+import io.processhub.supervisor.persistence.StateWriter;
 
 /**
  * From the delivery of a message to a process until it is handled, without hub and
@@ -64,8 +65,8 @@ public class MailboxBenchmark {
 	public void start() {
 		this.workers = Executors.newFixedThreadPool(4);
 		this.supervisor = new ProcessSupervisor(HUB, new HubNode("id", "node"), SupervisorSettings.defaults(),
-				new NoCodec(), new NoScheduler(), this.workers, Thread::new, () -> ThreadLocalRandom.current().nextLong(),
-				(id) -> {
+				new NoCodec(), new NoScheduler(), this.workers, Thread::new,
+				() -> ThreadLocalRandom.current().nextLong(), (id) -> {
 					throw new UnsupportedOperationException();
 				}, new NoListener(), HubObservations.NONE, Propagation.NONE);
 		InstanceFactory factory = Counter::new;
@@ -149,6 +150,11 @@ public class MailboxBenchmark {
 	}
 
 	private static final class NoListener implements SupervisorListener {
+
+		@Override
+		public StateWriter stateWriter(ProcessType type) {
+			throw new UnsupportedOperationException("No process has a state to write");
+		}
 
 		@Override
 		public void restarted(String id, long epoch, int restarts) {

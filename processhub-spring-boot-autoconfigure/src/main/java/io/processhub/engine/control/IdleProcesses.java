@@ -25,23 +25,22 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
 import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.move.MoveRollback;
+import io.processhub.engine.persistence.FailoverStateWriter;
 import io.processhub.engine.routing.Router;
-import io.processhub.engine.saving.OutageCopies;
-import io.processhub.engine.saving.SharedCopies;
-import io.processhub.engine.saving.SleepingProcesses;
-import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.store.SleepingProcesses;
+import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.store.SleepRequest;
 import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.Suspended;
-import io.processhub.supervisor.state.Checkpoint;
 
 /**
  * Puts processes of this node to sleep that nobody has called for a while. What sleeps is
@@ -76,7 +75,7 @@ public final class IdleProcesses {
 
 	private final StoredProcesses stored;
 
-	private final OutageCopies copies;
+	private final FailoverStateWriter copies;
 
 	private final MoveRollback rollback;
 
@@ -91,8 +90,8 @@ public final class IdleProcesses {
 	private final boolean any;
 
 	public IdleProcesses(HubContext context, Registry registry, Nodes nodes, BusyIds busy, ProcessSupervisor supervisor,
-			Router router, StoredProcesses stored, OutageCopies copies, MoveRollback rollback, InstanceRemoval removal,
-			Clearance clearance, SleepingProcesses sleeping) {
+			Router router, StoredProcesses stored, FailoverStateWriter copies, MoveRollback rollback,
+			InstanceRemoval removal, Clearance clearance, SleepingProcesses sleeping) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
@@ -179,7 +178,7 @@ public final class IdleProcesses {
 	 */
 	private boolean maySleep(Cluster cluster, String type) {
 		ProcessType known = this.context.types().get(type);
-		return cluster.wakes(type) && (known == null || !SharedCopies.areNeeded(cluster, known));
+		return cluster.wakes(type) && (known == null || !cluster.isPartlyStored(known));
 	}
 
 	private CompletionStage<Void> sleep(Map<String, ProcessRecord> records, Map<String, Suspended> suspended) {
@@ -193,7 +192,7 @@ public final class IdleProcesses {
 				awake.put(id, process);
 			}
 			else if (this.stored.isStored(record.spec().type())) {
-				stored.add(new SleepRequest(id, process.epoch(), Checkpoint.of(process.state()).wakeAt()));
+				stored.add(new SleepRequest(id, process.epoch(), SnapshotFormat.read(process.state()).wakeAt()));
 			}
 			else {
 				stateless.add(record);

@@ -21,12 +21,12 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.ReminderMessage;
 import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.MethodInvocation;
-import io.processhub.supervisor.state.ReminderMessage;
-import io.processhub.supervisor.state.StateForm;
 
 /**
  * Turns durable messages into JSON for the store, and back. Only classes that the process
@@ -36,13 +36,13 @@ final class MessageForm {
 
 	private static final int MAX_SIZE = 1 << 20;
 
-	private final StateForm checked;
+	private final JsonStateSerializer checked;
 
 	private final StoreCodec codec;
 
 	MessageForm(StoreCodec codec) {
 		this.codec = codec;
-		this.checked = new StateForm(codec, Object.class, Object.class);
+		this.checked = new JsonStateSerializer(codec, Object.class, Object.class);
 	}
 
 	/**

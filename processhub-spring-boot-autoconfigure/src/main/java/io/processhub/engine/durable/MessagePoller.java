@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.processhub.HubNode;
-import io.processhub.engine.saving.RequestKind;
+import io.processhub.engine.store.RequestKind;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.Repeater;

@@ -14,8 +14,8 @@ import java.util.function.BiFunction;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.engine.saving.RequestKind;
-import io.processhub.engine.saving.StoreRequests;
+import io.processhub.engine.store.RequestKind;
+import io.processhub.engine.store.StoreRequests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;

@@ -32,8 +32,8 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
-import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * Recovers this node after a pause, or after its side of a split has joined another.

@@ -30,8 +30,8 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * Replaces the registry with the directory of the side that this node has joined, and

@@ -32,7 +32,7 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.replication.ReplicatedStates;
-import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
@@ -42,10 +42,10 @@ import io.processhub.hook.StartCause;
 import io.processhub.process.ProcessStart;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
+import io.processhub.state.UnopenedStateException;
 import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.state.UnopenedStateException;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**

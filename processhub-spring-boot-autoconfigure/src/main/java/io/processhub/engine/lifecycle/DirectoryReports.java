@@ -16,7 +16,6 @@ import java.util.function.BiConsumer;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessState;
@@ -24,7 +23,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;

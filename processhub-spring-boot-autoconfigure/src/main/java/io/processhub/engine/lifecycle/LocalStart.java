@@ -32,7 +32,7 @@ import io.processhub.engine.lifecycle.StartOutcome.Started;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.DirectoryClient;
-import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;

@@ -29,7 +29,7 @@ import io.processhub.StartResult;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.routing.ProcessCreator;
-import io.processhub.engine.saving.SleepingProcesses;
+import io.processhub.engine.store.SleepingProcesses;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 

@@ -33,16 +33,15 @@ import io.processhub.directory.ReplicaId;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.placement.ProcessLookup;
 import io.processhub.engine.protocol.PayloadSerializer;
-import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.hook.ChildDataAlter;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.hook.HookKey;
 import io.processhub.logging.ErrorText;
+import io.processhub.state.JsonStateSerializer;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.state.StateForm;
 import io.processhub.time.Durations;
 
 /**
@@ -197,7 +196,7 @@ public final class SpecReader {
 	}
 
 	private byte[] argument(ProcessSpec spec, ProcessType type, Object argument) {
-		StateForm form = type.form();
+		JsonStateSerializer form = type.states().storeSerializer();
 		if (form == null) {
 			return this.payloads.encode(spec.id(), "argument", argument);
 		}
@@ -209,7 +208,7 @@ public final class SpecReader {
 		}
 		try {
 			byte[] json = form.writeArgument(argument);
-			return SharedCopies.areNeeded(this.nodes.cluster(), type) ? shared(spec, argument, json) : json;
+			return this.nodes.cluster().isPartlyStored(type) ? shared(spec, argument, json) : json;
 		}
 		catch (RuntimeException ex) {
 			throw invalid(spec.id(),
@@ -290,8 +289,8 @@ public final class SpecReader {
 	private @Nullable Object argument(StoredSpec spec) {
 		byte[] argument = spec.argument();
 		ProcessType type = this.context.types().get(spec.type());
-		return (argument != null) ? StateForm.read((type != null) ? type.readForm() : null, argument,
-				StateForm::argumentType, (bytes) -> this.payloads.decode(spec.id(), "argument", bytes)) : null;
+		return (argument != null) ? JsonStateSerializer.readArgument((type != null) ? type.states().json() : null,
+				argument, (bytes) -> this.payloads.decode(spec.id(), "argument", bytes)) : null;
 	}
 
 	private InvalidProcessException invalid(@Nullable String id, String message) {

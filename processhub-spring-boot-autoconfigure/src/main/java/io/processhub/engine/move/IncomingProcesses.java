@@ -29,9 +29,9 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubObservation;
 import io.processhub.registry.Registry;
+import io.processhub.state.UnopenedStateException;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.state.UnopenedStateException;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 

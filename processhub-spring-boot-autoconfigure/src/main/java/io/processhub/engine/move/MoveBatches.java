@@ -24,11 +24,11 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.SlotOperation;
 import io.processhub.engine.lifecycle.ReturnedProcesses;
+import io.processhub.engine.persistence.MixedClusterCopies;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.Router;
-import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.observation.HubObservation;
@@ -69,14 +69,14 @@ public final class MoveBatches {
 
 	private final Router router;
 
-	private final SharedCopies copies;
+	private final MixedClusterCopies copies;
 
 	private final MoveOrders orders;
 
 	private final MoveRollback rollback;
 
 	public MoveBatches(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			ProcessSupervisor supervisor, Router router, SharedCopies copies, MoveOrders orders,
+			ProcessSupervisor supervisor, Router router, MixedClusterCopies copies, MoveOrders orders,
 			MoveRollback rollback) {
 		this.context = context;
 		this.registry = registry;

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
+import io.processhub.engine.persistence.FailoverStateWriter;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Replicas;
-import io.processhub.engine.saving.OutageCopies;
-import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
@@ -58,15 +58,15 @@ public final class MovePlanner {
 
 	private final StoredProcesses stored;
 
-	private final OutageCopies copies;
+	private final FailoverStateWriter copies;
 
 	private final ReconcileTrigger trigger;
 
 	private final DeferredMoves deferred;
 
 	public MovePlanner(HubContext context, Registry registry, Nodes nodes, BusyIds busy, ProcessSupervisor supervisor,
-			Replicas replicas, Loads loads, StoredProcesses stored, OutageCopies copies, ReconcileTrigger trigger,
-			@Nullable Duration maxDelay) {
+			Replicas replicas, Loads loads, StoredProcesses stored, FailoverStateWriter copies,
+			ReconcileTrigger trigger, @Nullable Duration maxDelay) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
@@ -244,7 +244,7 @@ public final class MovePlanner {
 	private Group group(String id, boolean leaving) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
 		ProcessType type = (here != null) ? this.context.types().get(here.spec().type()) : null;
-		boolean cold = (type != null && type.isSavedFirst()) || (leaving && this.deferred.wasGivenUp(id))
+		boolean cold = (type != null && type.states().isWriteThrough()) || (leaving && this.deferred.wasGivenUp(id))
 				|| !this.registry.replicas(id).isEmpty();
 		return new Group(this.supervisor.isLoop(id) || this.supervisor.isHandling(id),
 				type != null && this.stored.isStored(type.name()), cold);

@@ -27,15 +27,15 @@ import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.routing.Router;
-import io.processhub.engine.saving.StoredProcesses;
+import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.Activation;
-import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.Suspended;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * Resolves what becomes of processes that were suspended on this node but have not moved:

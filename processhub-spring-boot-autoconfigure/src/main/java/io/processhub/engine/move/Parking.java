@@ -18,13 +18,13 @@ import org.apache.commons.logging.LogFactory;
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
+import io.processhub.engine.persistence.MixedClusterCopies;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.placement.UnopenedStates;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.Router;
-import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
@@ -65,11 +65,11 @@ public final class Parking {
 
 	private final Replicas replicas;
 
-	private final SharedCopies copies;
+	private final MixedClusterCopies copies;
 
 	public Parking(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, ProcessSupervisor supervisor, Router router, UnopenedStates unopened, Replicas replicas,
-			SharedCopies copies) {
+			MixedClusterCopies copies) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;

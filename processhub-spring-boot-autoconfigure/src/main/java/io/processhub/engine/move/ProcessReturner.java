@@ -21,7 +21,7 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.logging.ErrorText;
 import io.processhub.registry.RegistryChange;
-import io.processhub.supervisor.state.UnopenedStateException;
+import io.processhub.state.UnopenedStateException;
 
 /**
  * Gives processes that this node cannot run back to the node that they came from.

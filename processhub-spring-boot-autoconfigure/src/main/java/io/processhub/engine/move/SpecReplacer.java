@@ -21,9 +21,9 @@ import io.processhub.directory.SlotOperation;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.lifecycle.Activator;
 import io.processhub.engine.lifecycle.Successors;
+import io.processhub.engine.persistence.MixedClusterCopies;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
@@ -63,15 +63,15 @@ public final class SpecReplacer {
 
 	private final ProcessSupervisor supervisor;
 
-	private final SharedCopies copies;
+	private final MixedClusterCopies copies;
 
 	private final MoveRollback rollback;
 
 	private final Activator activator;
 
 	public SpecReplacer(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			BusyIds busy, ProcessSupervisor supervisor, SharedCopies copies, MoveRollback rollback, Activator activator,
-			Nodes nodes, Successors successors) {
+			BusyIds busy, ProcessSupervisor supervisor, MixedClusterCopies copies, MoveRollback rollback,
+			Activator activator, Nodes nodes, Successors successors) {
 		this.context = context;
 		this.nodes = nodes;
 		this.successors = successors;

@@ -23,8 +23,8 @@ import io.processhub.RestartPolicy;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.view.Cluster;
+import io.processhub.state.JsonStateSerializer;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.state.StateForm;
 
 /**
  * A process as the registry of this node describes it.
@@ -69,7 +69,7 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 		StoredSpec spec = this.record.spec();
 		ProcessType type = this.lookup.types().get(spec.type());
 		Object argument = (spec.argument() != null)
-				? StateForm.read((type != null) ? type.readForm() : null, spec.argument(), StateForm::argumentType,
+				? JsonStateSerializer.readArgument((type != null) ? type.states().json() : null, spec.argument(),
 						(bytes) -> this.lookup.payloads().decode(spec.id(), "argument", bytes))
 				: null;
 		ProcessSpec complete = new ProcessSpec(spec.id(), spec.type(), argument, restart(), shutdownTimeout(),

@@ -35,8 +35,8 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * Compares the instances on this node with what the directory says: starts those that are

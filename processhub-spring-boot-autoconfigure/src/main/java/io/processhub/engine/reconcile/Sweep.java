@@ -15,7 +15,7 @@ import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.UnopenedStates;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.saving.LostProcesses;
+import io.processhub.engine.store.LostProcesses;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;

@@ -38,9 +38,9 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservation;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-import io.processhub.supervisor.Assignment;
+import io.processhub.state.UnopenedStateException;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.state.UnopenedStateException;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * Takes over processes from nodes that are gone. Each survivor claims the processes that

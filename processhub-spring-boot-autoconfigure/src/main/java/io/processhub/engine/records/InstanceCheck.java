@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
-import io.processhub.supervisor.Assignment;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * The result of comparing the instance of a process on this node with its record. Every

@@ -20,11 +20,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.persistence.Fence;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
-import io.processhub.engine.saving.Fence;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
@@ -33,8 +33,8 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.Activation;
-import io.processhub.supervisor.Assignment;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 

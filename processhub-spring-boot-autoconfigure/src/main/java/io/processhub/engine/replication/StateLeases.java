@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.persistence.Fence;
 import io.processhub.engine.protocol.FailureCode;
-import io.processhub.engine.saving.Fence;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.Activation;
-import io.processhub.supervisor.Assignment;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * The leases of the instances on this node: acquires one before an instance starts, and

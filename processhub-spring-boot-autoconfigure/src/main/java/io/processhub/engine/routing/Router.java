@@ -21,7 +21,7 @@ import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.DirectoryClient;
-import io.processhub.engine.saving.LostProcesses;
+import io.processhub.engine.store.LostProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;

@@ -18,22 +18,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
-import io.processhub.engine.records.DirectoryClient;
-import io.processhub.engine.routing.Router.Attempt;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.protocol.FailureCode;
-import io.processhub.engine.saving.LostProcesses;
+import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.routing.Router.Attempt;
+import io.processhub.engine.store.LostProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queues messages for processes that cannot be reached now, in order for each process. A

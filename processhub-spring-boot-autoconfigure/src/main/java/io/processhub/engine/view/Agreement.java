@@ -71,7 +71,7 @@ public record Agreement(Map<String, String> settings) {
 		Map<String, String> settings = new LinkedHashMap<>(this.settings);
 		for (ProcessType type : types) {
 			OnDemand onDemand = type.onDemand();
-			if (type.form() != null) {
+			if (type.isStored()) {
 				settings.put(STORES + type.name(), "");
 			}
 			if (quorum && type.durability() == Durability.CLUSTER) {

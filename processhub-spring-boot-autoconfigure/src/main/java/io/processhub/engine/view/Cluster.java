@@ -24,6 +24,7 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.strategy.DistributionStrategy.Placement;
 import io.processhub.strategy.HubView;
+import io.processhub.supervisor.ProcessType;
 
 /**
  * A snapshot of the hub's cluster as this node sees it.
@@ -294,6 +295,16 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 		Map<String, HubNode> nodes = new HashMap<>(this.foreign);
 		this.view.nodes().forEach((node) -> nodes.put(node.id(), node));
 		return nodes;
+	}
+
+	/**
+	 * Return whether this node stores a type, while another node that may run its
+	 * processes is not known to.
+	 * @param type the type
+	 * @return whether the directory needs copies of the stored state
+	 */
+	public boolean isPartlyStored(ProcessType type) {
+		return type.isStored() && !stores(type.name());
 	}
 
 }

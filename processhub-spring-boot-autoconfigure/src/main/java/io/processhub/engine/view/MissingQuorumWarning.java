@@ -38,7 +38,7 @@ final class MissingQuorumWarning {
 		this.types = context.types()
 			.values()
 			.stream()
-			.filter(ProcessType::isSavedFirst)
+			.filter((type) -> type.states().isWriteThrough())
 			.map(ProcessType::name)
 			.sorted()
 			.toList();

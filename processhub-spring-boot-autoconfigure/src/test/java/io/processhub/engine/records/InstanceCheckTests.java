@@ -16,7 +16,7 @@ import io.processhub.RestartPolicy;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.StoredSpec;
-import io.processhub.supervisor.Assignment;
+import io.processhub.supervisor.persistence.Assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

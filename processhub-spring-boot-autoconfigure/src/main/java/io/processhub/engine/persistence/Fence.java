@@ -1,0 +1,30 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.persistence;
+
+import java.util.Map;
+
+import io.processhub.StopReason;
+import io.processhub.engine.support.ReconcileTrigger;
+import io.processhub.observation.HubMonitor;
+import io.processhub.supervisor.ProcessSupervisor;
+
+/**
+ * Stops instances that cannot save their states because another one has the process.
+ *
+ * @param supervisor has the instances
+ * @param trigger has others look what is to run here instead
+ * @param monitor told of each
+ * @since 0.1.0
+ */
+public record Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubMonitor monitor) {
+
+	public void stop(String id, long epoch, StopReason reason) {
+		this.monitor.fenced();
+		this.supervisor.stop(Map.of(id, epoch), reason).thenRun(this.trigger::sweep);
+	}
+
+}

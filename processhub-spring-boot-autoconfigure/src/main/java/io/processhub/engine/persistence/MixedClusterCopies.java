@@ -1,0 +1,144 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.persistence;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.store.StateTranscoder;
+import io.processhub.engine.store.StoredProcesses;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.registry.Registry;
+import io.processhub.registry.RegistryChange;
+import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Maintains the copies that {@link MixedClusterStateWriter} writes: at a handover, and
+ * when nodes that do not store a process type join or leave.
+ *
+ * @since 0.1.0
+ */
+public final class MixedClusterCopies {
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Map<String, ProcessType> types;
+
+	private final StoredProcesses stored;
+
+	private final FailoverStateWriter outages;
+
+	/**
+	 * Whether stored processes fail over to the directory during an outage of the store.
+	 */
+	private final boolean failover;
+
+	private final DirectoryStateWriter checkpoints;
+
+	private final StateTranscoder states;
+
+	/**
+	 * Receives each state that an instance hands over, with the process id.
+	 */
+	private final BiConsumer<String, byte[]> handedOver;
+
+	public MixedClusterCopies(HubContext context, Registry registry, Nodes nodes, ProcessSupervisor supervisor,
+			StoredProcesses stored, FailoverStateWriter outages, boolean failover, DirectoryStateWriter checkpoints,
+			StateTranscoder states, BiConsumer<String, byte[]> handedOver) {
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.supervisor = supervisor;
+		this.types = context.types();
+		this.failover = failover;
+		this.stored = stored;
+		this.outages = outages;
+		this.checkpoints = checkpoints;
+		this.states = states;
+		this.handedOver = handedOver;
+	}
+
+	/**
+	 * Return the state that an instance hands over to the next one.
+	 * @param id the process id
+	 * @param state the state that it has left, or {@code null}
+	 * @return the state, or {@code null} if the next instance finds it in the store or
+	 * the directory
+	 */
+	public byte @Nullable [] handover(String id, byte @Nullable [] state) {
+		if (state != null) {
+			this.handedOver.accept(id, state);
+		}
+		ProcessRecord process = this.registry.get(id);
+		ProcessType type = (process != null) ? this.types.get(process.spec().type()) : null;
+		if (type != null && this.nodes.cluster().isPartlyStored(type)) {
+			return this.outages.isCopied(id) ? null : this.states.share(type, state);
+		}
+		// A handover would replace the outage copy in the directory
+		return (this.failover && type != null && this.stored.isStored(type.name())) ? null : state;
+	}
+
+	/**
+	 * Make copies when the first node comes that needs them, and remove them when the
+	 * last one has gone: old ones must not be there when the next comes.
+	 * @param before the cluster as it was
+	 * @param after the cluster as it is
+	 */
+	public void clusterChanged(Cluster before, Cluster after) {
+		if (before.agreement().equals(after.agreement())) {
+			return;
+		}
+		List<String> missing = new ArrayList<>();
+		List<String> outdated = new ArrayList<>();
+		for (ProcessRecord record : this.registry.onNode(this.context.node().id())) {
+			ProcessType type = this.types.get(record.spec().type());
+			if (type != null && before.isPartlyStored(type) != after.isPartlyStored(type)) {
+				(after.isPartlyStored(type) ? missing : outdated).add(record.id());
+			}
+		}
+		this.supervisor.states().copyAgain(missing);
+		remove(outdated);
+	}
+
+	/**
+	 * Remove a process from the store that has ended, be it that a node has removed it
+	 * from the directory which does not store it.
+	 * @param before the record before the change, or {@code null}
+	 * @param change the change of the registry
+	 */
+	public void registryChanged(@Nullable ProcessRecord before, RegistryChange change) {
+		ProcessType type = (before != null) ? this.types.get(before.spec().type()) : null;
+		if (before == null || type == null || change.record() != null || before.number() > 0
+				|| change.incarnation() != before.incarnation() || !this.nodes.cluster().isPartlyStored(type)) {
+			return;
+		}
+		this.stored.endedElsewhere(before.withRevision(change.revision()));
+	}
+
+	private void remove(Collection<String> ids) {
+		if (this.checkpoints.isAvailable()) {
+			ids.stream()
+				.filter((id) -> !this.outages.isCopied(id))
+				.forEach((id) -> this.checkpoints.save(id, () -> this.supervisor.assignment(id), null));
+		}
+	}
+
+}

@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.persistence;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.engine.store.StateTranscoder;
+import io.processhub.engine.view.Nodes;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.supervisor.persistence.StateTransaction;
+import io.processhub.supervisor.persistence.StateWriter;
+
+/**
+ * Decorates the writer of a stored type. While the cluster has nodes that do not store
+ * the type, as it does during a change of {@code durable}, each snapshot is also written
+ * to the directory, because one of these nodes may run the next instance.
+ *
+ * @since 0.1.0
+ */
+public final class MixedClusterStateWriter implements StateWriter {
+
+	private final StateWriter delegate;
+
+	private final ProcessType type;
+
+	private final Nodes nodes;
+
+	private final FailoverStateWriter outages;
+
+	private final DirectoryStateWriter directory;
+
+	private final StateTranscoder transcoder;
+
+	public MixedClusterStateWriter(StateWriter delegate, ProcessType type, Nodes nodes, FailoverStateWriter outages,
+			DirectoryStateWriter directory, StateTranscoder transcoder) {
+		this.delegate = delegate;
+		this.type = type;
+		this.nodes = nodes;
+		this.outages = outages;
+		this.directory = directory;
+		this.transcoder = transcoder;
+	}
+
+	@Override
+	public CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot snapshot) {
+		CompletionStage<Void> written = this.delegate.write(id, assignment, snapshot);
+		if (!isMixed()) {
+			return written;
+		}
+		byte[] copy = this.transcoder.share(this.type, SnapshotFormat.write(snapshot));
+		// Do not overwrite an outage copy: the nodes that store the type recover from it
+		return written.thenCompose((done) -> this.outages.isCopied(id) ? CompletableFuture.completedStage(null)
+				: this.directory.save(id, assignment, copy));
+	}
+
+	/**
+	 * Confirm the ownership. A successor on a node that does not store the type leaves
+	 * the row alone, so the directory is asked as well while there are such nodes.
+	 */
+	@Override
+	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
+		CompletionStage<Void> confirmed = this.delegate.confirm(id, assignment);
+		return isMixed() ? confirmed.thenCompose((done) -> this.directory.confirm(id, assignment)) : confirmed;
+	}
+
+	@Override
+	public @Nullable StateTransaction transaction() {
+		return this.delegate.transaction();
+	}
+
+	private boolean isMixed() {
+		return this.nodes.cluster().isPartlyStored(this.type) && this.directory.isAvailable();
+	}
+
+}

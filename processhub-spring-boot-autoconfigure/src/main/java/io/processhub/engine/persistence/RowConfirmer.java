@@ -1,0 +1,167 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.persistence;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.StopReason;
+import io.processhub.engine.store.RequestKind;
+import io.processhub.engine.store.StoreAccess;
+import io.processhub.engine.store.StoredProcesses;
+import io.processhub.engine.support.HubContext;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.store.StoreRefusedException;
+import io.processhub.supervisor.persistence.Assignment;
+
+/**
+ * Confirms that instances still own their stored processes. A successor raises the epoch
+ * of the row before it handles a message, so reading the epoch is enough. Confirmations
+ * that accumulate while queries are in flight share the next query, and failed queries
+ * are retried. An instance whose row has another epoch is stopped.
+ */
+final class RowConfirmer {
+
+	private static final Log logger = LogFactory.getLog(RowConfirmer.class);
+
+	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
+	private final HubContext context;
+
+	private final StoreAccess store;
+
+	private final Fence fence;
+
+	private final int maxQueries;
+
+	private final RateLimitedLog warnings;
+
+	private final Deque<Confirmation> waiting = new ArrayDeque<>();
+
+	/**
+	 * The number of queries that are in flight or wait for their retry.
+	 */
+	private int queries;
+
+	RowConfirmer(HubContext context, StoreAccess store, Fence fence, int maxQueries) {
+		this.context = context;
+		this.store = store;
+		this.fence = fence;
+		this.maxQueries = maxQueries;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	void confirm(Confirmation confirmation) {
+		synchronized (this) {
+			this.waiting.add(confirmation);
+			if (this.queries >= this.maxQueries) {
+				return;
+			}
+			this.queries++;
+		}
+		next();
+	}
+
+	private void next() {
+		this.store.executor().execute(this::query);
+	}
+
+	private void query() {
+		Map<Confirmation, Long> batch = nextBatch();
+		if (batch.isEmpty()) {
+			return;
+		}
+		List<String> ids = batch.keySet().stream().map(Confirmation::id).distinct().toList();
+		Map<String, StoreRefusedException> refusals = new HashMap<>();
+		Map<String, Long> epochs = new HashMap<>();
+		try {
+			this.store.<String, Map.Entry<String, Long>>ask(RequestKind.READ, ids,
+					(store, some) -> store.runningEpochs(this.context.hubId(), some).entrySet(), (id, refusal) -> {
+						refusals.put(id, refusal);
+						return List.of();
+					})
+				.forEach((row) -> epochs.put(row.getKey(), row.getValue()));
+		}
+		catch (RuntimeException | Error ex) {
+			synchronized (this) {
+				this.waiting.addAll(batch.keySet());
+			}
+			this.context.later(RETRY_DELAY, this::next);
+			this.warnings
+				.warn(() -> "Hub '%s' could not confirm in its store that it owns %d processes, and retries: %s"
+					.formatted(this.context.hubId(), ids.size(), ErrorText.withRoot(ex)));
+			return;
+		}
+		this.context.background()
+			.execute(() -> batch
+				.forEach((each, epoch) -> finish(each, epoch.equals(epochs.get(each.id())), refusals.get(each.id()))));
+		next();
+	}
+
+	/**
+	 * Take the confirmations for the next query, with the epochs that they expect. If
+	 * there are none, the query no longer counts as in flight.
+	 */
+	private Map<Confirmation, Long> nextBatch() {
+		Map<Confirmation, Long> batch = new LinkedHashMap<>();
+		while (batch.isEmpty()) {
+			List<Confirmation> taken = new ArrayList<>();
+			synchronized (this) {
+				if (this.waiting.isEmpty()) {
+					this.queries--;
+					break;
+				}
+				while (!this.waiting.isEmpty() && taken.size() < StoredProcesses.BATCH) {
+					taken.add(this.waiting.remove());
+				}
+			}
+			for (Confirmation each : taken) {
+				Assignment assignment = each.done().isDone() ? null : each.assignment().get();
+				if (assignment != null) {
+					batch.put(each, assignment.epoch());
+				}
+			}
+		}
+		return batch;
+	}
+
+	private void finish(Confirmation confirmation, boolean owner, @Nullable StoreRefusedException refusal) {
+		if (owner) {
+			confirmation.done().complete(null);
+		}
+		else if (refusal != null) {
+			confirmation.done().completeExceptionally(refusal);
+		}
+		else if (!confirmation.done().isDone() && confirmation.assignment().get() != null) {
+			this.fence.stop(confirmation.id(), this.fence.supervisor().epoch(confirmation.id()), StopReason.FENCED);
+		}
+	}
+
+	/**
+	 * A request to confirm the ownership of a process.
+	 *
+	 * @param id the process id
+	 * @param assignment returns the assignment that the process was taken under, or
+	 * {@code null} once the instance has ended
+	 * @param done completed when the ownership is confirmed, here or by other means
+	 */
+	record Confirmation(String id, Supplier<@Nullable Assignment> assignment, CompletableFuture<Void> done) {
+	}
+
+}

@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.persistence;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.StateInfo;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.registry.Registry;
+import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.persistence.SavedMark;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * Knows when the states of processes were saved, or asks their nodes.
+ *
+ * @since 0.1.0
+ */
+public final class SavedStates {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Requests requests;
+
+	public SavedStates(HubContext context, Registry registry, Nodes nodes, ProcessSupervisor supervisor,
+			Requests requests) {
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.supervisor = supervisor;
+		this.requests = requests;
+	}
+
+	/**
+	 * Find out when the state of a process was saved.
+	 * @param id the process id
+	 * @return completes with nothing if its node does not know or does not answer
+	 */
+	public CompletionStage<Optional<StateInfo>> find(String id) {
+		ProcessRecord record = this.registry.get(id);
+		if (record == null || record.node().equals(this.context.node().id())) {
+			return CompletableFuture.completedStage(Optional.ofNullable(here(id)));
+		}
+		Cluster cluster = this.nodes.cluster();
+		String member = cluster.member(record.node());
+		if (member == null) {
+			return CompletableFuture.completedStage(Optional.empty());
+		}
+		return this.requests.ask(member, MessageKind.SAVED, 64, TIMEOUT, (writer) -> writer.writeString(id))
+			.thenApply(SavedStates::read)
+			.exceptionally((failure) -> Optional.empty());
+	}
+
+	private @Nullable StateInfo here(String id) {
+		SavedMark mark = this.supervisor.states().saved(id);
+		return (mark != null)
+				? new StateInfo(mark.saves(), mark.size(), Duration.ofNanos(this.context.now() - mark.at())) : null;
+	}
+
+	/**
+	 * Answer another node.
+	 * @param question the process id
+	 * @param answer where to write the answer
+	 */
+	public void answer(WireReader question, WireWriter answer) {
+		StateInfo info = here(question.readString());
+		answer.writeBoolean(info != null);
+		if (info != null) {
+			answer.writeLong(info.saves()).writeInt(info.size()).writeLong(info.age().toNanos());
+		}
+	}
+
+	private static Optional<StateInfo> read(WireReader answer) {
+		return answer.readBoolean()
+				? Optional.of(new StateInfo(answer.readLong(), answer.readInt(), Duration.ofNanos(answer.readLong())))
+				: Optional.empty();
+	}
+
+}

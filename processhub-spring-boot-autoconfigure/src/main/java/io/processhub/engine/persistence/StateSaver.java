@@ -1,0 +1,194 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.persistence;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.cluster.Membership;
+import io.processhub.directory.SlotOperation;
+import io.processhub.directory.Slots;
+import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Nodes;
+import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.Suspended;
+
+/**
+ * Copies the states that have changed into the directory at intervals, so that a process
+ * whose node is lost continues with the last copy. Under load the copies follow each
+ * other more slowly, and never hold up a message.
+ *
+ * @since 0.1.0
+ */
+public final class StateSaver {
+
+	private static final Log logger = LogFactory.getLog(StateSaver.class);
+
+	/**
+	 * How much longer a pause is than the work before it, so that copies take little from
+	 * the calls.
+	 */
+	private static final int PAUSE_FACTOR = 25;
+
+	private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+
+	/**
+	 * How long to wait for processes that are busy.
+	 */
+	private static final Duration COPY_LIMIT = Duration.ofMillis(500);
+
+	private static final Duration DIRECTORY_LIMIT = Duration.ofSeconds(10);
+
+	/**
+	 * How many states may be on their way at a time.
+	 */
+	private static final int BATCH = 512;
+
+	/**
+	 * How many bytes should be on their way at a time.
+	 */
+	private static final int BATCH_SIZE = 4 * 1024 * 1024;
+
+	private final HubContext context;
+
+	private final DirectoryClient directory;
+
+	private final Nodes nodes;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Clearance clearance;
+
+	private final Membership membership;
+
+	private final Duration interval;
+
+	private Set<String> membersBefore = Set.of();
+
+	private int lineageBefore;
+
+	private boolean savedBefore;
+
+	private int batch = BATCH;
+
+	/**
+	 * How long the work has taken since the last pause.
+	 */
+	private long workNanos;
+
+	public StateSaver(HubContext context, DirectoryClient directory, Nodes nodes, ProcessSupervisor supervisor,
+			Clearance clearance, Membership membership, Duration interval) {
+		this.context = context;
+		this.directory = directory;
+		this.nodes = nodes;
+		this.supervisor = supervisor;
+		this.clearance = clearance;
+		this.membership = membership;
+		this.interval = interval;
+	}
+
+	/**
+	 * Begin to save states, until the hub stops.
+	 */
+	public void start() {
+		long pause = Math.min(PAUSE_FACTOR * this.workNanos, MAX_PAUSE.toNanos());
+		this.workNanos = 0;
+		this.context.later(Duration.ofNanos(Math.max(pause, this.interval.toNanos())), this::save);
+	}
+
+	private void save() {
+		if (!this.clearance.isRunning()) {
+			return;
+		}
+		// Alone, too: an old copy must not be there when another node comes
+		boolean saving = this.clearance.mayAct() && this.nodes.cluster().replicas() == 1;
+		if (saving) {
+			copyAgainIfLost();
+		}
+		this.savedBefore = saving;
+		List<String> changed = saving ? this.supervisor.states().takeChanged() : new ArrayList<>();
+		// Each slot is asked once then, rather than once for each batch
+		changed.sort(Comparator.comparingInt(Slots::of));
+		CompletionStage<Void> saved = save(changed, 0);
+		saved.whenComplete((done, failure) -> start());
+	}
+
+	/**
+	 * Copy all states anew after a member has left or this node has joined another side
+	 * of the cluster: slots may have been lost, or know nothing of them.
+	 */
+	private void copyAgainIfLost() {
+		Set<String> current = Set.copyOf(this.membership.members());
+		int lineage = this.directory.lineage();
+		if (!this.savedBefore || !current.containsAll(this.membersBefore) || lineage != this.lineageBefore) {
+			this.supervisor.states().copyAgain(this.supervisor.ids());
+		}
+		this.membersBefore = current;
+		this.lineageBefore = lineage;
+	}
+
+	private CompletionStage<Void> save(List<String> ids, int from) {
+		if (from >= ids.size()) {
+			return CompletableFuture.completedStage(null);
+		}
+		int to = Math.min(from + this.batch, ids.size());
+		long began = this.context.now();
+		return this.supervisor.states().copyStates(ids.subList(from, to), COPY_LIMIT).thenApply((copies) -> {
+			long took = this.context.now() - began;
+			// More would mean that a process was busy
+			this.workNanos += (took < COPY_LIMIT.toNanos()) ? took : 0;
+			return copies;
+		}).thenComposeAsync(this::keep, this.context.background()).thenCompose((kept) -> save(ids, to));
+	}
+
+	private CompletionStage<Void> keep(Map<String, Suspended> copies) {
+		if (copies.isEmpty()) {
+			return CompletableFuture.completedStage(null);
+		}
+		long size = copies.values()
+			.stream()
+			.mapToLong((copy) -> (copy.state() != null) ? copy.state().length : 0)
+			.sum();
+		this.batch = (size > BATCH_SIZE) ? Math.max(1, this.batch / 2) : Math.min(BATCH, 2 * this.batch);
+		long began = this.context.now();
+		List<SlotOperation> operations = new ArrayList<>(copies.size());
+		copies
+			.forEach((id, copy) -> operations.add(new SlotOperation.Checkpoint(id, copy.epoch(), began, copy.state())));
+		CompletionStage<Map<String, DirectoryClient.Answer>> kept = TimeLimit.answered(this.context,
+				this.directory.change(operations), this.context.now() + DIRECTORY_LIMIT.toNanos());
+		return kept.handle((answers, failure) -> {
+			this.workNanos += this.context.now() - began;
+			if (failure != null) {
+				logger.debug("Hub '" + this.context.hubId() + "' will save " + copies.size() + " states again",
+						failure);
+				this.supervisor.states().copyAgain(copies.keySet());
+				return null;
+			}
+			List<String> again = copies.keySet().stream().filter((id) -> {
+				DirectoryClient.Answer answer = answers.get(id);
+				return answer == null || !answer.done();
+			}).toList();
+			// Their epochs have just changed, or they are on their way to another node
+			this.supervisor.states().copyAgain(again);
+			copies.keySet().removeAll(again);
+			this.supervisor.states().copied(copies);
+			return null;
+		});
+	}
+
+}

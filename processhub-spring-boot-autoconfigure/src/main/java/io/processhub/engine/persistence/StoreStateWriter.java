@@ -1,0 +1,334 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.persistence;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessUnavailableException;
+import io.processhub.StopReason;
+import io.processhub.engine.persistence.RowConfirmer.Confirmation;
+import io.processhub.engine.store.RequestKind;
+import io.processhub.engine.store.StoreAccess;
+import io.processhub.engine.support.HubContext;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.observation.HubMonitor;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StateCommit;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoreRefusedException;
+import io.processhub.store.StoreTransaction;
+import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.supervisor.persistence.StateTransaction;
+import io.processhub.supervisor.persistence.StateWriter;
+
+/**
+ * Saves states in the store for processes that wait for it. A few writers save together
+ * what has gathered while they were busy. If the store fails, they try again with fewer
+ * states at a time, so that one that cannot be saved holds up no others. A state that the
+ * store refuses for good is not sent again.
+ *
+ * @since 0.1.0
+ */
+public final class StoreStateWriter implements StateWriter {
+
+	private static final Log logger = LogFactory.getLog(StoreStateWriter.class);
+
+	/**
+	 * How many revisions there are in a millisecond, as a power of two.
+	 */
+	private static final int REVISION_BITS = 20;
+
+	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
+	/**
+	 * How much longer the pauses become while the store fails.
+	 */
+	private static final int MAX_DELAYS = 10;
+
+	private final HubContext context;
+
+	private final ProcessSupervisor supervisor;
+
+	private final StoreAccess store;
+
+	private final Fence fence;
+
+	private final RowConfirmer confirmer;
+
+	private final AtomicLong revisions = new AtomicLong();
+
+	private final HubMonitor monitor;
+
+	private final RateLimitedLog warnings;
+
+	private final Deque<Save> waiting = new ArrayDeque<>();
+
+	private int writers;
+
+	private final int maxWriters;
+
+	private final int maxBatch;
+
+	private int batch;
+
+	/**
+	 * How often the store has failed in a row, up to a limit.
+	 */
+	private int failures;
+
+	public StoreStateWriter(HubContext context, ProcessSupervisor supervisor, StoreAccess store, Fence fence,
+			HubMonitor monitor, int writers, int batchSize) {
+		this.maxWriters = writers;
+		this.maxBatch = batchSize;
+		this.batch = batchSize;
+		this.context = context;
+		this.supervisor = supervisor;
+		this.store = store;
+		this.fence = fence;
+		this.confirmer = new RowConfirmer(context, store, fence, writers);
+		this.monitor = monitor;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	/**
+	 * Return the revision of a state that is newer than all others of this node, and than
+	 * those that other nodes have given out some time ago.
+	 */
+	long nextRevision() {
+		long current = this.context.scheduler().currentTimeMillis() << REVISION_BITS;
+		return this.revisions.updateAndGet((last) -> Math.max(last + 1, current));
+	}
+
+	@Override
+	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
+		Confirmation confirmation = new Confirmation(id, assignment, new CompletableFuture<>());
+		confirm(confirmation);
+		return confirmation.done();
+	}
+
+	void confirm(Confirmation confirmation) {
+		this.confirmer.confirm(confirmation);
+	}
+
+	@Override
+	public CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot snapshot) {
+		return write(id, assignment, snapshot, nextRevision());
+	}
+
+	/**
+	 * Write a snapshot with a given revision.
+	 * @param id the process id
+	 * @param assignment returns what the process was taken under, or {@code null} once
+	 * the instance has ended
+	 * @param state the state
+	 * @param revision its revision
+	 * @return completes when the store has it, or exceptionally if it refuses it for
+	 * good; never if the instance is gone before
+	 */
+	CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot state, long revision) {
+		Save save = new Save(id, assignment, revision, state, changes(state, revision), new CompletableFuture<>());
+		synchronized (this) {
+			this.waiting.add(save);
+		}
+		write();
+		return save.done();
+	}
+
+	private void write() {
+		synchronized (this) {
+			if (this.writers >= this.maxWriters || this.waiting.isEmpty()) {
+				return;
+			}
+			this.writers++;
+		}
+		this.store.executor().execute(this::writeNext);
+	}
+
+	private void writeNext() {
+		List<Save> saves = new ArrayList<>();
+		List<StateCommit> states = new ArrayList<>();
+		synchronized (this) {
+			while (!this.waiting.isEmpty() && saves.size() < this.batch) {
+				Save save = this.waiting.remove();
+				Assignment assignment = save.assignment().get();
+				if (assignment != null) {
+					saves.add(save);
+					StateSave state = new StateSave(save.id(), assignment.epoch(), save.revision(),
+							SnapshotFormat.toColumns(save.state()));
+					states.add(new StateCommit(state, save.changes()));
+					if (!save.changes().isEmpty()) {
+						this.store.commits().begin(state);
+					}
+				}
+			}
+		}
+		Throwable failure = null;
+		if (!saves.isEmpty()) {
+			failure = write(saves, states);
+		}
+		boolean more;
+		int delays;
+		synchronized (this) {
+			this.writers--;
+			this.failures = (failure != null) ? Math.min(this.failures + 1, MAX_DELAYS) : 0;
+			delays = this.failures;
+			more = !this.waiting.isEmpty();
+			this.batch = (failure != null) ? Math.max(1, saves.size() / 2) : Math.min(this.maxBatch, 2 * this.batch);
+			if (failure != null) {
+				// What cannot be saved comes after the others
+				this.waiting.addAll(saves);
+			}
+		}
+		if (failure != null) {
+			this.context.later(RETRY_DELAY.multipliedBy(delays), this::write);
+		}
+		else if (more) {
+			write();
+		}
+	}
+
+	private @Nullable Throwable write(List<Save> saves, List<StateCommit> states) {
+		long began = this.context.now();
+		Map<StateCommit, StoreRefusedException> refused = new IdentityHashMap<>();
+		try {
+			List<Boolean> saved = this.store.ask(RequestKind.WRITE, states, this::commit, (state, refusal) -> {
+				refused.put(state, refusal);
+				return List.of(false);
+			});
+			this.context.background().execute(() -> finish(saves, saved, states.stream().map(refused::get).toList()));
+			return null;
+		}
+		catch (RuntimeException | Error ex) {
+			this.monitor.notSaved(saves.size(), Duration.ofNanos(this.context.now() - began));
+			this.warnings.warn(() -> ("Hub '%s' could not save %d states, the first is that of process '%s', and tries "
+					+ "again: %s")
+				.formatted(this.context.hubId(), saves.size(), saves.get(0).id(), ErrorText.withRoot(ex)));
+			return ex;
+		}
+	}
+
+	private List<Boolean> commit(ProcessStore store, List<StateCommit> commits) {
+		String hub = this.context.hubId();
+		List<StateSave> states = commits.stream().map(StateCommit::save).toList();
+		List<Boolean> saved = commits.stream().allMatch((commit) -> commit.changes().isEmpty())
+				? store.save(hub, states) : store.messages().save(hub, commits);
+		states.forEach(this.store.commits()::end);
+		return saved;
+	}
+
+	private static List<StateCommit.Change> changes(Snapshot state, long revision) {
+		return state.messages().isEmpty() ? List.of()
+				: state.messages().stream().map((message) -> message.with(revision)).toList();
+	}
+
+	private void finish(List<Save> saves, List<Boolean> saved, List<@Nullable StoreRefusedException> refused) {
+		for (int i = 0; i < saves.size(); i++) {
+			Save save = saves.get(i);
+			StoreRefusedException refusal = refused.get(i);
+			if (saved.get(i)) {
+				save.done().complete(null);
+			}
+			else if (refusal != null) {
+				save.done().completeExceptionally(refusal);
+			}
+			else if (save.assignment().get() != null) {
+				fence(save.id());
+			}
+		}
+	}
+
+	/**
+	 * Stop an instance because another node has taken its process, and this one does not
+	 * know yet.
+	 */
+	private void fence(String id) {
+		this.fence.stop(id, this.supervisor.epoch(id), StopReason.FENCED);
+	}
+
+	@Override
+	public @Nullable StateTransaction transaction() {
+		StoreTransaction open = this.store.transaction();
+		return (open != null) ? new Joined(open) : null;
+	}
+
+	/**
+	 * Saves a state in a transaction of the application.
+	 */
+	private final class Joined implements StateTransaction {
+
+		private final StoreTransaction transaction;
+
+		private String id = "";
+
+		private @Nullable StateSave written;
+
+		Joined(StoreTransaction transaction) {
+			this.transaction = transaction;
+		}
+
+		@Override
+		public void write(String id, @Nullable Assignment assignment, Snapshot state) {
+			this.id = id;
+			String hub = StoreStateWriter.this.context.hubId();
+			if (assignment == null || !save(hub,
+					new StateSave(id, assignment.epoch(), nextRevision(), SnapshotFormat.toColumns(state)), state)) {
+				StoreStateWriter.this.context.background().execute(() -> fence(id));
+				throw new ProcessUnavailableException(hub, id,
+						"The state of process '%s' of hub '%s' cannot be saved: another node has taken the process"
+							.formatted(id, hub));
+			}
+		}
+
+		private boolean save(String hub, StateSave save, Snapshot state) {
+			this.written = save;
+			// The transaction may have messages of its own
+			StoreStateWriter.this.store.commits().begin(save);
+			return state.messages().isEmpty() ? this.transaction.save(hub, save)
+					: this.transaction.saveWithMessages(hub, new StateCommit(save, changes(state, save.revision())));
+		}
+
+		@Override
+		public CompletionStage<Boolean> end() {
+			return this.transaction.end().whenComplete((committed, failure) -> {
+				if (failure == null && this.written != null) {
+					StoreStateWriter.this.store.commits().end(this.written);
+				}
+				if (failure != null && !this.id.isEmpty()) {
+					// Only the store knows what the next instance begins with
+					fence(this.id);
+				}
+			});
+		}
+
+	}
+
+	/**
+	 * A state that waits.
+	 */
+	private record Save(String id, Supplier<@Nullable Assignment> assignment, long revision, Snapshot state,
+			List<StateCommit.Change> changes, CompletableFuture<Void> done) {
+
+	}
+
+}

@@ -1,0 +1,64 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.support.HubContext;
+import io.processhub.store.RemoveRequest;
+
+/**
+ * Removes processes from the store that have ended where they are not stored.
+ */
+final class EndedElsewhere {
+
+	private final HubContext context;
+
+	private final StoreRequests store;
+
+	private final List<RemoveRequest> waiting = new ArrayList<>();
+
+	private CompletableFuture<?> removed = CompletableFuture.completedFuture(null);
+
+	EndedElsewhere(HubContext context, StoreRequests store) {
+		this.context = context;
+		this.store = store;
+	}
+
+	/**
+	 * Remove a process soon, with others that end at the same time.
+	 * @param process the process, with the revision of its removal
+	 */
+	void add(ProcessRecord process) {
+		synchronized (this.waiting) {
+			this.waiting.add(new RemoveRequest(process.id(), process.incarnation(), 0, process.revision()));
+			if (this.waiting.size() > 1) {
+				return;
+			}
+		}
+		this.context.background().execute(this::remove);
+	}
+
+	/**
+	 * Remove what has ended until now. What is started again must not find it.
+	 * @return completes when the store has done so
+	 */
+	CompletionStage<?> remove() {
+		synchronized (this.waiting) {
+			if (!this.waiting.isEmpty()) {
+				List<RemoveRequest> requests = List.copyOf(this.waiting);
+				this.waiting.clear();
+				this.removed = CompletableFuture.allOf(this.removed, this.store.remove(requests).toCompletableFuture());
+			}
+			return this.removed;
+		}
+	}
+
+}

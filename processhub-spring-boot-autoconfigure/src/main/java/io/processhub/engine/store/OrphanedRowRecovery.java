@@ -1,0 +1,251 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.ReconcileTrigger;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.registry.Registry;
+import io.processhub.store.RemoveRequest;
+import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredProcess;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Recovers processes whose rows are marked as running although the directory has no
+ * record of them. An isolated node leaves such rows behind when it activates or creates
+ * processes and then ends before the partition heals. A node that ends between the two
+ * steps of a stop leaves one as well; the tombstone in the directory identifies that row,
+ * which is not started.
+ * <p>
+ * Each node scans the slots that it looks after, and reads only rows of running
+ * processes. It does so shortly after the nodes of the hub have changed and then with a
+ * growing interval, because a node on the other side of a partition can end unnoticed at
+ * any time.
+ *
+ * @since 0.1.0
+ */
+public final class OrphanedRowRecovery {
+
+	private static final Log logger = LogFactory.getLog(OrphanedRowRecovery.class);
+
+	private static final Duration FIRST_INTERVAL = Duration.ofSeconds(5);
+
+	private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
+
+	private static final int BACKOFF_FACTOR = 4;
+
+	/**
+	 * How long a row must stay without a record. The row and the record of a process that
+	 * is being stopped, passivated or abandoned disagree for a moment.
+	 */
+	private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
+
+	private static final int MAX_SLOTS_PER_QUERY = 16;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Synchronizer synchronizer;
+
+	private final Nodes nodes;
+
+	private final Clearance clearance;
+
+	private final ReconcileTrigger trigger;
+
+	private final StoreRequests store;
+
+	private final LostProcesses lost;
+
+	private Duration interval = FIRST_INTERVAL;
+
+	private long nextScan;
+
+	public OrphanedRowRecovery(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
+			Clearance clearance, ReconcileTrigger trigger, StoreRequests store, LostProcesses lost) {
+		this.context = context;
+		this.registry = registry;
+		this.synchronizer = synchronizer;
+		this.nodes = nodes;
+		this.clearance = clearance;
+		this.trigger = trigger;
+		this.store = store;
+		this.lost = lost;
+		this.nextScan = context.now();
+	}
+
+	/**
+	 * Scan regularly until the hub stops.
+	 */
+	public void start() {
+		if (this.store.isUsed()) {
+			checkLater();
+		}
+	}
+
+	public void clusterChanged(Cluster before, Cluster after) {
+		if (before.view() != after.view() || before.quorum() != after.quorum()
+				|| !before.members().equals(after.members())) {
+			resetInterval();
+		}
+	}
+
+	private synchronized void resetInterval() {
+		this.interval = FIRST_INTERVAL;
+		this.nextScan = this.context.now();
+	}
+
+	private void checkLater() {
+		this.context.later(FIRST_INTERVAL, () -> {
+			if (!this.clearance.isRunning()) {
+				return;
+			}
+			if (!this.clearance.mayAct() || !this.store.isAnswering() || !beginScanIfDue()) {
+				checkLater();
+				return;
+			}
+			scan().whenComplete((done, failure) -> {
+				if (failure != null) {
+					resetInterval();
+				}
+				checkLater();
+			});
+		});
+	}
+
+	private synchronized boolean beginScanIfDue() {
+		if (this.context.now() - this.nextScan < 0) {
+			return false;
+		}
+		this.nextScan = this.context.now() + this.interval.toNanos();
+		Duration longer = this.interval.multipliedBy(BACKOFF_FACTOR);
+		this.interval = (longer.compareTo(MAX_INTERVAL) < 0) ? longer : MAX_INTERVAL;
+		return true;
+	}
+
+	private CompletionStage<Void> scan() {
+		NavigableSet<Integer> slots = new TreeSet<>(this.synchronizer.slotsToLookAfter(this.nodes.cluster()));
+		return findUnregistered(slots, new ArrayList<>())
+			.thenCompose((rows) -> rows.isEmpty() ? CompletableFuture.completedStage(null)
+					: this.context.after(GRACE_PERIOD, () -> unchanged(rows)).thenCompose(this::recover));
+	}
+
+	/**
+	 * Find the rows that the registry lacks, with one query at a time for adjacent slots.
+	 */
+	private CompletionStage<List<StoredProcess>> findUnregistered(NavigableSet<Integer> slots,
+			List<StoredProcess> found) {
+		if (slots.isEmpty()) {
+			return CompletableFuture.completedStage(found);
+		}
+		int from = slots.first();
+		int to = endOfRange(slots, from);
+		return this.store.attempt((store) -> store.processes(this.context.hubId(), from, to)).thenCompose((rows) -> {
+			rows.stream().filter((row) -> this.registry.get(row.id()) == null).forEach(found::add);
+			return findUnregistered(slots.tailSet(to, false), found);
+		});
+	}
+
+	private static int endOfRange(NavigableSet<Integer> slots, int from) {
+		int to = from;
+		while (slots.contains(to + 1) && to + 1 - from < MAX_SLOTS_PER_QUERY) {
+			to++;
+		}
+		return to;
+	}
+
+	/**
+	 * Return records for those rows that are still running under the same epoch.
+	 */
+	private CompletionStage<List<ProcessRecord>> unchanged(List<StoredProcess> rows) {
+		List<String> ids = rows.stream().map(StoredProcess::id).toList();
+		CompletionStage<Map<String, Long>> current = this.store
+			.attempt((store) -> store.runningEpochs(this.context.hubId(), ids));
+		return current.thenApply((epochs) -> rows.stream()
+			.filter((row) -> Long.valueOf(row.epoch()).equals(epochs.get(row.id())))
+			.map(this.lost::record)
+			.filter(this::isStoredEverywhere)
+			.toList());
+	}
+
+	/**
+	 * Return whether the row of a process is authoritative. A node that does not store
+	 * the type stops processes without removing their rows.
+	 */
+	private boolean isStoredEverywhere(ProcessRecord process) {
+		ProcessType type = this.context.types().get(process.spec().type());
+		return this.lost.isStored(process) && (type == null || !this.nodes.cluster().isPartlyStored(type));
+	}
+
+	private CompletionStage<Void> recover(List<ProcessRecord> candidates) {
+		if (candidates.isEmpty()) {
+			return CompletableFuture.completedStage(null);
+		}
+		CompletionStage<List<ProcessRecord>> restored = this.lost.missing(candidates).thenCompose((orphans) -> {
+			if (!this.clearance.mayAct()) {
+				throw new IllegalStateException("The view of this node may be stale");
+			}
+			// The directory refuses a record for which it has a tombstone
+			return this.synchronizer
+				.bringAlong(orphans.stream().filter((each) -> !this.registry.isBuried(each)).toList())
+				.thenApply((done) -> orphans);
+		});
+		return TimeLimit.whileItAnswers(this.context, "orphaned rows", restored).thenAccept(this::finish);
+	}
+
+	private void finish(List<ProcessRecord> orphans) {
+		List<ProcessRecord> stopped = orphans.stream().filter(this.registry::isBuried).toList();
+		retire(stopped);
+		if (orphans.size() > stopped.size()) {
+			logger.info("Hub '%s' found %d processes in the store that run on no known node, and starts them again"
+				.formatted(this.context.hubId(), orphans.size() - stopped.size()));
+			this.trigger.sweep();
+		}
+	}
+
+	/**
+	 * Take the rows of stopped processes out of the running ones, so that they stay
+	 * stopped when their tombstones expire. The row of a process that can be passivated
+	 * keeps its state, because a start that timed out leaves the same tombstone as a
+	 * stop.
+	 */
+	private void retire(List<ProcessRecord> stopped) {
+		List<RemoveRequest> removals = new ArrayList<>();
+		List<SleepRequest> passivations = new ArrayList<>();
+		for (ProcessRecord record : stopped) {
+			ProcessType type = this.context.types().get(record.spec().type());
+			if (type != null && type.idle(record.id()) != null) {
+				// A record that is made from a row has the epoch before that of the row
+				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
+			}
+			else if (type != null) {
+				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
+			}
+		}
+		this.store.remove(removals);
+		this.store.untilDone(passivations, (store, some) -> store.sleep(this.context.hubId(), some), List.of(false));
+	}
+
+}

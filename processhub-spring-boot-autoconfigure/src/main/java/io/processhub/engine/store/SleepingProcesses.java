@@ -1,0 +1,253 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.support.HubContext;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredState;
+import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * The processes that are in the store alone, because nobody has needed them for a while.
+ *
+ * @since 0.1.0
+ */
+public final class SleepingProcesses {
+
+	/**
+	 * When a process is woken again that did not come up for a reminder.
+	 */
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+	private final HubContext context;
+
+	private final Map<String, ProcessType> types;
+
+	private final StoreRequests store;
+
+	private final SpecForm specs;
+
+	private final boolean used;
+
+	/**
+	 * The processes that were woken, until they are up.
+	 */
+	private final Map<String, Woken> woken = new ConcurrentHashMap<>();
+
+	public SleepingProcesses(HubContext context, Map<String, ProcessType> types, StoreRequests store) {
+		this.context = context;
+		this.types = types;
+		this.store = store;
+		this.specs = new SpecForm(types);
+		this.used = store.isUsed() && types.values().stream().anyMatch(SleepingProcesses::isStoredWhenIdle);
+	}
+
+	private static boolean isStoredWhenIdle(ProcessType type) {
+		return type.isStored() && type.onDemand() != null && type.onDemand().idle() != null;
+	}
+
+	/**
+	 * Return whether there can be such processes.
+	 * @return whether any type is idle at times and stored
+	 */
+	public boolean areAny() {
+		return this.used;
+	}
+
+	/**
+	 * Return the names of the types whose processes sleep in the store.
+	 */
+	public List<String> types() {
+		return this.types.values().stream().filter(SleepingProcesses::isStoredWhenIdle).map(ProcessType::name).toList();
+	}
+
+	private boolean maySleep(String id) {
+		return this.types.values().stream().anyMatch((type) -> isStoredWhenIdle(type) && type.idle(id) != null);
+	}
+
+	/**
+	 * Put processes to sleep whose last states have been saved.
+	 * @param requests the processes
+	 * @return completes with the ids of those that sleep; fails if the store does not
+	 * answer, and then some may sleep
+	 */
+	public CompletionStage<Set<String>> sleep(List<SleepRequest> requests) {
+		return this.store.attempt(requests, this::sleep, (request, refusal) -> List.of(false)).thenApply((asleep) -> {
+			Set<String> ids = new HashSet<>();
+			for (int i = 0; i < requests.size(); i++) {
+				if (asleep.get(i)) {
+					ids.add(requests.get(i).id());
+				}
+			}
+			return ids;
+		});
+	}
+
+	private List<Boolean> sleep(ProcessStore store, List<SleepRequest> requests) {
+		return store.sleep(this.context.hubId(), requests);
+	}
+
+	/**
+	 * Return what processes are that sleep, among some.
+	 * @param ids the process ids
+	 * @return completes with those that sleep, when the store has answered
+	 */
+	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
+		List<String> wanted = this.used ? ids.stream().filter(this::maySleep).toList() : List.of();
+		return this.store
+			.whileWanted(RequestKind.READ, wanted, (store, some) -> store.asleep(this.context.hubId(), some), List.of())
+			.thenApply(this::read);
+	}
+
+	/**
+	 * Return whether a process that may be passivated is in the store, active or not.
+	 * @param id the process id
+	 * @return completes with {@code false} at once if the process is never passivated
+	 */
+	public CompletionStage<Boolean> isStored(String id) {
+		List<String> wanted = (this.used && maySleep(id)) ? List.of(id) : List.of();
+		return this.store
+			.whileWanted(RequestKind.READ, wanted, (store, some) -> List.of(store.contains(this.context.hubId(), id)),
+					List.<Boolean>of())
+			.thenApply((found) -> found.contains(true));
+	}
+
+	/**
+	 * Return the processes whose reminders are due.
+	 * @param limit how many at most
+	 * @return completes with the processes; fails if the store does not answer
+	 */
+	public CompletionStage<List<Due>> due(int limit) {
+		Instant now = now();
+		return this.store.attempt((store) -> store.due(this.context.hubId(), now, limit))
+			.thenApply((processes) -> processes.stream()
+				.map((process) -> new Due(this.specs.read(process.id(), process.spec()), process.epoch()))
+				.toList());
+	}
+
+	/**
+	 * Wake processes later that could not be woken, so that they do not keep others from
+	 * it.
+	 * @param processes the processes
+	 * @return completes when the store has answered
+	 */
+	public CompletionStage<?> postpone(List<Due> processes) {
+		Instant later = later();
+		List<SleepRequest> requests = processes.stream()
+			.map((process) -> new SleepRequest(process.spec().id(), process.epoch(), later))
+			.toList();
+		return sleep(requests);
+	}
+
+	/**
+	 * Put a process to sleep again that the store gave to a node which does not want it
+	 * any more.
+	 */
+	void giveBack(Activation activation, StoredState state) {
+		if (activation.type().idle(activation.spec().id()) != null) {
+			SleepRequest request = new SleepRequest(activation.spec().id(), activation.epoch(),
+					SnapshotFormat.fromColumns(state).wakeAt());
+			this.store.untilDone(List.of(request), this::sleep, List.of(false));
+		}
+	}
+
+	private List<StoredSpec> read(List<io.processhub.store.StoredProcess> processes) {
+		return processes.stream().map((process) -> this.specs.read(process.id(), process.spec())).toList();
+	}
+
+	/**
+	 * Remove processes that sleep.
+	 * @param ids the process ids
+	 * @return completes with the ids of those that slept
+	 */
+	public CompletionStage<Set<String>> remove(Collection<String> ids) {
+		List<String> wanted = this.used ? ids.stream().filter(this::maySleep).toList() : List.of();
+		return this.store
+			.whileWanted(RequestKind.CONDITIONAL_WRITE, wanted,
+					(store, some) -> store.removeAsleep(this.context.hubId(), some), List.of())
+			.thenApply(Set::copyOf);
+	}
+
+	/**
+	 * Note that a process was woken, and may not come up.
+	 */
+	boolean wake(Activation activation, StoredState state) {
+		String id = activation.spec().id();
+		boolean asleep = activation.type().idle(id) != null;
+		if (asleep) {
+			this.woken.put(id, new Woken(activation.epoch(), SnapshotFormat.fromColumns(state).wakeAt()));
+		}
+		return asleep;
+	}
+
+	/**
+	 * Note that processes are up.
+	 */
+	void up(Collection<String> ids) {
+		if (!this.woken.isEmpty()) {
+			this.woken.keySet().removeAll(Set.copyOf(ids));
+		}
+	}
+
+	/**
+	 * Put processes to sleep again that did not come up.
+	 */
+	CompletionStage<?> sleepAgain(Collection<ProcessRecord> records) {
+		List<SleepRequest> requests = new ArrayList<>();
+		Instant later = later();
+		records.forEach((record) -> {
+			Woken before = this.woken.remove(record.id());
+			if (before != null && before.epoch() == record.epoch()) {
+				Instant due = before.wakeAt();
+				requests.add(new SleepRequest(record.id(), record.epoch(),
+						(due != null && due.isBefore(later)) ? later : due));
+			}
+		});
+		return this.store.untilDone(requests, this::sleep, List.of(false));
+	}
+
+	private Instant now() {
+		return Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+	}
+
+	private Instant later() {
+		return now().plus(RETRY_DELAY);
+	}
+
+	/**
+	 * A process that sleeps, and whose reminder is due.
+	 *
+	 * @param spec the process
+	 * @param epoch the epoch of its entry
+	 */
+	public record Due(StoredSpec spec, long epoch) {
+	}
+
+	/**
+	 * A process that slept.
+	 */
+	private record Woken(long epoch, @Nullable Instant wakeAt) {
+	}
+
+}

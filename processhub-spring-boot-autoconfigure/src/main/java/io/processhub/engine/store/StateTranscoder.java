@@ -1,0 +1,134 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.directory.StoredSpec;
+import io.processhub.logging.ErrorText;
+import io.processhub.state.EncodedState;
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.Reminder;
+import io.processhub.state.ReminderMessage;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.state.StateSerializer;
+import io.processhub.state.UnopenedStateException;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Converts between the JSON of nodes that store a process type and the binary form of
+ * nodes that do not. A cluster has both kinds of nodes during a rolling deployment that
+ * changes {@code durable}. All methods run code of the application.
+ *
+ * @param codec the codec for the binary form
+ * @since 0.1.0
+ */
+public record StateTranscoder(PayloadCodec codec) {
+
+	/**
+	 * Convert the snapshot of a stored process to a form that every node can read. The
+	 * result is flagged, so that a node which stores the type reads the row instead.
+	 * @param type the type of the process
+	 * @param bytes the serialized snapshot, or {@code null}
+	 * @return the converted snapshot, or the given one if it cannot be converted
+	 */
+	public byte @Nullable [] share(ProcessType type, byte @Nullable [] bytes) {
+		if (bytes == null) {
+			return null;
+		}
+		try {
+			Snapshot snapshot = SnapshotFormat.read(bytes);
+			StateSerializer serializer = type.serializer(this.codec);
+			EncodedState state = snapshot.state();
+			return SnapshotFormat.writeAsStored(
+					snapshot.withState((state != null) ? serializer.encodeAsBinary(serializer.decode(state)) : null)
+						.withReminders(convert(snapshot.reminders(), type,
+								(message) -> new ReminderMessage(null, this.codec.encode(message)))));
+		}
+		catch (RuntimeException | LinkageError ex) {
+			return bytes;
+		}
+	}
+
+	/**
+	 * Convert a snapshot that comes from a node which does not store the type, and is
+	 * therefore newer than the row.
+	 * @param type the type of the process
+	 * @param bytes the handover, or {@code null}
+	 * @return the snapshot to store, or {@code null} if the row is authoritative
+	 * @throws UnopenedStateException if this node cannot read or store the snapshot
+	 */
+	public @Nullable Snapshot unstored(ProcessType type, byte @Nullable [] bytes) {
+		Snapshot snapshot = SnapshotFormat.read(bytes);
+		if (!type.isStored() || SnapshotFormat.isStored(bytes) || isJson(snapshot)) {
+			return null;
+		}
+		try {
+			StateSerializer serializer = type.serializer(this.codec);
+			EncodedState state = snapshot.state();
+			Object value = (state != null) ? serializer.decode(state) : null;
+			Snapshot converted = snapshot
+				.withReminders(convert(snapshot.reminders(), type, serializer::encodeReminderMessage));
+			if (value == null) {
+				return converted.reminders().isEmpty() ? null : converted.withState(null);
+			}
+			EncodedState json = serializer.encode(value);
+			serializer.verify(json, true);
+			return converted.withState(json);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			throw new UnopenedStateException(ErrorText.of(ex), ex);
+		}
+	}
+
+	/**
+	 * Return whether the state is JSON or, if there is no state, the reminders are.
+	 */
+	private static boolean isJson(Snapshot snapshot) {
+		EncodedState state = snapshot.state();
+		return (state != null) ? state.encoding() == EncodedState.Encoding.JSON
+				: snapshot.reminders().byName().values().stream().anyMatch((each) -> each.messageClass() != null);
+	}
+
+	private Reminders convert(Reminders reminders, ProcessType type, Function<Object, ReminderMessage> encoder) {
+		Map<String, Reminder> converted = new LinkedHashMap<>();
+		reminders.byName()
+			.forEach((name, reminder) -> converted.put(name,
+					reminder.with(encoder.apply(type.readMessage(reminder, this.codec)))));
+		return new Reminders(converted);
+	}
+
+	/**
+	 * Convert the argument of a spec to JSON. The argument is binary if the process was
+	 * started while some nodes did not store the type.
+	 * @param type the type of the process
+	 * @param spec the spec
+	 * @return the spec, without an argument if this node cannot read it
+	 */
+	public StoredSpec stored(ProcessType type, StoredSpec spec) {
+		byte[] argument = spec.argument();
+		JsonStateSerializer json = type.states().storeSerializer();
+		if (argument == null || json == null || SnapshotFormat.encodingOf(argument) == EncodedState.Encoding.JSON) {
+			return spec;
+		}
+		try {
+			Object value = this.codec.decode(argument);
+			return spec.withArgument((value == null) ? null
+					: json.takes(value) ? json.writeArgument(value) : json.codec().write(value, value.getClass()));
+		}
+		catch (RuntimeException | LinkageError ex) {
+			return spec.withArgument(null);
+		}
+	}
+
+}

@@ -1,0 +1,221 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.engine.support.HubContext;
+import io.processhub.store.EntryRefusedException;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StoreRefusedException;
+import io.processhub.store.StoreTransaction;
+
+/**
+ * Sends requests to the store, and tracks their {@linkplain StoreLag lag}. An entry that
+ * the store refuses harms no other of the same request.
+ *
+ * @since 0.1.0
+ */
+public final class StoreAccess {
+
+	private static final Log logger = LogFactory.getLog(StoreAccess.class);
+
+	/**
+	 * The lag from which a warning is logged.
+	 */
+	private static final Duration LONG = Duration.ofSeconds(5);
+
+	private final HubContext context;
+
+	private final @Nullable ProcessStore store;
+
+	private final Executor executor;
+
+	private final OpenCommits commits = new OpenCommits();
+
+	private final StoreLag lag;
+
+	private boolean watching;
+
+	private boolean told;
+
+	public StoreAccess(HubContext context, @Nullable ProcessStore store, Executor executor) {
+		this.context = context;
+		this.store = store;
+		this.executor = executor;
+		this.lag = new StoreLag(context::now);
+	}
+
+	public OpenCommits commits() {
+		return this.commits;
+	}
+
+	boolean isThere() {
+		return this.store != null;
+	}
+
+	/**
+	 * Return the threads that may ask the store.
+	 */
+	public Executor executor() {
+		return this.executor;
+	}
+
+	/**
+	 * Ask the store, and wait for its answer.
+	 * @return the answer
+	 */
+	<T extends @Nullable Object> T ask(RequestKind kind, Request<T> request) {
+		ProcessStore current = this.store;
+		if (current == null) {
+			throw new IllegalStateException("Hub '" + this.context.hubId() + "' has no store");
+		}
+		this.lag.began(kind);
+		watchLater();
+		boolean answered = false;
+		try {
+			T answer = request.ask(current);
+			answered = true;
+			return answer;
+		}
+		catch (EntryRefusedException ex) {
+			answered = true;
+			throw ex;
+		}
+		finally {
+			if (answered) {
+				this.lag.succeeded(kind);
+			}
+			else {
+				this.lag.failed(kind);
+			}
+		}
+	}
+
+	/**
+	 * Ask the store about several entries, and wait for its answers. If it refuses one of
+	 * them, the others are asked about without it.
+	 * @param refused returns the answers for an entry that the store will never accept
+	 * @return the answers, in the order of the entries
+	 */
+	public <E, T extends @Nullable Object> List<T> ask(RequestKind kind, List<E> entries, EntryRequest<E, T> request,
+			BiFunction<E, StoreRefusedException, List<T>> refused) {
+		try {
+			return new ArrayList<>(ask(kind, (store) -> request.ask(store, entries)));
+		}
+		catch (StoreRefusedException ex) {
+			List<T> answers = new ArrayList<>();
+			if (entries.size() == 1 || !(ex instanceof EntryRefusedException)) {
+				entries.forEach((entry) -> answers.addAll(refused.apply(entry, ex)));
+				return answers;
+			}
+			int half = entries.size() / 2;
+			answers.addAll(ask(kind, entries.subList(0, half), request, refused));
+			answers.addAll(ask(kind, entries.subList(half, entries.size()), request, refused));
+			return answers;
+		}
+	}
+
+	/**
+	 * Send a request that does not count for the {@linkplain #lag() lag}: a probe that
+	 * succeeds must not hide that saves are failing.
+	 */
+	void askUntracked(Request<?> request) {
+		if (this.store != null) {
+			request.ask(this.store);
+		}
+	}
+
+	/**
+	 * Return whether a write has succeeded since a time.
+	 * @param time a reading of the monotonic clock
+	 */
+	boolean hasWrittenSince(long time) {
+		return this.lag.hasWrittenSince(time);
+	}
+
+	/**
+	 * Return the transaction that the calling thread has open on the store.
+	 */
+	public @Nullable StoreTransaction transaction() {
+		return (this.store != null) ? this.store.transaction() : null;
+	}
+
+	private synchronized void watchLater() {
+		if (!this.watching) {
+			this.watching = true;
+			this.context.later(LONG, this::watch);
+		}
+	}
+
+	/**
+	 * Log once when the lag has become long, and once when it has ended.
+	 */
+	private void watch() {
+		Duration lag = lag();
+		boolean late = lag.compareTo(LONG) >= 0;
+		boolean changed;
+		synchronized (this) {
+			changed = this.told != late;
+			this.told = late;
+			this.watching = late || this.lag.isWaiting();
+			if (this.watching) {
+				this.context.later(LONG, this::watch);
+			}
+		}
+		if (changed && late) {
+			logger.warn(
+					"Requests to the process store of hub '%s' have not succeeded for %d s. Saves and starts of STORE processes are blocked until they do"
+						.formatted(this.context.hubId(), lag.toSeconds()));
+		}
+		else if (changed) {
+			logger.info("Requests to the process store of hub '%s' succeed again".formatted(this.context.hubId()));
+		}
+	}
+
+	/**
+	 * Return for how long requests have been waiting for the store.
+	 * @return the longest lag of reads and writes; zero if nothing waits
+	 */
+	public Duration lag() {
+		return this.lag.get();
+	}
+
+	/**
+	 * A request to the store.
+	 *
+	 * @param <T> the type of the answer
+	 */
+	@FunctionalInterface
+	public interface Request<T extends @Nullable Object> {
+
+		T ask(ProcessStore store);
+
+	}
+
+	/**
+	 * A request to the store about several entries.
+	 *
+	 * @param <E> the type of the entries
+	 * @param <T> the type of the answers
+	 */
+	@FunctionalInterface
+	public interface EntryRequest<E, T extends @Nullable Object> {
+
+		Collection<T> ask(ProcessStore store, List<E> entries);
+
+	}
+
+}

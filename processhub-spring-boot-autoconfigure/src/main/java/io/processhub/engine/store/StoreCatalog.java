@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.StoredPage;
+import io.processhub.StoredProcessInfo;
+import io.processhub.StoredQuery;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.support.HubContext;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.ListedProcess;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredState;
+
+/**
+ * Shows what is in the store, without waking any process.
+ *
+ * @since 0.1.0
+ */
+public final class StoreCatalog {
+
+	/**
+	 * Type and tag are in no column, so rows are read in parts and filtered here.
+	 */
+	private static final int PART = 1000;
+
+	private static final int MAX_PARTS = 20;
+
+	private final SpecForm specs;
+
+	private final HubContext context;
+
+	private final StoreRequests store;
+
+	public StoreCatalog(HubContext context, StoreRequests store) {
+		this.context = context;
+		this.store = store;
+		this.specs = new SpecForm(context.types());
+	}
+
+	public CompletionStage<StoredPage<StoredProcessInfo>> list(StoredQuery query) {
+		return this.store.isUsed() ? this.store.forCaller((store) -> list(store, query))
+				: CompletableFuture.completedStage(new StoredPage<>(List.of(), null));
+	}
+
+	private StoredPage<StoredProcessInfo> list(ProcessStore store, StoredQuery query) {
+		List<StoredProcessInfo> found = new ArrayList<>();
+		String after = Objects.requireNonNullElse(query.cursor(), "");
+		for (int part = 0; part < MAX_PARTS; part++) {
+			int limit = (part == 0) ? query.limit() + 1 : PART;
+			List<ListedProcess> rows = store.list(this.context.hubId(),
+					Objects.requireNonNullElse(query.idPrefix(), ""), after, limit);
+			for (ListedProcess row : rows) {
+				StoredProcessInfo process = info(row);
+				if (matches(query.type(), process.type()) && matches(query.tag(), process.tag())
+						&& matches(query.asleep(), process.asleep())) {
+					if (found.size() == query.limit()) {
+						return new StoredPage<>(found, after);
+					}
+					found.add(process);
+				}
+				after = process.id();
+			}
+			if (rows.size() < limit) {
+				return new StoredPage<>(found, null);
+			}
+		}
+		return new StoredPage<>(found, after);
+	}
+
+	private static boolean matches(@Nullable Object wanted, @Nullable Object actual) {
+		return wanted == null || wanted.equals(actual);
+	}
+
+	private StoredProcessInfo info(ListedProcess row) {
+		StoredSpec spec = this.specs.read(row.process().id(), row.process().spec());
+		return new StoredProcessInfo(spec.id(), spec.type(), spec.tag(), row.asleep(), row.process().node(),
+				row.asleep() ? row.wakeAt()
+						: SnapshotFormat.fromColumns(new StoredState(1, null, row.calls())).wakeAt(),
+				row.changedAt());
+	}
+
+	public CompletionStage<Optional<String>> state(String id) {
+		return (this.store.isUsed() && id.indexOf(0) < 0)
+				? this.store.forCaller((store) -> Optional.ofNullable(store.state(this.context.hubId(), id).state())
+					.map((json) -> new String(json, StandardCharsets.UTF_8).strip()))
+				: CompletableFuture.completedStage(Optional.empty());
+	}
+
+}

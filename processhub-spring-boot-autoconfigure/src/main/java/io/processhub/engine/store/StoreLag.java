@@ -1,0 +1,118 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Measures for how long requests to the store have been waiting, separately for each
+ * {@link RequestKind}. A success ends the lag of its own kind and of the kinds before it,
+ * so only a write ends a write outage.
+ */
+final class StoreLag {
+
+	/**
+	 * After this time without a request, nothing waits for the store any more. It is
+	 * longer than any backoff between attempts.
+	 */
+	private static final long IDLE_NANOS = Duration.ofSeconds(5).toNanos();
+
+	private final LongSupplier clock;
+
+	private final List<Backlog> backlogs = Stream.of(RequestKind.values()).map((kind) -> new Backlog()).toList();
+
+	private long lastWrite;
+
+	StoreLag(LongSupplier clock) {
+		this.clock = clock;
+		this.lastWrite = clock.getAsLong();
+	}
+
+	synchronized void began(RequestKind kind) {
+		this.backlogs.get(kind.ordinal()).began(this.clock.getAsLong());
+	}
+
+	synchronized void succeeded(RequestKind kind) {
+		long now = this.clock.getAsLong();
+		this.backlogs.get(kind.ordinal()).inFlight--;
+		this.backlogs.subList(0, kind.ordinal() + 1).forEach((backlog) -> backlog.reset(now));
+		if (kind == RequestKind.WRITE) {
+			this.lastWrite = now;
+		}
+	}
+
+	synchronized void failed(RequestKind kind) {
+		Backlog backlog = this.backlogs.get(kind.ordinal());
+		backlog.inFlight--;
+		backlog.lastFailure = this.clock.getAsLong();
+	}
+
+	synchronized boolean hasWrittenSince(long time) {
+		return this.lastWrite - time > 0;
+	}
+
+	/**
+	 * Return whether any request is in flight, or has failed and may be retried.
+	 */
+	synchronized boolean isWaiting() {
+		long now = this.clock.getAsLong();
+		return this.backlogs.stream().anyMatch((backlog) -> backlog.isWaiting(now));
+	}
+
+	/**
+	 * Return the longest lag of all kinds of requests.
+	 */
+	synchronized Duration get() {
+		long now = this.clock.getAsLong();
+		long longest = 0;
+		for (Backlog backlog : this.backlogs) {
+			if (backlog.isWaiting(now)) {
+				longest = Math.max(longest, now - backlog.since);
+			}
+		}
+		return Duration.ofNanos(longest);
+	}
+
+	/**
+	 * The requests of one kind that have not succeeded yet.
+	 */
+	private static final class Backlog {
+
+		private int inFlight;
+
+		private boolean pending;
+
+		/**
+		 * The time of the last success or, if that is later, of the first request after
+		 * an idle period.
+		 */
+		private long since;
+
+		private long lastFailure;
+
+		void began(long now) {
+			if (!isWaiting(now)) {
+				this.pending = true;
+				this.since = now;
+			}
+			this.inFlight++;
+		}
+
+		void reset(long now) {
+			this.pending = this.inFlight > 0;
+			this.since = now;
+		}
+
+		boolean isWaiting(long now) {
+			return this.pending && (this.inFlight > 0 || now - this.lastFailure < IDLE_NANOS);
+		}
+
+	}
+
+}

@@ -1,0 +1,284 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Protocol;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoredState;
+import io.processhub.supervisor.ProcessType;
+import io.processhub.wire.WireReader;
+
+/**
+ * Detects that this node cannot reach the store while other nodes can, and announces it
+ * so that stored processes are placed elsewhere.
+ * <p>
+ * When requests to the store lag, the node probes it once a second. If the probes fail
+ * too, it asks a few other nodes to probe. It steps back only if one of them succeeds, so
+ * an outage of the store itself moves nothing. It takes stored processes again once its
+ * own probes have succeeded for some seconds.
+ * <p>
+ * A probe is a write that matches no entry, because a node that can only read the store,
+ * for example from a standby, cannot run stored processes either.
+ *
+ * @since 0.1.0
+ */
+public final class StoreReachability {
+
+	private static final Log logger = LogFactory.getLog(StoreReachability.class);
+
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	/**
+	 * How long this node keeps failing after another one was first seen to succeed.
+	 */
+	private static final Duration FAILOVER_DELAY = Duration.ofSeconds(2);
+
+	/**
+	 * The same after the other nodes have failed as well. The nodes reconnect at
+	 * different times when an outage ends: a connection pool backs off, and a request on
+	 * a silent connection takes ten seconds to time out.
+	 */
+	private static final Duration FAILOVER_DELAY_AFTER_OUTAGE = Duration.ofSeconds(15);
+
+	/**
+	 * How many probes in a row must succeed before this node takes stored processes
+	 * again.
+	 */
+	private static final int PROBES_TO_RECOVER = 5;
+
+	private static final int MAX_PEERS = 3;
+
+	private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
+
+	/**
+	 * The save of a probe. No process has an id that begins with a space.
+	 */
+	private static final StateSave PROBE = new StateSave(" probe", 0, 0, StoredState.NONE);
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final Requests requests;
+
+	private final Clearance clearance;
+
+	private final StoreAccess store;
+
+	private final Runnable handOver;
+
+	private final List<String> storedTypes;
+
+	private @Nullable CompletableFuture<Boolean> probe;
+
+	/**
+	 * When the first probe began that has not succeeded, or {@code null} if a write has
+	 * succeeded since.
+	 */
+	private @Nullable Long failingSince;
+
+	/**
+	 * When to step back if other nodes reach the store, or {@code null} if they have not
+	 * been asked since the probes began to fail.
+	 */
+	private @Nullable Long failoverAt;
+
+	private int successes;
+
+	private int rounds;
+
+	private volatile boolean steppedBack;
+
+	/**
+	 * Create a new {@code StoreReachability}.
+	 * @param handOver hands the stored processes of this node over to others; called
+	 * repeatedly while it cannot reach the store
+	 */
+	public StoreReachability(HubContext context, Nodes nodes, Requests requests, Clearance clearance, StoreAccess store,
+			Runnable handOver) {
+		this.context = context;
+		this.nodes = nodes;
+		this.requests = requests;
+		this.clearance = clearance;
+		this.store = store;
+		this.handOver = handOver;
+		this.storedTypes = context.types()
+			.values()
+			.stream()
+			.filter((type) -> store.isThere() && type.isStored())
+			.map(ProcessType::name)
+			.toList();
+	}
+
+	/**
+	 * Watch the store until the hub stops.
+	 */
+	public void start() {
+		if (!this.storedTypes.isEmpty()) {
+			checkLater();
+		}
+	}
+
+	private void checkLater() {
+		this.context.later(INTERVAL, () -> {
+			if (this.clearance.isRunning()) {
+				check().whenComplete((done, failure) -> checkLater());
+			}
+		});
+	}
+
+	private CompletionStage<?> check() {
+		boolean failing = isFailing();
+		if (this.steppedBack && hasRecovered(failing)) {
+			this.steppedBack = false;
+			logger.info("Hub '%s' on %s reaches its process store again, and takes stored processes"
+				.formatted(this.context.hubId(), this.context.node()));
+			return this.nodes.announceTypesWithoutStore(List.of());
+		}
+		if (failing || this.steppedBack || this.store.lag().compareTo(INTERVAL) >= 0) {
+			probe();
+		}
+		if (this.steppedBack) {
+			return CompletableFuture.runAsync(this::handOver, this.context.background());
+		}
+		return failing ? askPeers().thenCompose(this::stepBackIfDue) : CompletableFuture.completedStage(null);
+	}
+
+	private synchronized boolean isFailing() {
+		if (this.failingSince != null && this.store.hasWrittenSince(this.failingSince)) {
+			clearFailure();
+		}
+		return this.failingSince != null;
+	}
+
+	private synchronized void clearFailure() {
+		this.failingSince = null;
+		this.failoverAt = null;
+	}
+
+	private synchronized boolean hasRecovered(boolean failing) {
+		this.successes = failing ? 0 : this.successes + 1;
+		return this.successes >= PROBES_TO_RECOVER;
+	}
+
+	/**
+	 * Probe the store, unless a probe is in flight already.
+	 * @return completes with whether the probe has succeeded
+	 */
+	public CompletionStage<Boolean> probe() {
+		if (this.storedTypes.isEmpty()) {
+			return CompletableFuture.completedStage(false);
+		}
+		CompletableFuture<Boolean> result = new CompletableFuture<>();
+		synchronized (this) {
+			if (this.probe != null && !this.probe.isDone()) {
+				return this.probe;
+			}
+			this.probe = result;
+			this.failingSince = Objects.requireNonNullElse(this.failingSince, this.context.now());
+		}
+		CompletableFuture.runAsync(this::sendProbe, this.store.executor()).whenCompleteAsync((done, failure) -> {
+			if (failure == null) {
+				clearFailure();
+			}
+			result.complete(failure == null);
+		}, this.context.background());
+		return result;
+	}
+
+	private void sendProbe() {
+		StoreAccess.Request<?> request = (store) -> store.save(this.context.hubId(), List.of(PROBE));
+		if (this.steppedBack) {
+			// No save keeps up the lag any more, and health must still report it
+			this.store.ask(RequestKind.WRITE, request);
+		}
+		else {
+			this.store.askUntracked(request);
+		}
+	}
+
+	/**
+	 * Ask a few nodes, different ones each time, whether they reach the store.
+	 * @return completes with whether any does
+	 */
+	private CompletionStage<Boolean> askPeers() {
+		Cluster cluster = this.nodes.cluster();
+		if (cluster.protocol() < Protocol.STORE_FAILOVER || !this.clearance.mayAct()) {
+			return CompletableFuture.completedStage(false);
+		}
+		List<HubNode> peers = new ArrayList<>(cluster.view().targets());
+		peers.removeIf((node) -> cluster.isHere(node) || this.storedTypes.stream()
+			.noneMatch((type) -> cluster.knows(node, type) && !cluster.topology().lacksStore(node, type)));
+		Collections.rotate(peers, this.rounds++);
+		CompletableFuture<Boolean> any = new CompletableFuture<>();
+		CompletableFuture<?>[] replies = peers.stream()
+			.limit(MAX_PEERS)
+			.map((node) -> cluster.member(node.id()))
+			.filter(Objects::nonNull)
+			.map((member) -> askPeer(member).thenAccept((reached) -> {
+				if (reached) {
+					any.complete(true);
+				}
+			}))
+			.toArray(CompletableFuture[]::new);
+		CompletableFuture.allOf(replies).whenComplete((all, failure) -> any.complete(false));
+		return any;
+	}
+
+	private CompletableFuture<Boolean> askPeer(String member) {
+		return this.requests.ask(member, MessageKind.PROBE_STORE, 0, PEER_TIMEOUT, (writer) -> {
+		}).thenApply(WireReader::readBoolean);
+	}
+
+	private CompletionStage<?> stepBackIfDue(boolean reachedByPeer) {
+		if (!isFailoverDue(reachedByPeer)) {
+			return CompletableFuture.completedStage(null);
+		}
+		this.steppedBack = true;
+		logger.warn(
+				"Hub '%s' on %s cannot reach its process store while other nodes can, and hands its stored processes over to them"
+					.formatted(this.context.hubId(), this.context.node()));
+		return this.nodes.announceTypesWithoutStore(this.storedTypes).thenRun(this::handOver);
+	}
+
+	private synchronized boolean isFailoverDue(boolean reachedByPeer) {
+		if (!isFailing()) {
+			return false;
+		}
+		long now = this.context.now();
+		if (!reachedByPeer || this.failoverAt == null) {
+			this.failoverAt = now + (reachedByPeer ? FAILOVER_DELAY : FAILOVER_DELAY_AFTER_OUTAGE).toNanos();
+		}
+		this.successes = 0;
+		return now - this.failoverAt >= 0;
+	}
+
+	private void handOver() {
+		if (this.clearance.mayAct()) {
+			this.handOver.run();
+		}
+	}
+
+}

@@ -1,0 +1,279 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessUnavailableException;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.SlotOperation;
+import io.processhub.directory.Slots;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
+import io.processhub.registry.Registry;
+import io.processhub.registry.RegistryChange;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.state.UnopenedStateException;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoreRefusedException;
+import io.processhub.store.StoredState;
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
+import io.processhub.store.TakeResult;
+import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Takes processes from the store for their next instances. These begin with the newest
+ * state: that of the store, unless it did not answer, or the instance before ran on a
+ * node that does not store the process. Then the directory has the state, and the store
+ * gets it in the same step.
+ */
+final class StoreTaker {
+
+	/**
+	 * The revision of a state that was handed over. All that are saved have higher ones.
+	 */
+	private static final long HANDED_OVER = 1;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final DirectoryClient directory;
+
+	private final Nodes nodes;
+
+	private final StoreRequests store;
+
+	private final SpecForm specs;
+
+	private final StateTranscoder states;
+
+	/**
+	 * Returns what an instance before has left that the store does not have.
+	 */
+	private final Function<Activation, @Nullable StateSave> left;
+
+	/**
+	 * The processes that were assigned to this node again, with what was handed over,
+	 * until they are taken.
+	 */
+	private final Map<String, ProcessRecord> assignedAgain = new ConcurrentHashMap<>();
+
+	StoreTaker(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes, StoreRequests store,
+			SpecForm specs, StateTranscoder states, Function<Activation, @Nullable StateSave> left) {
+		this.context = context;
+		this.registry = registry;
+		this.directory = directory;
+		this.nodes = nodes;
+		this.store = store;
+		this.specs = specs;
+		this.states = states;
+		this.left = left;
+	}
+
+	/**
+	 * Take processes.
+	 * @param activations the processes that are to run here
+	 * @return completes with the answers in the same order; fails if the store or the
+	 * directory did not answer
+	 */
+	CompletionStage<List<Answer>> take(List<Activation> activations) {
+		return this.store
+			.attempt(activations, this::take, (activation, refusal) -> List.of(refused(activation, refusal)))
+			.thenCompose(this::settle);
+	}
+
+	private Answer refused(Activation activation, StoreRefusedException refusal) {
+		String id = activation.spec().id();
+		String text = "The store refuses process '%s' of hub '%s': %s".formatted(id, this.context.hubId(),
+				ErrorText.message(refusal));
+		return new Answer(activation, 0, null, new ProcessUnavailableException(this.context.hubId(), id, text, refusal),
+				null);
+	}
+
+	private List<Answer> take(ProcessStore store, List<Activation> activations) {
+		Map<String, TakeRequest> requests = new LinkedHashMap<>();
+		Map<String, UnopenedStateException> unopened = new HashMap<>();
+		for (Activation activation : activations) {
+			String id = activation.spec().id();
+			ProcessRecord known = this.registry.get(id);
+			if (known == null) {
+				// It was stopped a moment ago, and would come back as another process
+				continue;
+			}
+			try {
+				requests.put(id, request(activation, known.incarnation()));
+			}
+			catch (UnopenedStateException ex) {
+				unopened.put(id, ex);
+			}
+		}
+		Iterator<TakeResult> results = (requests.isEmpty() ? List.<TakeResult>of()
+				: store.take(this.context.hubId(), List.copyOf(requests.values())))
+			.iterator();
+		return activations.stream().map((activation) -> {
+			TakeRequest request = requests.get(activation.spec().id());
+			return (request != null) ? answer(activation, request, results.next())
+					: new Answer(activation, 0, null, unopened.get(activation.spec().id()), null);
+		}).toList();
+	}
+
+	private TakeRequest request(Activation activation, long incarnation) {
+		StoredSpec spec = activation.spec();
+		// The node that was to wake it may have been lost before it asked the store
+		TakeCause cause = HubContext.isWaking(incarnation) ? TakeCause.WOKEN : cause(activation);
+		return new TakeRequest(spec.id(), Slots.of(spec.id()), incarnation, activation.epoch(),
+				this.context.node().name(), spec(activation.type(), spec), cause, copy(activation));
+	}
+
+	/**
+	 * Return a spec as it is stored.
+	 */
+	byte[] spec(@Nullable ProcessType type, StoredSpec spec) {
+		return this.specs.write((type != null) ? this.states.stored(type, spec) : spec);
+	}
+
+	static TakeCause cause(Activation activation) {
+		return switch (activation.cause()) {
+			case CREATED -> TakeCause.STARTED;
+			case WOKEN -> TakeCause.WOKEN;
+			case RESTARTED, MOVED, TAKEN_OVER -> TakeCause.CONTINUED;
+		};
+	}
+
+	/**
+	 * Return the state that only the directory has.
+	 */
+	private @Nullable StateSave copy(Activation activation) {
+		String id = activation.spec().id();
+		byte[] handover = activation.handover();
+		ProcessRecord again = this.assignedAgain.get(id);
+		if (handover == null && again != null && again.token() == activation.token()) {
+			handover = again.handover();
+		}
+		StateSave copy = SnapshotFormat.readOutageCopy(id, handover);
+		if (copy == null) {
+			copy = this.left.apply(activation);
+		}
+		Snapshot unstored = (copy == null) ? this.states.unstored(activation.type(), handover) : null;
+		return (unstored == null) ? copy
+				: new StateSave(id, activation.epoch(), HANDED_OVER, SnapshotFormat.toColumns(unstored));
+	}
+
+	/**
+	 * Return the answer, with what the directory is to have from now on instead of what
+	 * was handed over.
+	 */
+	private Answer answer(Activation activation, TakeRequest request, TakeResult result) {
+		StoredState state = result.state();
+		boolean shared = this.nodes.cluster().isPartlyStored(activation.type());
+		if (state == null || (!shared && request.copy() == null && !SnapshotFormat.isStored(activation.handover()))) {
+			return new Answer(activation, request.incarnation(), result, null, null);
+		}
+		byte[] copy = shared ? this.states.share(activation.type(), SnapshotFormat.write(state)) : null;
+		return new Answer(activation, request.incarnation(), result, null,
+				new SlotOperation.Checkpoint(request.id(), request.epoch(), this.context.now(), copy));
+	}
+
+	/**
+	 * Replace the states in the directory before anything newer can be saved in the
+	 * store: the next instance would take them for the newest.
+	 */
+	private CompletionStage<List<Answer>> settle(List<Answer> answers) {
+		List<SlotOperation> operations = answers.stream()
+			.<SlotOperation>mapMulti((answer, to) -> Optional.ofNullable(answer.settlement()).ifPresent(to))
+			.toList();
+		if (operations.isEmpty()) {
+			return CompletableFuture.completedStage(answers);
+		}
+		return this.directory.change(operations)
+			.thenCompose((settled) -> settle(answers.stream()
+				.map((answer) -> answer.after(settled.get(answer.activation().spec().id())))
+				.toList()));
+	}
+
+	/**
+	 * Assign a process to this node again under an epoch that is higher than that in the
+	 * store. If two sides of the cluster do so in turn, the process continues on each of
+	 * them with the state of the other.
+	 */
+	void assignAgain(Activation activation) {
+		String id = activation.spec().id();
+		this.directory
+			.change(List.of(new SlotOperation.Assign(id, activation.epoch(), this.context.node().id(),
+					this.context.token(), null)))
+			.thenAccept((answers) -> answers.values().forEach((answer) -> {
+				ProcessRecord current = answer.outcome().present();
+				if (current != null) {
+					if (answer.outcome().handover() != null) {
+						this.assignedAgain.put(id, current.withHandover(answer.outcome().handover()));
+					}
+					this.registry.apply(RegistryChange.of(current));
+				}
+			}));
+	}
+
+	/**
+	 * Note that a process was taken.
+	 */
+	void taken(String id) {
+		this.assignedAgain.remove(id);
+	}
+
+	/**
+	 * What has become of a process.
+	 *
+	 * @param activation the process
+	 * @param incarnation tells it from others of the same id
+	 * @param result the answer of the store, or {@code null} if the process must not run
+	 * here
+	 * @param failure why the state that was handed over cannot be read or stored here, or
+	 * {@code null}
+	 * @param settlement what the directory has yet to do before the process may run, or
+	 * {@code null}
+	 */
+	record Answer(Activation activation, long incarnation, @Nullable TakeResult result, @Nullable Throwable failure,
+			SlotOperation.@Nullable Checkpoint settlement) {
+
+		/**
+		 * Go on when the directory has answered. The assignment may continue under
+		 * another epoch; if another one has replaced it, that gets what was handed over.
+		 */
+		private Answer after(DirectoryClient.@Nullable Answer settled) {
+			SlotOperation.Checkpoint wanted = this.settlement;
+			if (wanted == null) {
+				return this;
+			}
+			ProcessRecord current = (settled != null) ? settled.outcome().present() : null;
+			if (settled != null && !settled.done() && current != null && current.token() == this.activation.token()) {
+				return new Answer(this.activation, this.incarnation, this.result, null,
+						new SlotOperation.Checkpoint(wanted.id(), current.epoch(), wanted.number(), wanted.state()));
+			}
+			boolean done = settled != null && settled.done();
+			return new Answer(this.activation, this.incarnation, done ? this.result : null, null, null);
+		}
+
+	}
+
+}

@@ -1,0 +1,377 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessNotFoundException;
+import io.processhub.ProcessUnavailableException;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.SlotOperation;
+import io.processhub.directory.Slots;
+import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Nodes;
+import io.processhub.process.ProcessStart;
+import io.processhub.registry.Registry;
+import io.processhub.registry.RegistryChange;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.RemoveRequest;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoredState;
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
+import io.processhub.store.TakeResult;
+import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * The processes of the hub that are in a store: takes them when they start here, and
+ * removes them when they have ended. What the store does not carry out is repeated.
+ *
+ * @since 0.1.0
+ */
+public final class StoredProcesses {
+
+	/**
+	 * How many processes are taken in one transaction.
+	 */
+	public static final int BATCH = 500;
+
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+	private static final Duration RETAKE_DELAY = Duration.ofSeconds(2);
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final DirectoryClient directory;
+
+	private final Map<String, ProcessType> types;
+
+	private final StoreRequests store;
+
+	private final boolean storing;
+
+	private final BusyIds busy;
+
+	private final SpecForm specs;
+
+	private final SleepingProcesses sleeping;
+
+	private final StoreTaker taker;
+
+	private final EndedElsewhere ended;
+
+	/**
+	 * The epochs of processes that are new in the store, and may not come up.
+	 */
+	private final Map<String, Long> created = new ConcurrentHashMap<>();
+
+	public StoredProcesses(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
+			Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
+			Function<Activation, @Nullable StateSave> left, SleepingProcesses sleeping, StateTranscoder states) {
+		this.sleeping = sleeping;
+		this.context = context;
+		this.registry = registry;
+		this.directory = directory;
+		this.types = types;
+		this.store = store;
+		this.storing = store.isUsed();
+		this.busy = busy;
+		this.specs = new SpecForm(types);
+		this.ended = new EndedElsewhere(context, store);
+		this.taker = new StoreTaker(context, registry, directory, nodes, store, this.specs, states, left);
+	}
+
+	/**
+	 * Return whether the store answers as usual.
+	 * @return whether nothing has waited long for it
+	 */
+	public boolean isAnswering() {
+		return !this.storing || this.store.isAnswering();
+	}
+
+	/**
+	 * Return whether the processes of a type are in the store.
+	 * @param type the name of the type
+	 * @return whether they are
+	 */
+	public boolean isStored(String type) {
+		ProcessType known = this.types.get(type);
+		return this.storing && known != null && known.isStored();
+	}
+
+	/**
+	 * Take the processes among some activations that are stored, so that no other node
+	 * can save their states any more.
+	 * @param activations the processes that are to run here
+	 * @return completes with what can be started, once the store has answered
+	 */
+	public CompletionStage<Taken> take(Collection<Activation> activations) {
+		return takeAndStart(activations, CompletableFuture::completedStage);
+	}
+
+	/**
+	 * Take processes as {@link #take(Collection)} does, and start them. Those that are
+	 * stored count as busy until that has begun, or they would seem to be missing.
+	 * @param <T> the type of the result
+	 * @param activations the processes that are to run here
+	 * @param start starts what can be started
+	 * @return completes as that does
+	 */
+	public <T> CompletionStage<T> takeAndStart(Collection<Activation> activations,
+			Function<Taken, CompletionStage<T>> start) {
+		List<Activation> stored = new ArrayList<>();
+		Taken taken = new Taken(new ArrayList<>(), new HashMap<>());
+		activations.forEach((each) -> (isStored(each.spec().type()) ? stored : taken.activations()).add(each));
+		if (stored.isEmpty()) {
+			return CompletableFuture.completedStage(taken).thenCompose(start);
+		}
+		// The store may take longer than others wait before they look after a process
+		List<String> ids = stored.stream().map((each) -> each.spec().id()).toList();
+		this.busy.mark(ids);
+		List<CompletableFuture<?>> parts = new ArrayList<>();
+		for (int from = 0; from < stored.size(); from += BATCH) {
+			List<Activation> batch = stored.subList(from, Math.min(from + BATCH, stored.size()));
+			parts.add(take(batch, taken).toCompletableFuture());
+		}
+		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenCompose((all) -> {
+			try {
+				return start.apply(taken);
+			}
+			finally {
+				this.busy.unmark(ids);
+			}
+		});
+	}
+
+	private CompletionStage<?> take(List<Activation> batch, Taken taken) {
+		List<Activation> wanted = batch.stream().filter(this::isWanted).toList();
+		Set<String> unsettled = wanted.stream()
+			.filter((each) -> this.store.commits().mayLand(each.spec().id(), each.epoch()))
+			.map((each) -> each.spec().id())
+			.collect(Collectors.toSet());
+		return this.ended.remove().thenCompose((removed) -> this.taker.take(wanted)).handle((answers, failure) -> {
+			if (failure != null) {
+				return this.context.after(RETRY_DELAY, () -> take(batch, taken));
+			}
+			synchronized (taken) {
+				answers.forEach((answer) -> taken(answer, unsettled, taken));
+				batch.stream().filter((each) -> !wanted.contains(each)).forEach((each) -> unwanted(each, taken));
+			}
+			return CompletableFuture.completedStage(null);
+		}).thenCompose((stage) -> stage);
+	}
+
+	private void taken(StoreTaker.Answer answer, Set<String> unsettled, Taken taken) {
+		Activation activation = answer.activation();
+		TakeResult result = answer.result();
+		if (answer.failure() != null) {
+			taken.failures().put(activation.spec().id(), answer.failure());
+		}
+		else if (result == null) {
+			unwanted(activation, taken);
+		}
+		else if (unsettled.contains(activation.spec().id())) {
+			// As if another node had it: it is taken again, under a higher epoch
+			taken(activation, new TakeResult(result.epoch(), result.removed(), null), taken);
+		}
+		else {
+			if (result.created() && !isWanted(activation)) {
+				this.store.remove(List
+					.of(new RemoveRequest(activation.spec().id(), answer.incarnation(), activation.epoch(), 0)));
+			}
+			taken(activation, result, taken);
+		}
+	}
+
+	private void taken(Activation activation, TakeResult result, Taken taken) {
+		String id = activation.spec().id();
+		StoredState state = result.state();
+		if (result.created() && isStart(activation)) {
+			this.created.put(id, activation.epoch());
+		}
+		if (!isWanted(activation)) {
+			unwanted(activation, taken);
+			if (state != null && !result.created() && isStart(activation)) {
+				this.sleeping.giveBack(activation, state);
+			}
+		}
+		else if (result.removed()) {
+			taken.failures()
+				.put(id, new ProcessNotFoundException(this.context.hubId(), id,
+						"Process '%s' of hub '%s' was stopped".formatted(id, this.context.hubId())));
+			bury(id, incarnation(activation));
+		}
+		else if (state == null) {
+			taken.failures()
+				.put(id, new ProcessUnavailableException(this.context.hubId(), id,
+						"Process '%s' of hub '%s' was taken by a node that this one does not see".formatted(id,
+								this.context.hubId())));
+			this.registry.reached(Slots.of(id), result.epoch());
+			this.context.later(RETAKE_DELAY, () -> {
+				if (isWanted(activation)) {
+					this.taker.assignAgain(activation);
+				}
+			});
+		}
+		else {
+			this.taker.taken(id);
+
+			boolean woken = !result.created() && isStart(activation) && this.sleeping.wake(activation, state);
+			Activation ready = activation.taken(SnapshotFormat.write(state));
+			taken.activations().add(woken ? ready.because(ProcessStart.WOKEN) : ready);
+		}
+	}
+
+	/**
+	 * Return whether somebody wants a process that did not run.
+	 */
+	private static boolean isStart(Activation activation) {
+		return StoreTaker.cause(activation) != TakeCause.CONTINUED;
+	}
+
+	private long incarnation(Activation activation) {
+		ProcessRecord known = this.registry.get(activation.spec().id());
+		return (known != null) ? known.incarnation() : 0;
+	}
+
+	/**
+	 * Remove a process that was stopped where this node could not hear of it.
+	 */
+	private void bury(String id, long incarnation) {
+		this.directory.change(List.of(new SlotOperation.MarkRemoved(id, incarnation)))
+			.thenAccept((answers) -> answers.values()
+				.forEach((answer) -> this.registry
+					.apply(RegistryChange.removal(id, answer.outcome().revision(), incarnation))));
+	}
+
+	private void unwanted(Activation activation, Taken taken) {
+		String id = activation.spec().id();
+		taken.failures()
+			.put(id, new ProcessUnavailableException(this.context.hubId(), id,
+					"Process '%s' of hub '%s' was stopped or moved before it could start".formatted(id,
+							this.context.hubId())));
+	}
+
+	/**
+	 * Return whether a process is still to run here: the store may have taken its time.
+	 */
+	private boolean isWanted(Activation activation) {
+		ProcessRecord known = this.registry.get(activation.spec().id());
+		return known != null && known.node().equals(this.context.node().id())
+				&& (known.epoch() == activation.epoch() || known.token() == activation.token());
+	}
+
+	/**
+	 * Add processes that another node has just been given, but may not have added.
+	 * @param processes the processes
+	 * @return completes when they are in the store
+	 */
+	public CompletionStage<Void> add(Collection<ProcessRecord> processes) {
+		List<TakeRequest> requests = processes.stream()
+			.filter((record) -> record.number() == 0 && isStored(record.spec().type()))
+			.map((record) -> new TakeRequest(record.id(), Slots.of(record.id()), record.incarnation(), record.epoch(),
+					record.node(), this.taker.spec(this.types.get(record.spec().type()), record.spec()),
+					HubContext.isWaking(record.incarnation()) ? TakeCause.WOKEN : TakeCause.STARTED))
+			.toList();
+		return requests.isEmpty() ? CompletableFuture.completedStage(null)
+				: this.store.untilDone(requests, (store, some) -> store.take(this.context.hubId(), some), List.of())
+					.thenApply((taken) -> null);
+	}
+
+	/**
+	 * Remove processes that have ended for good.
+	 * @param processes the processes, with the revisions of their removal
+	 * @return completes when the store has done so
+	 */
+	public CompletionStage<Void> removeEnded(Collection<ProcessRecord> processes) {
+		return remove(processes,
+				(record) -> new RemoveRequest(record.process(), record.incarnation(), 0, record.revision()));
+	}
+
+	/**
+	 * Remove a process that has ended on a node which may not store it.
+	 * @param process the process, with the revision of its removal
+	 */
+	public void endedElsewhere(ProcessRecord process) {
+		if (isStored(process.spec().type())) {
+			this.ended.add(process);
+		}
+	}
+
+	/**
+	 * Remove processes that did not come up here, unless they came from or went to other
+	 * nodes: the same start may have succeeded on another side of the cluster.
+	 * @param processes the processes
+	 * @return completes when the store has done so
+	 */
+	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes) {
+		CompletionStage<?> asleep = this.sleeping.sleepAgain(processes);
+		CompletionStage<Void> removed = remove(
+				processes.stream().filter((record) -> this.created.remove(record.id(), record.epoch())).toList(),
+				(record) -> new RemoveRequest(record.process(), record.incarnation(), record.epoch(), 0));
+		return removed.thenCombine(asleep, (done, again) -> null);
+	}
+
+	private CompletionStage<Void> remove(Collection<ProcessRecord> processes,
+			Function<ProcessRecord, RemoveRequest> request) {
+		List<RemoveRequest> requests = processes.stream()
+			.filter((record) -> isStored(record.spec().type()))
+			.map(request)
+			.toList();
+		return this.store.remove(requests);
+	}
+
+	/**
+	 * Note that it is known of new processes whether they have come up.
+	 * @param ids the process ids
+	 */
+	public void started(Collection<String> ids) {
+		this.sleeping.up(ids);
+		this.created.keySet().removeAll(ids);
+	}
+
+	/**
+	 * Let the store forget what has ended long ago.
+	 * @param age how long ago
+	 */
+	public void forgetRemoved(Duration age) {
+		if (this.storing) {
+			this.store.attempt((store) -> {
+				store.forgetRemoved(this.context.hubId(), age);
+				return true;
+			});
+		}
+	}
+
+	/**
+	 * Processes that were taken from the store.
+	 *
+	 * @param activations what can be started, with the states from the store
+	 * @param failures what cannot, by process id
+	 */
+	public record Taken(List<Activation> activations, Map<String, Throwable> failures) {
+
+	}
+
+}

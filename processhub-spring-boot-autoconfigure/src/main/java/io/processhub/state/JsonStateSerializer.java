@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.state;
+
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.process.EarlierState;
+import io.processhub.process.StateUpgrade;
+import io.processhub.store.StoreCodec;
+
+/**
+ * How the states and arguments of a process type are stored.
+ *
+ * @param codec turns them into JSON
+ * @param stateType the type of the state
+ * @param argumentType the class of the argument, or {@code Object} for text, numbers,
+ * lists and maps
+ * @param upgrade reads the states of earlier versions of the class, or {@code null} if
+ * they are read like others
+ * @since 0.1.0
+ */
+public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> argumentType,
+		@Nullable StateUpgrade<?> upgrade) {
+
+	/**
+	 * Create a form whose states of earlier versions are read like others.
+	 * @param codec turns them into JSON
+	 * @param stateType the type of the state
+	 * @param argumentType the class of the argument
+	 */
+	public JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> argumentType) {
+		this(codec, stateType, argumentType, null);
+	}
+
+	/**
+	 * Return whether an argument can be read again after all nodes were down.
+	 * @param argument the argument
+	 * @return whether its class is known
+	 */
+	public boolean takes(Object argument) {
+		return (this.argumentType != Object.class) ? this.argumentType.isInstance(argument)
+				: argument instanceof String || argument instanceof Number || argument instanceof Boolean
+						|| argument instanceof Collection || argument instanceof Map;
+	}
+
+	/**
+	 * Write a value that is kept with a state. It is read at once, as an argument is.
+	 * @param type its class
+	 * @return the JSON
+	 * @throws RuntimeException if it cannot be written, or not be read again
+	 */
+	public byte[] write(Object value, Type type) {
+		byte[] json = this.codec.write(value, type);
+		check(json, type, true);
+		return json;
+	}
+
+	public byte[] writeState(Object state) {
+		return this.codec.write(state, this.stateType);
+	}
+
+	/**
+	 * Read a state that is about to be saved, for after a crash it would be too late to
+	 * learn that this is impossible.
+	 * @param closely whether to find out as well if something of it would be lost
+	 */
+	public void check(byte[] state, boolean closely) {
+		check(state, this.stateType, closely);
+	}
+
+	private void check(byte[] json, Type type, boolean closely) {
+		Object read = this.codec.read(json, type);
+		if (closely && read != null) {
+			byte[] again = this.codec.write(read, type);
+			if (!Arrays.equals(json, again)) {
+				RoundTripCheck.check(this.codec.read(json, Object.class), this.codec.read(again, Object.class));
+			}
+		}
+	}
+
+	/**
+	 * Read a state of an earlier version of the class.
+	 */
+	public @Nullable Object readEarlier(EncodedState state) {
+		return (this.upgrade != null) ? this.upgrade.upgrade(new StoredEarlier(this.codec, state))
+				: this.codec.read(state.bytes(), this.stateType);
+	}
+
+	/**
+	 * Write an argument. It is read at once, for when all nodes were down it would be too
+	 * late to learn that this is impossible.
+	 * @param argument the argument, which this form {@linkplain #takes(Object) takes}
+	 * @return its JSON
+	 */
+	public byte[] writeArgument(Object argument) {
+		byte[] json = this.codec.write(argument, this.argumentType);
+		check(json, this.argumentType, true);
+		return json;
+	}
+
+	/**
+	 * Read a start argument, which is JSON if the node that wrote it stores the type.
+	 * @param json the JSON serializer of the type, or {@code null} if it has none
+	 * @param bytes the serialized argument
+	 * @param binary reads an argument that is not JSON
+	 * @return the argument
+	 */
+	public static @Nullable Object readArgument(@Nullable JsonStateSerializer json, byte[] bytes,
+			Function<byte[], @Nullable Object> binary) {
+		return (json != null && SnapshotFormat.encodingOf(bytes) == EncodedState.Encoding.JSON)
+				? json.codec.read(bytes, json.argumentType) : binary.apply(bytes);
+	}
+
+	/**
+	 * What an upgrade gets to see.
+	 */
+	private record StoredEarlier(StoreCodec codec, EncodedState stored) implements EarlierState {
+
+		@Override
+		public int version() {
+			return this.stored.version();
+		}
+
+		@Override
+		public String json() {
+			return new String(this.stored.bytes(), StandardCharsets.UTF_8);
+		}
+
+		@Override
+		public <T> T as(Class<T> type) {
+			return Objects.requireNonNull(type.cast(this.codec.read(this.stored.bytes(), type)));
+		}
+
+	}
+
+}

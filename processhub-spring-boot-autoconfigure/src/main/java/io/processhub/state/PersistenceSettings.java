@@ -1,0 +1,56 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.state;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.annotation.Durability;
+
+/**
+ * How the state of a process type is persisted.
+ *
+ * @param durability the durability mode
+ * @param version the {@code stateVersion} of the process class
+ * @param json the JSON serializer, or {@code null} if none is available. A type that is
+ * not stored needs one too, to read state from nodes that do store the type
+ * @param access the access to {@code @ProcessState} fields, or {@code null} if the class
+ * has none
+ * @since 0.1.0
+ */
+public record PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
+		@Nullable StateAccess access) {
+
+	/**
+	 * The settings of a type whose state is lost with its node.
+	 */
+	public static final PersistenceSettings NONE = new PersistenceSettings(Durability.NONE, 1, null);
+
+	public PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json) {
+		this(durability, version, json, null);
+	}
+
+	/**
+	 * Return the serializer for the store, or {@code null} if the type is not stored.
+	 */
+	public @Nullable JsonStateSerializer storeSerializer() {
+		return (this.durability == Durability.STORE) ? this.json : null;
+	}
+
+	/**
+	 * Return whether the state is kept in the process store.
+	 */
+	public boolean isStored() {
+		return storeSerializer() != null;
+	}
+
+	/**
+	 * Return whether replies wait until the state has been persisted.
+	 */
+	public boolean isWriteThrough() {
+		return this.durability == Durability.CLUSTER || this.durability == Durability.STORE;
+	}
+
+}

@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.state;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * What a process is to be reminded of, by name. Immutable: a state that is being saved
+ * has the reminders of its time.
+ *
+ * @param byName the reminders
+ * @since 0.1.0
+ */
+public record Reminders(Map<String, Reminder> byName) {
+
+	/**
+	 * How many reminders a process may have: all of them are part of each save.
+	 */
+	static final int CAPACITY = 1000;
+
+	public static final Reminders NONE = new Reminders(Map.of());
+
+	public @Nullable Reminder get(String name) {
+		return this.byName.get(name);
+	}
+
+	public boolean isEmpty() {
+		return this.byName.isEmpty();
+	}
+
+	/**
+	 * Return a copy with another reminder of a name, or without any.
+	 */
+	public Reminders with(String name, @Nullable Reminder reminder) {
+		Map<String, Reminder> changed = new LinkedHashMap<>(this.byName);
+		if (reminder != null) {
+			changed.put(name, reminder);
+		}
+		else {
+			changed.remove(name);
+		}
+		Assert.state(changed.size() <= CAPACITY, () -> "A process can have %d reminders at most".formatted(CAPACITY));
+		return changed.isEmpty() ? NONE : new Reminders(Collections.unmodifiableMap(changed));
+	}
+
+	/**
+	 * Return when the first one is due, by the wall clock, or {@code null} if there are
+	 * none.
+	 */
+	@Nullable Instant due() {
+		return this.byName.values()
+			.stream()
+			.map((reminder) -> Instant.ofEpochMilli(reminder.due()))
+			.min(Comparator.naturalOrder())
+			.orElse(null);
+	}
+
+	void writeTo(WireWriter writer) {
+		writer.writeAll(this.byName.entrySet(), (to, reminder) -> {
+			to.writeString(reminder.getKey());
+			reminder.getValue().writeTo(to);
+		});
+		writer.writeAll(this.byName.values(), (to, reminder) -> reminder.writeRest(to));
+		if (this.byName.values().stream().anyMatch((reminder) -> !reminder.context().isEmpty())) {
+
+			writer.writeAll(this.byName.values(), (to, reminder) -> to.writeStrings(reminder.context()));
+		}
+	}
+
+	static Reminders readFrom(WireReader reader) {
+		Map<String, Reminder> reminders = new LinkedHashMap<>();
+		List<Map.Entry<String, Reminder>> read = reader
+			.readAll((from) -> Map.entry(from.readString(), Reminder.readFrom(from)));
+		int complete = (reader.remaining() > 0) ? reader.readCount() : 0;
+		Assert.state(complete == 0 || complete == read.size(), "The reminders are damaged");
+		read.forEach((reminder) -> reminders.put(reminder.getKey(),
+				(complete > 0) ? reminder.getValue().withRest(reader) : reminder.getValue()));
+		if (reader.remaining() > 0) {
+			List<Map<String, String>> contexts = reader.readAll(WireReader::readStrings);
+			Assert.state(contexts.size() == read.size(), "The reminders are damaged");
+			Iterator<Map<String, String>> next = contexts.iterator();
+			reminders.replaceAll((name, reminder) -> reminder.in(next.next()));
+		}
+		return new Reminders(Collections.unmodifiableMap(reminders));
+	}
+
+}

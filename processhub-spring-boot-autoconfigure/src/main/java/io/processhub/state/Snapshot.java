@@ -1,0 +1,78 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.state;
+
+import java.time.Instant;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.wire.WireReader;
+
+/**
+ * Everything that the next instance of a process needs, as of one moment.
+ *
+ * @param state the state, or {@code null} if the process has none
+ * @param handledCalls the serialized {@link CallDeduplicationTable} with the calls that
+ * the state reflects, or {@code null} if the table is empty
+ * @param reminders the reminders
+ * @param messages the durable messages that were sent or handled on the way to the state.
+ * They are committed with the snapshot, but are not part of its bytes
+ * @since 0.1.0
+ * @see SnapshotFormat
+ */
+public record Snapshot(@Nullable EncodedState state, byte @Nullable [] handledCalls, Reminders reminders,
+		List<PendingMessage> messages) {
+
+	/**
+	 * The snapshot of a process that has persisted nothing.
+	 */
+	public static final Snapshot EMPTY = of(null, Reminders.NONE);
+
+	public static Snapshot of(@Nullable EncodedState state, Reminders reminders) {
+		return new Snapshot(state, null, reminders, List.of());
+	}
+
+	public static Snapshot of(@Nullable EncodedState state, CallDeduplicationTable calls, Reminders reminders) {
+		return new Snapshot(state, calls.toBytes(), reminders, List.of());
+	}
+
+	public Snapshot withState(@Nullable EncodedState state) {
+		return new Snapshot(state, this.handledCalls, this.reminders, this.messages);
+	}
+
+	public Snapshot withReminders(Reminders reminders) {
+		return new Snapshot(this.state, this.handledCalls, reminders, this.messages);
+	}
+
+	public Snapshot withMessages(List<PendingMessage> messages) {
+		return new Snapshot(this.state, this.handledCalls, this.reminders, messages);
+	}
+
+	/**
+	 * Return a modifiable copy of the deduplication table.
+	 */
+	public CallDeduplicationTable deduplicationTable() {
+		return (this.handledCalls != null) ? CallDeduplicationTable.readFrom(new WireReader(this.handledCalls))
+				: new CallDeduplicationTable();
+	}
+
+	/**
+	 * Return whether the snapshot has neither handled calls nor reminders.
+	 */
+	public boolean isStateOnly() {
+		return this.handledCalls == null && this.reminders.isEmpty();
+	}
+
+	/**
+	 * Return the wall-clock time at which the first reminder is due, or {@code null} if
+	 * there are no reminders.
+	 */
+	public @Nullable Instant wakeAt() {
+		return this.reminders.due();
+	}
+
+}

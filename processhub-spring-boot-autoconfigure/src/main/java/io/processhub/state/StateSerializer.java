@@ -1,0 +1,93 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.state;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.cluster.PayloadCodec;
+
+/**
+ * Converts between the state objects of a process type and their encoded form. All
+ * methods run code of the application.
+ *
+ * @param settings the persistence settings of the type
+ * @param codec the codec for values that are not JSON
+ * @since 0.1.0
+ */
+public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) {
+
+	/**
+	 * Encode a state: as JSON if the type is stored or has {@code @ProcessState} fields,
+	 * and like a message otherwise.
+	 * @throws RuntimeException if the state cannot be serialized or is too large
+	 */
+	public EncodedState encode(Object state) {
+		JsonStateSerializer json = jsonForWriting();
+		EncodedState encoded = (json != null)
+				? new EncodedState(EncodedState.Encoding.JSON, this.settings.version(), json.writeState(state))
+				: encodeAsBinary(state);
+		int size = encoded.bytes().length;
+		Assert.state(size <= PayloadCodec.MAX_SIZE,
+				() -> "The state takes %d bytes, more than the limit of %d".formatted(size, PayloadCodec.MAX_SIZE));
+		return encoded;
+	}
+
+	/**
+	 * Encode a state so that nodes without a JSON serializer for the type can read it.
+	 */
+	public EncodedState encodeAsBinary(@Nullable Object state) {
+		return new EncodedState(EncodedState.Encoding.BINARY, this.settings.version(), this.codec.encode(state));
+	}
+
+	/**
+	 * Decode a state, and upgrade it if it has an earlier version.
+	 * @throws RuntimeException if the state cannot be read or has a later version
+	 */
+	public @Nullable Object decode(EncodedState state) {
+		Assert.state(state.version() <= this.settings.version(),
+				() -> "It is of version %d of its class, but this node has version %d".formatted(state.version(),
+						this.settings.version()));
+		JsonStateSerializer json = this.settings.json();
+		if (json == null || state.encoding() != EncodedState.Encoding.JSON) {
+			return this.codec.decode(state.bytes());
+		}
+		return (state.version() < this.settings.version()) ? json.readEarlier(state)
+				: json.codec().read(state.bytes(), json.stateType());
+	}
+
+	/**
+	 * Return whether {@link #verify} checks anything.
+	 */
+	public boolean isVerifying() {
+		return jsonForWriting() != null;
+	}
+
+	/**
+	 * Check that a state which was encoded as JSON can be read back.
+	 * @param thoroughly whether to check as well that no part of the state is lost
+	 * @throws RuntimeException if the check fails
+	 */
+	public void verify(EncodedState state, boolean thoroughly) {
+		JsonStateSerializer json = jsonForWriting();
+		if (json != null) {
+			json.check(state.bytes(), thoroughly);
+		}
+	}
+
+	/**
+	 * Encode the message of a reminder: as JSON if the type is stored.
+	 */
+	public ReminderMessage encodeReminderMessage(Object message) {
+		return ReminderMessage.of(this.settings.storeSerializer(), this.codec, message);
+	}
+
+	private @Nullable JsonStateSerializer jsonForWriting() {
+		return (this.settings.access() != null) ? this.settings.json() : this.settings.storeSerializer();
+	}
+
+}

@@ -1,0 +1,79 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.Reminders;
+
+/**
+ * The view that a {@link StatePersistence} has of its cell. The monitor of this object is
+ * the monitor of the cell.
+ *
+ * @since 0.1.0
+ */
+public interface CellHandle {
+
+	String id();
+
+	PersistenceContext persistenceContext();
+
+	StateWriter stateWriter();
+
+	/**
+	 * Return the current instance, or {@code null} between two instances.
+	 */
+	@Nullable InstanceHandle instance();
+
+	/**
+	 * Return the assignment under which state may be written, or {@code null} if another
+	 * instance may have replaced this one.
+	 * @param initial whether to return the assignment that the process had when it came
+	 * to this node, rather than the current one
+	 */
+	@Nullable Assignment assignmentForWrites(boolean initial);
+
+	/**
+	 * Return the current reminders. Called under the monitor.
+	 */
+	Reminders reminders();
+
+	/**
+	 * Replace the reminders with some that need not be written. Called under the monitor.
+	 */
+	void restoreReminders(Reminders reminders);
+
+	/**
+	 * Return the id of the call that is being handled, or 0 if the current message cannot
+	 * be retried. Called under the monitor.
+	 */
+	long currentCallId();
+
+	/**
+	 * Return whether the current handler runs on the thread of its caller.
+	 */
+	boolean isOnCallersThread();
+
+	/**
+	 * Return whether the process has been told to stop. Called under the monitor.
+	 */
+	boolean isEnding();
+
+	/**
+	 * Apply a change under the monitor, notify the threads that wait on the monitor, and
+	 * schedule any work that the change has made possible.
+	 */
+	void update(Runnable change);
+
+	/**
+	 * Retry calls on the next instance, whose deduplication table shows whether they were
+	 * applied. The calls fail if no instance follows.
+	 */
+	void retryElsewhere(List<MessageOutput> calls);
+
+}

@@ -1,0 +1,80 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+
+/**
+ * The base class of the modes that write the state of a process.
+ */
+abstract sealed class DurablePersistence extends StatePersistence permits PeriodicPersistence, WriteThroughPersistence {
+
+	// Fields instead of a SavedMark, which would be one more object for each process
+
+	private long saves;
+
+	private long savedAt;
+
+	private int savedSize;
+
+	DurablePersistence(CellHandle cell) {
+		super(cell);
+	}
+
+	@Override
+	public final CompletableFuture<Void> checkpoint(InstanceHandle instance) {
+		PersistenceContext context = this.cell.persistenceContext();
+		CheckpointFuture result = new CheckpointFuture(context.workers());
+		if (this.cell.stateWriter().isAvailable()) {
+			checkpoint(instance, result);
+		}
+		else {
+			result.fail(context.unavailable(this.cell.id(),
+					"only the state of a process with one instance can be saved", null));
+		}
+		return result.made();
+	}
+
+	abstract void checkpoint(InstanceHandle instance, CheckpointFuture result);
+
+	/**
+	 * Serialize the state of an instance, and check that it can be read back.
+	 */
+	static @Nullable EncodedState captureVerified(InstanceHandle instance) {
+		EncodedState state = instance.captureState();
+		if (state != null) {
+			instance.verifyState(state);
+		}
+		return state;
+	}
+
+	final void onSaved(Snapshot snapshot) {
+		EncodedState state = snapshot.state();
+		onSaved((state != null) ? state.bytes().length : 0);
+	}
+
+	@Override
+	public final void onSaved(int size) {
+		synchronized (this.cell) {
+			this.saves++;
+			this.savedSize = size;
+			this.savedAt = this.cell.persistenceContext().scheduler().nanoTime();
+		}
+	}
+
+	@Override
+	public final @Nullable SavedMark saved() {
+		synchronized (this.cell) {
+			return (this.saves > 0) ? new SavedMark(this.saves, this.savedSize, this.savedAt) : null;
+		}
+	}
+
+}

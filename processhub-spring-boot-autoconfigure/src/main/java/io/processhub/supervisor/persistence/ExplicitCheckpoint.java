@@ -1,0 +1,145 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.state.CallDeduplicationTable;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+
+/**
+ * A write of a {@code CLUSTER} or {@code STORE} process that does not wait for the end of
+ * the current message. It joins the transaction that the thread has open on the store, if
+ * there is one.
+ */
+final class ExplicitCheckpoint {
+
+	private final WriteThroughPersistence persistence;
+
+	private final CellHandle cell;
+
+	private final OutputGate gate;
+
+	private final InstanceHandle instance;
+
+	/**
+	 * Orders this snapshot among the others of the process.
+	 */
+	private long sequence;
+
+	/**
+	 * The snapshot, once the writer or the transaction has accepted it.
+	 */
+	private @Nullable Snapshot written;
+
+	ExplicitCheckpoint(WriteThroughPersistence persistence, InstanceHandle instance) {
+		this.persistence = persistence;
+		this.cell = persistence.cell;
+		this.gate = persistence.gate();
+		this.instance = instance;
+	}
+
+	void start(CheckpointFuture result) {
+		// The transaction of a caller commits only after the reply
+		StateTransaction transaction = this.cell.isOnCallersThread() ? null : this.cell.stateWriter().transaction();
+		if (transaction == null) {
+			writeAlone(result);
+			return;
+		}
+		// Registered first, because a rollback reverts the state even if the write fails
+		transaction.end().whenComplete((committed, failure) -> ended(Boolean.TRUE.equals(committed), failure, result));
+		writeIn(transaction);
+	}
+
+	private void writeAlone(CheckpointFuture result) {
+		Snapshot snapshot = capture();
+		synchronized (this.cell) {
+			this.gate.beginExplicitWrite();
+		}
+		this.written = snapshot;
+		this.persistence.write(snapshot).whenComplete((done, failure) -> {
+			if (failure != null) {
+				result.fail(failure);
+			}
+			else {
+				committed();
+				result.succeed();
+			}
+			this.cell.update(this.gate::endExplicitWrite);
+		});
+	}
+
+	private void writeIn(StateTransaction transaction) {
+		Assert.state(this.persistence.awaitWrites(), () -> this.cell.persistenceContext()
+			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
+		Snapshot snapshot = capture();
+		transaction.write(this.cell.id(), this.persistence.assignment(), snapshot);
+		this.written = snapshot;
+		this.persistence.onOwnershipConfirmed();
+	}
+
+	private void ended(boolean committed, @Nullable Throwable failure, CheckpointFuture result) {
+		if (committed) {
+			if (committed()) {
+				result.succeed();
+			}
+			return;
+		}
+		IllegalStateException cause = new IllegalStateException(
+				"The transaction that its state was saved in did not commit", failure);
+		if (failure != null || !isSuperseded()) {
+			this.instance.crash(cause);
+		}
+		result.fail(cause);
+	}
+
+	/**
+	 * Return whether the process has written a later snapshot, as it may after the
+	 * rollback of a nested transaction.
+	 */
+	private boolean isSuperseded() {
+		synchronized (this.cell) {
+			return this.sequence != 0 && !this.gate.isLatest(this.sequence);
+		}
+	}
+
+	/**
+	 * Take a snapshot in which the current message counts as handled. The reply is not
+	 * known yet, and is recorded by the next flush.
+	 */
+	private Snapshot capture() {
+		EncodedState state = DurablePersistence.captureVerified(this.instance);
+		synchronized (this.cell) {
+			long callId = this.cell.currentCallId();
+			if (callId != 0) {
+				this.gate.calls().add(callId, CallDeduplicationTable.Answer.notKept(), this.gate.size());
+				this.gate.requestWrite();
+			}
+			this.sequence = this.gate.nextSequence();
+			return this.persistence.snapshot(state).withMessages(this.persistence.pendingMessages());
+		}
+	}
+
+	/**
+	 * Record that the snapshot has been persisted.
+	 * @return {@code false} if no snapshot was written
+	 */
+	private boolean committed() {
+		Snapshot snapshot = this.written;
+		if (snapshot == null) {
+			return false;
+		}
+		this.persistence.onCommitted(snapshot);
+		synchronized (this.cell) {
+			this.gate.persisted(this.sequence, snapshot.state(), snapshot.reminders());
+		}
+		return true;
+	}
+
+}

@@ -1,0 +1,61 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+
+/**
+ * The view that a {@link StatePersistence} has of one instance of its process.
+ *
+ * @since 0.1.0
+ */
+public interface InstanceHandle {
+
+	/**
+	 * Serialize the state. Must not be called under the monitor of the cell.
+	 * @return the state, or {@code null} if the instance has none
+	 * @throws RuntimeException if the state cannot be serialized
+	 */
+	@Nullable EncodedState captureState();
+
+	/**
+	 * Check that a captured state can be read back. Must not be called under the monitor
+	 * of the cell.
+	 * @throws RuntimeException if the check fails
+	 */
+	void verifyState(EncodedState state);
+
+	/**
+	 * Take a snapshot for a backup, and log a failure instead of throwing it. Must not be
+	 * called under the monitor of the cell.
+	 * @return the snapshot, or {@code null} if the state cannot be serialized
+	 */
+	@Nullable Snapshot copyState();
+
+	/**
+	 * Return whether the instance is a background process.
+	 */
+	boolean isRunnable();
+
+	/**
+	 * Let the instance crash after the current message.
+	 */
+	void crash(Throwable cause);
+
+	/**
+	 * Return the cause of the crash, or {@code null} if the instance has not crashed.
+	 */
+	@Nullable Throwable crash();
+
+	/**
+	 * Return whether the handler of a message has caused the crash.
+	 */
+	boolean hasCrashedOverMessage();
+
+}

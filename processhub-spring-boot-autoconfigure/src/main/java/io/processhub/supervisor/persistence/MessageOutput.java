@@ -1,0 +1,84 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effects of handling one message that others can observe: the messages that the
+ * handler has sent, followed by the reply or the acknowledgement.
+ *
+ * @since 0.1.0
+ */
+public interface MessageOutput {
+
+	Source source();
+
+	/**
+	 * Return the id under which the call may be retried, or 0 if it will not be.
+	 */
+	long callId();
+
+	/**
+	 * Return the id below which the caller will retry no call.
+	 */
+	long settledBelow();
+
+	/**
+	 * Return the return value of the handler.
+	 */
+	@Nullable Object value();
+
+	/**
+	 * Return the exception of the handler, or {@code null} if it has returned.
+	 */
+	@Nullable Throwable error();
+
+	/**
+	 * Return the number of sent messages that have not been released.
+	 */
+	int sentMessages();
+
+	void discardSentMessages();
+
+	/**
+	 * Release the sent messages and the reply. Does not throw.
+	 */
+	void release();
+
+	/**
+	 * Fail a call, or leave a durable message in the store. Does not throw.
+	 */
+	void fail(Throwable error);
+
+	/**
+	 * Count a failed attempt for a durable message or a reminder.
+	 */
+	void countFailedAttempt(Throwable cause);
+
+	/**
+	 * The kinds of messages.
+	 */
+	enum Source {
+
+		/** A call, whose sender waits for the reply. */
+		CALL,
+
+		/** A message that is delivered at most once, or the tick of a timer. */
+		MESSAGE,
+
+		/** A durable message, which is redelivered unless it is acknowledged. */
+		DURABLE_MESSAGE,
+
+		/** A reminder. */
+		REMINDER,
+
+		/** Work for a stream that runs between two messages. */
+		STREAM_TASK
+
+	}
+
+}

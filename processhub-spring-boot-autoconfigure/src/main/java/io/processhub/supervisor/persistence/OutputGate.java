@@ -1,0 +1,406 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.CallDeduplicationTable;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Reminder;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
+
+/**
+ * Buffers the output of a process until the state that it depends on has been persisted
+ * or, if the state is unchanged, until the instance is confirmed to still own the
+ * process. The process continues to handle messages meanwhile, and at most one flush is
+ * in flight. Guarded by the monitor of the cell.
+ */
+final class OutputGate {
+
+	/**
+	 * The amount of buffered output at which the process stops handling messages.
+	 */
+	static final int CAPACITY = 1000;
+
+	/**
+	 * The output that waits for the next flush.
+	 */
+	private List<MessageOutput> unflushed = new ArrayList<>(1);
+
+	/**
+	 * The output that waits for the flush in flight.
+	 */
+	private List<MessageOutput> flushing = new ArrayList<>(1);
+
+	/**
+	 * Exceptions that have crashed the instance, and that are sent as replies once its
+	 * ownership is confirmed.
+	 */
+	private final List<MessageOutput> crashReplies = new ArrayList<>(0);
+
+	/**
+	 * The number of sent messages in the buffered output.
+	 */
+	private int sentMessages;
+
+	/**
+	 * Whether {@link #unflushed} has a reply or a sent message of a handler that is not
+	 * read-only.
+	 */
+	private boolean confirmationDue;
+
+	/**
+	 * Whether the state has been equal to the persisted one whenever it was serialized
+	 * since the flush in flight began.
+	 */
+	private boolean unchanged;
+
+	private CallDeduplicationTable calls = new CallDeduplicationTable();
+
+	private @Nullable EncodedState persisted;
+
+	/**
+	 * Whether {@link #persisted} is known to survive the loss of this node.
+	 */
+	private boolean persistedKnown;
+
+	private final SafeReminders persistedReminders = new SafeReminders();
+
+	private Reminders flushingReminders = Reminders.NONE;
+
+	/**
+	 * Whether the next instance starts from the persisted state.
+	 */
+	private boolean restarting;
+
+	private boolean flushRequested;
+
+	/**
+	 * Whether the next flush writes even a state that equals the persisted one.
+	 */
+	private boolean writeRequested;
+
+	/**
+	 * The number of messages that may have changed the state since it was serialized. Two
+	 * changes may cancel each other out, and must be recorded as handled all the same.
+	 */
+	private int changes;
+
+	private long lastSequence;
+
+	private long flushingSequence;
+
+	private long persistedSequence;
+
+	private boolean flushInFlight;
+
+	/**
+	 * Whether the flush in flight has been acknowledged and its output is being released.
+	 */
+	private boolean flushAcknowledged;
+
+	/**
+	 * The number of explicit checkpoints and crash confirmations in flight.
+	 */
+	private int explicitWritesInFlight;
+
+	/**
+	 * The reason why the last flush was refused, until the instance crashes over it.
+	 */
+	private @Nullable Throwable refusal;
+
+	/**
+	 * Begin with the snapshot of a new instance.
+	 * @param stored whether the snapshot was read from the store, which still has it
+	 */
+	void begin(Snapshot snapshot, boolean stored) {
+		this.calls = snapshot.deduplicationTable();
+		this.persisted = snapshot.state();
+		this.persistedKnown = stored || (this.persistedKnown && this.restarting);
+		this.restarting = false;
+		// A state that has just been handed over is not persisted anywhere yet
+		this.flushRequested = this.writeRequested
+				|| ((snapshot.state() != null || !snapshot.reminders().isEmpty()) && !this.persistedKnown);
+		this.persistedReminders.begin(snapshot.reminders());
+	}
+
+	CallDeduplicationTable calls() {
+		return this.calls;
+	}
+
+	// Output
+
+	/**
+	 * Return the number of buffered replies, acknowledgements and sent messages.
+	 */
+	int size() {
+		return this.unflushed.size() + this.flushing.size() + this.crashReplies.size() + this.sentMessages;
+	}
+
+	/**
+	 * Return whether the last message would be lost if the instance crashed now. A
+	 * durable message would be redelivered.
+	 */
+	boolean isLastAtRisk() {
+		return !this.unflushed.isEmpty()
+				&& this.unflushed.get(this.unflushed.size() - 1).source() != MessageOutput.Source.DURABLE_MESSAGE;
+	}
+
+	/**
+	 * Return whether the output of a handler has to wait.
+	 */
+	boolean isHolding(boolean readOnly) {
+		return !readOnly || this.flushRequested || (this.flushInFlight && !this.flushAcknowledged);
+	}
+
+	/**
+	 * Buffer output that {@linkplain #isHolding has to wait}.
+	 */
+	void hold(MessageOutput output, boolean readOnly) {
+		if (!readOnly) {
+			this.flushRequested = true;
+			this.changes++;
+			this.confirmationDue |= output.source() == MessageOutput.Source.CALL || output.sentMessages() > 0;
+		}
+		this.sentMessages += output.sentMessages();
+		(this.flushRequested ? this.unflushed : this.flushing).add(output);
+	}
+
+	/**
+	 * Buffer an exception that has crashed the instance. The restart waits for
+	 * {@link #endExplicitWrite()}.
+	 */
+	void holdCrashReply(MessageOutput output) {
+		this.crashReplies.add(output);
+		beginExplicitWrite();
+	}
+
+	/**
+	 * Remove a reply that {@link #holdCrashReply} has buffered.
+	 * @return {@code false} if it was taken when the cell ended
+	 */
+	boolean takeCrashReply(MessageOutput output) {
+		return this.crashReplies.remove(output);
+	}
+
+	/**
+	 * Take the output whose changes are lost because the instance has crashed.
+	 */
+	List<MessageOutput> takeUnflushed() {
+		List<MessageOutput> lost = taken(this.unflushed);
+		this.unflushed = new ArrayList<>(1);
+		this.flushRequested = false;
+		this.confirmationDue = false;
+		this.refusal = null;
+		lost.forEach((output) -> this.calls.remove(output.callId()));
+		return lost;
+	}
+
+	List<MessageOutput> takeAll() {
+		List<MessageOutput> all = new ArrayList<>(this.flushing);
+		all.addAll(this.unflushed);
+		all.addAll(this.crashReplies);
+		this.crashReplies.clear();
+		this.flushing = new ArrayList<>(1);
+		this.unflushed = new ArrayList<>(1);
+		this.flushRequested = false;
+		return taken(all);
+	}
+
+	private List<MessageOutput> taken(List<MessageOutput> outputs) {
+		for (MessageOutput output : outputs) {
+			this.sentMessages -= output.sentMessages();
+		}
+		return outputs;
+	}
+
+	// Flushes
+
+	void requestFlush() {
+		this.flushRequested = true;
+	}
+
+	/**
+	 * Request a flush that writes the state even if it is unchanged.
+	 */
+	void requestWrite() {
+		this.flushRequested = true;
+		this.writeRequested = true;
+	}
+
+	boolean isFlushRequested() {
+		return this.flushRequested;
+	}
+
+	boolean isFlushing() {
+		return this.flushInFlight;
+	}
+
+	/**
+	 * Return whether the state has to be serialized before the next message is handled:
+	 * to begin a flush, or to {@linkplain #compare compare} the state during one.
+	 */
+	boolean isSerializationDue() {
+		return this.flushRequested && (!this.flushInFlight || (this.unchanged && this.changes == 1));
+	}
+
+	/**
+	 * Check whether the last message has left the state as it was persisted. Without this
+	 * check, reads that accumulate during a flush would look like changes that cancel
+	 * each other out, and the state would be rewritten for them.
+	 */
+	void compare(@Nullable EncodedState state) {
+		this.unchanged = isPersisted(state);
+		if (this.unchanged) {
+			this.changes = 0;
+		}
+	}
+
+	/**
+	 * Return whether a state need not be written.
+	 */
+	boolean isPersisted(@Nullable EncodedState state) {
+		return this.persistedKnown && !this.writeRequested && this.changes <= 1
+				&& Objects.equals(this.persisted, state);
+	}
+
+	/**
+	 * Return whether the next flush has to confirm the ownership if it writes nothing.
+	 */
+	boolean isConfirmationDue() {
+		return this.confirmationDue;
+	}
+
+	/**
+	 * Begin a flush, which {@link #acknowledge} or {@link #refuse} ends.
+	 * @return whether the state or the reminders have to be written
+	 */
+	boolean beginFlush(@Nullable EncodedState state, Reminders reminders) {
+		List<MessageOutput> empty = this.flushing;
+		this.flushing = this.unflushed;
+		this.unflushed = empty;
+		this.flushRequested = false;
+		this.flushInFlight = true;
+		boolean same = isPersisted(state) && this.persistedReminders.get() == reminders;
+		this.unchanged = this.persistedKnown && Objects.equals(this.persisted, state);
+		this.confirmationDue = false;
+		this.flushingReminders = reminders;
+		this.writeRequested = false;
+		this.changes = 0;
+		this.flushingSequence = nextSequence();
+		return !same;
+	}
+
+	/**
+	 * Note that the flush has succeeded. {@link #endFlush()} follows.
+	 * @return the output to release
+	 */
+	List<MessageOutput> acknowledge(@Nullable EncodedState state) {
+		persisted(this.flushingSequence, state, this.flushingReminders);
+		this.flushAcknowledged = true;
+		List<MessageOutput> released = taken(this.flushing);
+		this.flushing = new ArrayList<>(1);
+		return released;
+	}
+
+	void endFlush() {
+		this.flushInFlight = false;
+		this.flushAcknowledged = false;
+	}
+
+	/**
+	 * Note that the flush can never succeed. Its output is lost with the instance, like
+	 * the output that has been buffered since.
+	 * @return the output of the flush
+	 */
+	List<MessageOutput> refuse(Throwable reason) {
+		List<MessageOutput> refused = this.flushing;
+		this.flushing = new ArrayList<>(1);
+		this.unflushed.addAll(0, refused);
+		this.refusal = reason;
+		this.flushRequested = true;
+		endFlush();
+		return refused;
+	}
+
+	/**
+	 * Return whether the instance is about to crash over a refused flush.
+	 */
+	boolean isRefused() {
+		return this.refusal != null;
+	}
+
+	@Nullable Throwable takeRefusal() {
+		Throwable reason = this.refusal;
+		this.refusal = null;
+		return reason;
+	}
+
+	// Explicit checkpoints
+
+	void beginExplicitWrite() {
+		this.explicitWritesInFlight++;
+	}
+
+	void endExplicitWrite() {
+		this.explicitWritesInFlight--;
+	}
+
+	/**
+	 * Return whether a flush or an explicit write is in flight.
+	 */
+	boolean isWriting() {
+		return this.flushInFlight || this.explicitWritesInFlight > 0;
+	}
+
+	/**
+	 * Return the sequence number for a snapshot that has just been taken.
+	 */
+	long nextSequence() {
+		return ++this.lastSequence;
+	}
+
+	boolean isLatest(long sequence) {
+		return sequence == this.lastSequence;
+	}
+
+	/**
+	 * Note that a snapshot has been persisted, unless a later one has been.
+	 */
+	void persisted(long sequence, @Nullable EncodedState state, Reminders reminders) {
+		if (sequence > this.persistedSequence) {
+			this.persistedSequence = sequence;
+			this.persisted = state;
+			this.persistedReminders.saved(sequence, reminders);
+			this.persistedKnown = true;
+		}
+	}
+
+	// Restarts
+
+	/**
+	 * Return the snapshot that the next instance starts from.
+	 */
+	Snapshot restart() {
+		this.restarting = true;
+		return Snapshot.of(this.persisted, this.calls, this.persistedReminders.get());
+	}
+
+	/**
+	 * Let the next instance start with another reminder than the one that has been
+	 * persisted or is being written.
+	 */
+	void replaceReminder(String name, @Nullable Reminder reminder) {
+		this.persistedReminders.replace(name, reminder, this.lastSequence);
+		this.writeRequested = true;
+	}
+
+}

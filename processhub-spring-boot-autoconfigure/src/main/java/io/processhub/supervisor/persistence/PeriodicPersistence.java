@@ -1,0 +1,102 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.annotation.Durability;
+import io.processhub.state.Snapshot;
+
+/**
+ * The persistence of {@link Durability#AUTO}. Replies do not wait. A process whose state
+ * has changed is marked, and the engine copies the marked processes in batches. The state
+ * is written at once when the reminders change or the process asks for a checkpoint.
+ */
+final class PeriodicPersistence extends DurablePersistence {
+
+	/**
+	 * Whether the process has been marked since its state was last copied.
+	 */
+	private boolean marked;
+
+	private boolean remindersChanged;
+
+	PeriodicPersistence(CellHandle cell) {
+		super(cell);
+	}
+
+	@Override
+	public void onStateChanged() {
+		if (!this.marked) {
+			this.marked = true;
+			mark();
+		}
+	}
+
+	@Override
+	public void onSnapshotLost(boolean up) {
+		super.onSnapshotLost(up);
+		mark();
+	}
+
+	private void mark() {
+		this.cell.persistenceContext().changed().add(this.cell.id());
+	}
+
+	@Override
+	public void onCopying() {
+		this.marked = false;
+	}
+
+	@Override
+	public boolean canFallBackToCheckpoint() {
+		return true;
+	}
+
+	@Override
+	void checkpoint(InstanceHandle instance, CheckpointFuture result) {
+		Snapshot snapshot = snapshot(captureVerified(instance));
+		write(snapshot).whenComplete((done, failure) -> {
+			if (failure != null) {
+				result.fail(failure);
+			}
+			else {
+				onSaved(snapshot);
+				result.succeed();
+			}
+		});
+	}
+
+	@Override
+	public void onRemindersChanged() {
+		this.remindersChanged = true;
+	}
+
+	@Override
+	public boolean hasUnsavedReminders() {
+		return this.remindersChanged;
+	}
+
+	@Override
+	public void saveReminders(InstanceHandle instance) {
+		synchronized (this.cell) {
+			this.remindersChanged = false;
+		}
+		Snapshot snapshot = instance.copyState();
+		if (snapshot != null) {
+			write(snapshot);
+		}
+		else {
+			// The previous checkpoint is better than one without the state
+			onStateChanged();
+		}
+	}
+
+	private CompletionStage<Void> write(Snapshot snapshot) {
+		return this.cell.stateWriter().write(this.cell.id(), () -> this.cell.assignmentForWrites(false), snapshot);
+	}
+
+}

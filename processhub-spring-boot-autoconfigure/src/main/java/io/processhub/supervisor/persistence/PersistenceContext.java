@@ -1,0 +1,44 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.Set;
+import java.util.concurrent.Executor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessUnavailableException;
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.time.HubScheduler;
+
+/**
+ * The collaborators that the persistence objects of one supervisor share.
+ *
+ * @param hub the hub id
+ * @param codec the codec for replies
+ * @param scheduler the source of time
+ * @param workers the executor for continuations of the application
+ * @param changed the ids of the processes whose periodic checkpoint is out of date
+ * @since 0.1.0
+ */
+public record PersistenceContext(String hub, PayloadCodec codec, HubScheduler scheduler, Executor workers,
+		Set<String> changed) {
+
+	/**
+	 * Prefix a message with the hub and the process that it is about.
+	 */
+	public String describe(String id, String message) {
+		return "Hub '%s', process '%s': %s".formatted(this.hub, id, message);
+	}
+
+	/**
+	 * Create the exception for a call that a process could not complete.
+	 */
+	public ProcessUnavailableException unavailable(String id, String reason, @Nullable Throwable cause) {
+		return new ProcessUnavailableException(this.hub, id, describe(id, reason), cause);
+	}
+
+}

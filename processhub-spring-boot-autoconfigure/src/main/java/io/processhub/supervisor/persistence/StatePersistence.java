@@ -1,0 +1,315 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.CallDeduplicationTable;
+import io.processhub.state.EncodedState;
+import io.processhub.state.PersistenceSettings;
+import io.processhub.state.Reminder;
+import io.processhub.state.Snapshot;
+
+/**
+ * Persists the state of one process according to its durability mode. The default
+ * implementations describe a mode in which the instance holds the authoritative state and
+ * no reply waits for a write.
+ * <p>
+ * Methods are called by the thread that has the turn, without the monitor of the cell,
+ * unless their section or their documentation says otherwise.
+ *
+ * @since 0.1.0
+ */
+public abstract sealed class StatePersistence permits VolatilePersistence, DurablePersistence {
+
+	final CellHandle cell;
+
+	StatePersistence(CellHandle cell) {
+		this.cell = cell;
+	}
+
+	/**
+	 * Create the persistence of a cell, which need not be initialized yet.
+	 */
+	public static StatePersistence of(CellHandle cell, PersistenceSettings settings) {
+		return switch (settings.durability()) {
+			case NONE -> new VolatilePersistence(cell);
+			case AUTO -> new PeriodicPersistence(cell);
+			case CLUSTER, STORE -> new WriteThroughPersistence(cell, settings.isStored());
+		};
+	}
+
+	/**
+	 * Return whether a new instance may start with the state that the previous instance
+	 * or the directory has handed over. Otherwise it must be taken from the store.
+	 */
+	public static boolean acceptsHandover(PersistenceSettings settings) {
+		return !settings.isStored();
+	}
+
+	// Messages
+
+	/**
+	 * Return the recorded reply to a call that the state reflects already.
+	 * @param retried whether a previous instance may have handled the call
+	 * @return the reply, or {@code null} if the call has to be handled
+	 */
+	public CallDeduplicationTable.@Nullable Answer findReply(long callId, boolean retried) {
+		return null;
+	}
+
+	/**
+	 * Offer the output for a call that {@link #findReply} has found.
+	 * @return whether the output has been buffered, and is released later
+	 */
+	public boolean afterDuplicate(MessageOutput output) {
+		return false;
+	}
+
+	/**
+	 * Prepare for the invocation of a handler.
+	 * @return whether the messages that the handler sends have to be buffered
+	 */
+	public boolean beforeMessage() {
+		return false;
+	}
+
+	/**
+	 * Offer the output of a handler.
+	 * @param readOnly whether the handler leaves the state unchanged
+	 * @return whether the output has been buffered, and is released later
+	 */
+	public boolean afterMessage(MessageOutput output, boolean readOnly) {
+		return false;
+	}
+
+	/**
+	 * Note that the state may have changed. May be called under the monitor.
+	 */
+	public void onStateChanged() {
+	}
+
+	// Writes
+
+	/**
+	 * Write the state because the process has asked for it. Also called by the thread of
+	 * a background process.
+	 * @return completes when the state would survive the loss of this node
+	 */
+	public abstract CompletableFuture<Void> checkpoint(InstanceHandle instance);
+
+	/**
+	 * Write the state because {@link #isFlushDue()} says so.
+	 */
+	public void flush(InstanceHandle instance) {
+	}
+
+	/**
+	 * Write the reminders because {@link #hasUnsavedReminders()} says so.
+	 */
+	public void saveReminders(InstanceHandle instance) {
+	}
+
+	/**
+	 * Return the commits of a process that is kept in the store. Thread-safe.
+	 * @return the commits, or {@code null} for any other process
+	 */
+	public @Nullable StoreCommits storeCommits() {
+		return null;
+	}
+
+	/**
+	 * Record that a snapshot has been written. Thread-safe.
+	 * @param size its size in bytes
+	 */
+	public void onSaved(int size) {
+	}
+
+	/**
+	 * Return statistics of the written snapshots. Thread-safe.
+	 * @return the statistics, or {@code null} if no snapshot has been written
+	 */
+	public @Nullable SavedMark saved() {
+		return null;
+	}
+
+	// The end of an instance
+
+	/**
+	 * Combine a state with the current reminders and handled calls. Thread-safe.
+	 */
+	public Snapshot snapshot(@Nullable EncodedState state) {
+		synchronized (this.cell) {
+			return Snapshot.of(state, this.cell.reminders());
+		}
+	}
+
+	/**
+	 * Fail the output that depends on the state of a crashed instance.
+	 */
+	public void onCrash(InstanceHandle instance) {
+	}
+
+	/**
+	 * Take the snapshot with which the next instance continues after one has crashed or
+	 * ended.
+	 * @return the snapshot, or {@code null} if the next instance gets the
+	 * {@link #stateAfterCrash()}
+	 * @throws RuntimeException if the state cannot be serialized
+	 */
+	public @Nullable Snapshot captureForRestart(InstanceHandle instance) {
+		return snapshot(instance.captureState());
+	}
+
+	/**
+	 * Return the snapshot to hand over for a process that waits for its restart.
+	 * @param pending the snapshot that its next instance was to start with
+	 */
+	public Snapshot stateForHandover(Snapshot pending) {
+		return snapshot(pending.state());
+	}
+
+	/**
+	 * Return whether the directory has a periodic checkpoint, which is better than no
+	 * state if the state of the instance is lost. Thread-safe.
+	 */
+	public boolean canFallBackToCheckpoint() {
+		return false;
+	}
+
+	/**
+	 * Return whether the state of an instance that a partition or a newer instance has
+	 * stopped is worth keeping on this node, to continue with it or to merge it.
+	 */
+	public boolean retainsStateWhenDisplaced(boolean crashed) {
+		return true;
+	}
+
+	/**
+	 * Release or fail all buffered output, because the cell has ended. Thread-safe.
+	 * @param regular whether the process was meant to end, so that its state is obsolete
+	 */
+	public void onStop(boolean regular) {
+	}
+
+	// Called under the monitor of the cell, by any thread
+
+	/**
+	 * Begin with the snapshot that a new instance starts from.
+	 */
+	public void onStart(Snapshot snapshot) {
+		// Without a book, the reminders of the previous instance remain
+		if (!snapshot.isStateOnly()) {
+			this.cell.restoreReminders(snapshot.reminders());
+		}
+	}
+
+	/**
+	 * Return the last persisted snapshot, if a restart goes back to it.
+	 * @return the snapshot, or {@code null} if the next instance continues with the state
+	 * of the previous one
+	 */
+	public @Nullable Snapshot stateAfterCrash() {
+		return null;
+	}
+
+	public abstract void onRemindersChanged();
+
+	/**
+	 * Note that the handler of a reminder has failed.
+	 * @param next the reminder that now has the name, or {@code null}
+	 */
+	public void onReminderFailed(String name, @Nullable Reminder next) {
+	}
+
+	/**
+	 * Write the state again, because the last snapshot may have been lost.
+	 * @param up whether an instance is running
+	 */
+	public void onSnapshotLost(boolean up) {
+		if (up && !this.cell.reminders().isEmpty()) {
+			onRemindersChanged();
+		}
+	}
+
+	/**
+	 * Note that the state is about to be copied for a periodic checkpoint.
+	 */
+	public void onCopying() {
+	}
+
+	/**
+	 * Return whether the changes of the current message will be discarded.
+	 */
+	public boolean isDiscardingChanges() {
+		return false;
+	}
+
+	public boolean hasUnsavedReminders() {
+		return false;
+	}
+
+	/**
+	 * Return whether {@link #flush} has to be called before the next message.
+	 */
+	public boolean isFlushDue() {
+		return false;
+	}
+
+	/**
+	 * Return whether a flush is in flight.
+	 */
+	public boolean isFlushing() {
+		return false;
+	}
+
+	/**
+	 * Return whether any write is in flight whose outcome decides which state the next
+	 * instance starts with.
+	 */
+	public boolean isWriting() {
+		return false;
+	}
+
+	/**
+	 * Return whether there are changes that a later flush has to write.
+	 */
+	public boolean hasUnflushedChanges() {
+		return false;
+	}
+
+	/**
+	 * Return whether output, and a shutdown, wait until the state has been persisted.
+	 */
+	public boolean gatesOutput() {
+		return false;
+	}
+
+	/**
+	 * Return whether the next message may be handled.
+	 * @param durable whether the next message is a durable one
+	 */
+	public boolean acceptsMessage(boolean durable) {
+		return true;
+	}
+
+	/**
+	 * Return the number of buffered replies and sent messages.
+	 */
+	public int bufferedOutput() {
+		return 0;
+	}
+
+	/**
+	 * Return whether the process may be passivated without losing output or reminders.
+	 */
+	public boolean canPassivate() {
+		return this.cell.reminders().isEmpty();
+	}
+
+}

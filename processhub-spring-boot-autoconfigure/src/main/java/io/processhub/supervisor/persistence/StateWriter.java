@@ -1,0 +1,64 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.Snapshot;
+
+/**
+ * Writes the snapshots of one process type to where the next instance finds them.
+ * Implementations are thread-safe, and retry a failed write for as long as its instance
+ * exists.
+ *
+ * @since 0.1.0
+ */
+public interface StateWriter {
+
+	/**
+	 * Return whether snapshots can be written, which requires that each process has a
+	 * single instance.
+	 */
+	default boolean isAvailable() {
+		return true;
+	}
+
+	/**
+	 * Write a snapshot.
+	 * @param id the process id
+	 * @param assignment supplies the assignment of the instance, or {@code null} once the
+	 * instance has ended
+	 * @param snapshot the snapshot
+	 * @return completes when the snapshot would survive the loss of this node, or
+	 * exceptionally if it can never be written; never completes if another instance has
+	 * replaced this one
+	 */
+	CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot snapshot);
+
+	/**
+	 * Confirm that an instance still owns its process. Called instead of {@link #write}
+	 * before a reply that depends on an unchanged state is sent.
+	 * @param id the process id
+	 * @param assignment supplies the assignment of the instance, or {@code null} once the
+	 * instance has ended
+	 * @return completes when the instance is known to have been the owner at some time
+	 * after this method was called, or exceptionally if that can never be checked; never
+	 * completes if another instance has replaced this one
+	 */
+	CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment);
+
+	/**
+	 * Return the transaction of the calling thread in which a snapshot can be written.
+	 * @return the transaction, or {@code null} if there is none
+	 */
+	default @Nullable StateTransaction transaction() {
+		return null;
+	}
+
+}

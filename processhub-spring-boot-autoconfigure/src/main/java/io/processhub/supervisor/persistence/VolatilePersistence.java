@@ -1,0 +1,60 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.processhub.annotation.Durability;
+import io.processhub.state.Snapshot;
+
+/**
+ * The persistence of {@link Durability#NONE}. The state moves with the process and
+ * survives a restart, but is lost with its node. Only the reminders are written, whenever
+ * they change.
+ */
+final class VolatilePersistence extends StatePersistence {
+
+	private boolean remindersChanged;
+
+	VolatilePersistence(CellHandle cell) {
+		super(cell);
+	}
+
+	@Override
+	public void onStart(Snapshot snapshot) {
+		super.onStart(snapshot);
+		// Overwrite the handover in the directory, or a failover would restore its state
+		this.remindersChanged |= snapshot.state() != null && !this.cell.reminders().isEmpty();
+	}
+
+	@Override
+	public CompletableFuture<Void> checkpoint(InstanceHandle instance) {
+		throw new IllegalStateException(this.cell.persistenceContext()
+			.describe(this.cell.id(),
+					"its state cannot be saved: set 'durable' in the @HubProcess annotation of its class"));
+	}
+
+	@Override
+	public void onRemindersChanged() {
+		this.remindersChanged = true;
+	}
+
+	@Override
+	public boolean hasUnsavedReminders() {
+		return this.remindersChanged;
+	}
+
+	@Override
+	public void saveReminders(InstanceHandle instance) {
+		Snapshot snapshot;
+		synchronized (this.cell) {
+			this.remindersChanged = false;
+			snapshot = snapshot(null);
+		}
+		this.cell.stateWriter().write(this.cell.id(), () -> this.cell.assignmentForWrites(false), snapshot);
+	}
+
+}

@@ -1,0 +1,531 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessUnavailableException;
+import io.processhub.annotation.Durability;
+import io.processhub.logging.ErrorText;
+import io.processhub.state.CallDeduplicationTable.Answer;
+import io.processhub.state.EncodedState;
+import io.processhub.state.PendingMessage;
+import io.processhub.state.Reminder;
+import io.processhub.state.Snapshot;
+import io.processhub.supervisor.persistence.MessageOutput.Source;
+import io.processhub.time.HubScheduler;
+import io.processhub.work.Worker;
+
+/**
+ * The persistence of {@link Durability#CLUSTER} and {@link Durability#STORE}. The state
+ * is written after each change, and an {@link OutputGate} buffers replies and sent
+ * messages until the write has been acknowledged. Output that follows no change waits for
+ * a confirmation that the instance still owns the process, unless its handler is
+ * read-only. After a crash, the process goes back to the last persisted snapshot.
+ */
+final class WriteThroughPersistence extends DurablePersistence {
+
+	private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
+
+	private static final long POLL_MILLIS = 100;
+
+	private final OutputGate gate = new OutputGate();
+
+	private final boolean stored;
+
+	/**
+	 * Created when a stored process first uses a durable message or a transaction.
+	 */
+	private volatile @Nullable StoreCommits commits;
+
+	/**
+	 * Whether the store has accepted a snapshot in a transaction of the current handler.
+	 * The write confirms the ownership, whether or not the transaction commits.
+	 */
+	private volatile boolean ownershipConfirmed;
+
+	WriteThroughPersistence(CellHandle cell, boolean stored) {
+		super(cell);
+		this.stored = stored;
+	}
+
+	OutputGate gate() {
+		return this.gate;
+	}
+
+	@Override
+	public void onStart(Snapshot snapshot) {
+		this.cell.restoreReminders(snapshot.reminders());
+		this.gate.begin(snapshot, this.stored);
+	}
+
+	// Messages
+
+	@Override
+	public boolean acceptsMessage(boolean durable) {
+		// A failed durable message restarts the instance, which must not cost earlier
+		// calls
+		return this.gate.size() < OutputGate.CAPACITY && !(durable && this.gate.isLastAtRisk());
+	}
+
+	@Override
+	public @Nullable Answer findReply(long callId, boolean retried) {
+		if (callId == 0) {
+			return null;
+		}
+		synchronized (this.cell) {
+			return this.gate.calls().find(callId, retried);
+		}
+	}
+
+	@Override
+	public boolean afterDuplicate(MessageOutput output) {
+		if (!isAvailable()) {
+			return false;
+		}
+		synchronized (this.cell) {
+			InstanceHandle instance = this.cell.instance();
+			if (instance == null || instance.isRunnable()) {
+				return false;
+			}
+			this.gate.hold(output, false);
+			return true;
+		}
+	}
+
+	@Override
+	public boolean beforeMessage() {
+		this.ownershipConfirmed = false;
+		return isAvailable();
+	}
+
+	void onOwnershipConfirmed() {
+		this.ownershipConfirmed = true;
+	}
+
+	@Override
+	public boolean afterMessage(MessageOutput output, boolean readOnly) {
+		if (!isAvailable()) {
+			return false;
+		}
+		if (!readOnly && output.error() != null && output.source() == Source.CALL && !this.ownershipConfirmed
+				&& holdCrashReply(output)) {
+			return true;
+		}
+		Answer reply = (!readOnly && output.callId() != 0) ? encodeReply(output) : null;
+		synchronized (this.cell) {
+			InstanceHandle instance = this.cell.instance();
+			if (instance == null || instance.crash() != null) {
+				output.discardSentMessages();
+				// A handler that has returned does not know that its changes are lost
+				boolean lost = instance != null && output.error() == null && !instance.isRunnable();
+				if (lost) {
+					this.gate.hold(output, false);
+				}
+				return lost;
+			}
+			if (instance.isRunnable()) {
+				// A background process decides itself when its state is written
+				return false;
+			}
+			if (reply != null) {
+				this.gate.calls().settle(output.callId(), output.settledBelow());
+				this.gate.calls().add(output.callId(), reply, this.gate.size());
+			}
+			boolean holding = this.gate.isHolding(readOnly);
+			if (holding) {
+				this.gate.hold(output, readOnly);
+			}
+			return holding;
+		}
+	}
+
+	/**
+	 * Buffer an exception that has crashed the instance until the ownership is confirmed.
+	 * Nothing is written for it, but a replaced instance may have thrown it because of
+	 * its stale state.
+	 * @return {@code false} if the instance has not crashed, or is a background process
+	 */
+	private boolean holdCrashReply(MessageOutput output) {
+		synchronized (this.cell) {
+			InstanceHandle instance = this.cell.instance();
+			if (instance == null || instance.crash() == null || instance.isRunnable()) {
+				return false;
+			}
+			output.discardSentMessages();
+			this.gate.holdCrashReply(output);
+		}
+		confirm().whenComplete((done, failure) -> {
+			boolean held;
+			synchronized (this.cell) {
+				held = this.gate.takeCrashReply(output);
+			}
+			if (held && failure == null) {
+				output.release();
+			}
+			else if (held) {
+				output.fail(unavailable("it crashed, and the store refuses to confirm that this node owns it: "
+						+ ErrorText.message(failure), output.error()));
+			}
+			this.cell.update(this.gate::endExplicitWrite);
+		});
+		return true;
+	}
+
+	private Answer encodeReply(MessageOutput output) {
+		Throwable error = output.error();
+		if (error != null) {
+			return Answer.failed(error.getClass().getName(), ErrorText.of(error));
+		}
+		try {
+			return Answer.of(this.cell.persistenceContext().codec().encode(output.value()));
+		}
+		catch (RuntimeException | Error ex) {
+			// The caller gets this failure when the reply is sent
+			return Answer.notKept();
+		}
+	}
+
+	// Writes
+
+	@Override
+	public void flush(InstanceHandle instance) {
+		Throwable refusal;
+		synchronized (this.cell) {
+			refusal = this.gate.takeRefusal();
+		}
+		if (refusal != null) {
+			instance.crash(refusal);
+			return;
+		}
+		EncodedState state;
+		try {
+			state = instance.captureState();
+			if (state != null && !isPersisted(state)) {
+				instance.verifyState(state);
+			}
+		}
+		catch (Throwable ex) {
+			if (ex instanceof InterruptedException) {
+				Thread.currentThread().interrupt();
+			}
+			instance.crash(new IllegalStateException("The state cannot be saved: " + ErrorText.of(ex), ex));
+			return;
+		}
+		flush(state);
+	}
+
+	private boolean isPersisted(EncodedState state) {
+		synchronized (this.cell) {
+			return this.gate.isPersisted(state);
+		}
+	}
+
+	private void flush(@Nullable EncodedState state) {
+		Snapshot snapshot;
+		boolean confirming;
+		synchronized (this.cell) {
+			if (this.gate.isFlushing() || this.gate.isRefused()) {
+				this.gate.compare(state);
+				return;
+			}
+			confirming = this.gate.isConfirmationDue() && isAvailable();
+			List<PendingMessage> messages = pendingMessages();
+			boolean changed = this.gate.beginFlush(state, this.cell.reminders()) || !messages.isEmpty();
+			snapshot = (changed && isAvailable()) ? snapshot(state).withMessages(messages) : null;
+		}
+		if (snapshot == null && !confirming) {
+			acknowledged(state);
+			return;
+		}
+		((snapshot != null) ? write(snapshot) : confirm()).whenComplete((done, failure) -> {
+			if (failure != null) {
+				refused(failure);
+				return;
+			}
+			if (snapshot != null) {
+				onCommitted(snapshot);
+			}
+			acknowledged(state);
+		});
+	}
+
+	private void acknowledged(@Nullable EncodedState state) {
+		List<MessageOutput> released;
+		synchronized (this.cell) {
+			released = this.gate.acknowledge(state);
+		}
+		// Release first: a stop or a move must not complete before the replies are sent
+		released.forEach(MessageOutput::release);
+		this.cell.update(this.gate::endFlush);
+	}
+
+	/**
+	 * Let the instance crash between two messages, because its state can never be
+	 * written.
+	 */
+	private void refused(Throwable failure) {
+		Throwable reason = new IllegalStateException("The state cannot be saved: " + ErrorText.message(failure),
+				failure);
+		this.cell.update(() -> {
+			List<MessageOutput> refused = this.gate.refuse(reason);
+			if (!refused.isEmpty() && refused.get(0).source() == Source.REMINDER
+					&& refused.stream().skip(1).allMatch((output) -> output.source() == Source.STREAM_TASK)) {
+				// The reminder would bring the next instance to the same state
+				refused.get(0).countFailedAttempt(reason);
+			}
+		});
+	}
+
+	@Override
+	void checkpoint(InstanceHandle instance, CheckpointFuture result) {
+		new ExplicitCheckpoint(this, instance).start(result);
+	}
+
+	@Override
+	public Snapshot snapshot(@Nullable EncodedState state) {
+		synchronized (this.cell) {
+			return Snapshot.of(state, this.gate.calls(), this.cell.reminders());
+		}
+	}
+
+	CompletionStage<Void> write(Snapshot snapshot) {
+		return request((writer) -> writer.write(this.cell.id(), this::assignment, snapshot));
+	}
+
+	private CompletionStage<Void> confirm() {
+		return request((writer) -> writer.confirm(this.cell.id(), this::assignment));
+	}
+
+	private CompletionStage<Void> request(Function<StateWriter, CompletionStage<Void>> request) {
+		try {
+			return request.apply(this.cell.stateWriter());
+		}
+		catch (RuntimeException | Error ex) {
+			return CompletableFuture.failedStage(ex);
+		}
+	}
+
+	private boolean isAvailable() {
+		return this.cell.stateWriter().isAvailable();
+	}
+
+	/**
+	 * Return the assignment for a write. The store knows only the epoch that the process
+	 * was taken under.
+	 */
+	@Nullable Assignment assignment() {
+		return this.cell.assignmentForWrites(this.stored);
+	}
+
+	/**
+	 * Block until no write is in flight.
+	 * @return {@code false} after a timeout or an interrupt
+	 */
+	boolean awaitWrites() {
+		// Lets another worker take the place of this thread
+		Worker.Requests request = Worker.request();
+		HubScheduler scheduler = this.cell.persistenceContext().scheduler();
+		long deadline = scheduler.nanoTime() + WRITE_TIMEOUT.toNanos();
+		try {
+			synchronized (this.cell) {
+				long remaining = WRITE_TIMEOUT.toMillis();
+				// The write of a fenced instance never completes
+				while (this.gate.isWriting() && !this.cell.isEnding() && remaining > 0) {
+					this.cell.wait(Math.min(remaining, POLL_MILLIS));
+					remaining = (deadline - scheduler.nanoTime()) / 1_000_000;
+				}
+				return !this.gate.isWriting();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+		finally {
+			if (request != null) {
+				request.answered();
+			}
+		}
+	}
+
+	// Durable messages
+
+	@Override
+	public @Nullable StoreCommits storeCommits() {
+		if (this.stored && this.commits == null) {
+			synchronized (this.cell) {
+				this.commits = Objects.requireNonNullElseGet(this.commits, () -> new StoreCommits(this));
+			}
+		}
+		return this.commits;
+	}
+
+	List<PendingMessage> pendingMessages() {
+		StoreCommits current = this.commits;
+		return (current != null) ? current.pending() : List.of();
+	}
+
+	void onCommitted(Snapshot snapshot) {
+		onSaved(snapshot);
+		settle(snapshot.messages(), true);
+	}
+
+	private void settle(List<PendingMessage> messages, boolean committed) {
+		StoreCommits current = this.commits;
+		if (current != null && !messages.isEmpty()) {
+			current.settle(messages, committed);
+		}
+	}
+
+	// Reminders
+
+	@Override
+	public void onRemindersChanged() {
+		this.gate.requestWrite();
+	}
+
+	@Override
+	public void onReminderFailed(String name, @Nullable Reminder next) {
+		// Otherwise a restart would restore the old due time and fire the reminder at
+		// once
+		this.gate.replaceReminder(name, next);
+	}
+
+	// The end of an instance
+
+	@Override
+	public void onCrash(InstanceHandle instance) {
+		List<MessageOutput> lost;
+		synchronized (this.cell) {
+			lost = this.gate.takeUnflushed();
+		}
+		settle(pendingMessages(), false);
+		Throwable crash = Objects.requireNonNull(instance.crash());
+		if (!instance.hasCrashedOverMessage()) {
+			// These messages may bring the next instance to the same end
+			countFailedAttempts(lost, crash);
+		}
+		fail(lost, "it crashed before its state was saved, and what the message has changed is lost: "
+				+ ErrorText.of(crash), crash);
+	}
+
+	@Override
+	public @Nullable Snapshot captureForRestart(InstanceHandle instance) {
+		return null;
+	}
+
+	@Override
+	public Snapshot stateAfterCrash() {
+		return this.gate.restart();
+	}
+
+	@Override
+	public Snapshot stateForHandover(Snapshot pending) {
+		return pending;
+	}
+
+	@Override
+	public boolean retainsStateWhenDisplaced(boolean crashed) {
+		return !this.stored && !crashed;
+	}
+
+	@Override
+	public void onStop(boolean regular) {
+		List<MessageOutput> buffered;
+		synchronized (this.cell) {
+			buffered = this.gate.takeAll();
+		}
+		List<PendingMessage> messages = pendingMessages();
+		settle(messages, false);
+		// The state ends with the process, but a reply would promise the durable messages
+		if (regular && messages.isEmpty()) {
+			buffered.forEach(MessageOutput::release);
+			return;
+		}
+		if (regular) {
+			// Otherwise a message whose handler stops its process would start it for ever
+			countFailedAttempts(buffered, unavailable(
+					"it was stopped before its state was saved; a handler ends its own process with ProcessContext.stop",
+					null));
+		}
+		this.cell.retryElsewhere(buffered.stream().filter((output) -> output.callId() != 0).toList());
+		fail(buffered.stream().filter((output) -> output.callId() == 0).toList(),
+				"it has stopped here, and it is not known whether its last state was saved", null);
+	}
+
+	private static void countFailedAttempts(List<MessageOutput> outputs, Throwable cause) {
+		outputs.stream()
+			.filter((output) -> output.source() == Source.DURABLE_MESSAGE)
+			.forEach((output) -> output.countFailedAttempt(cause));
+	}
+
+	private void fail(List<MessageOutput> outputs, String reason, @Nullable Throwable cause) {
+		outputs.forEach((output) -> output.fail(unavailable(reason, cause)));
+	}
+
+	private ProcessUnavailableException unavailable(String reason, @Nullable Throwable cause) {
+		return this.cell.persistenceContext().unavailable(this.cell.id(), reason, cause);
+	}
+
+	// The status of the gate
+
+	@Override
+	public void onSnapshotLost(boolean up) {
+		if (up) {
+			this.gate.requestWrite();
+		}
+	}
+
+	@Override
+	public boolean isDiscardingChanges() {
+		InstanceHandle instance = this.cell.instance();
+		return this.gate.isRefused() || (instance != null && instance.crash() != null);
+	}
+
+	@Override
+	public boolean isFlushDue() {
+		return this.gate.isSerializationDue();
+	}
+
+	@Override
+	public boolean isFlushing() {
+		return this.gate.isFlushing();
+	}
+
+	@Override
+	public boolean isWriting() {
+		return this.gate.isWriting();
+	}
+
+	@Override
+	public boolean hasUnflushedChanges() {
+		return this.gate.isFlushRequested();
+	}
+
+	@Override
+	public boolean gatesOutput() {
+		return true;
+	}
+
+	@Override
+	public int bufferedOutput() {
+		return this.gate.size();
+	}
+
+	@Override
+	public boolean canPassivate() {
+		return this.gate.size() == 0 && (this.stored || super.canPassivate());
+	}
+
+}

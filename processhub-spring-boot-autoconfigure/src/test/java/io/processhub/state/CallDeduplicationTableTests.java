@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.state;
+
+import java.util.HexFormat;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import io.processhub.state.CallDeduplicationTable.Answer;
+import io.processhub.store.StoredState;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link CallDeduplicationTable}.
+ */
+class CallDeduplicationTableTests {
+
+	private static final long CALLER = 1L << 50;
+
+	private static final long OTHER_CALLER = 1L << 51;
+
+	private final CallDeduplicationTable calls = new CallDeduplicationTable();
+
+	@Test
+	void settledCallsTakeLittleRoom() {
+		add(OTHER_CALLER);
+		for (int i = 0; i < 60; i++) {
+			this.calls.settle(CALLER + i, CALLER + i);
+			add(CALLER + i);
+		}
+		byte @Nullable [] bytes = this.calls.toBytes();
+		assertThat(bytes).hasSizeBetween(2000, 2200);
+		CallDeduplicationTable read = read(bytes).deduplicationTable();
+		assertThat(read.find(CALLER + 59, false)).isNotNull().extracting(Answer::value).isNotNull();
+		assertThat(read.find(OTHER_CALLER, false)).isNotNull().extracting(Answer::value).isNotNull();
+		assertThat(read.find(CALLER + 58, false)).isNotNull().extracting(Answer::value).isNull();
+		assertThat(read.find(CALLER + 60, false)).isNull();
+	}
+
+	@Test
+	void callsOfTheFirstFormatAreRead() {
+		byte[] stored = HexFormat.of().parseHex("01808080808080800201020a0b000000");
+		assertThat(read(stored).deduplicationTable().find(CALLER, false)).isNotNull()
+			.extracting(Answer::value)
+			.isEqualTo(new byte[] { 10, 11 });
+	}
+
+	private void add(long id) {
+		this.calls.add(id, Answer.of(new byte[1000]), 0);
+	}
+
+	@Test
+	void repeatedCallThatMayBeForgottenIsNotHandledAgain() {
+		CallDeduplicationTable calls = new CallDeduplicationTable();
+		IntStream.rangeClosed(1, CallDeduplicationTable.CAPACITY + 1)
+			.forEach((id) -> calls.add(id, CallDeduplicationTable.Answer.of(new byte[1]), 0));
+		assertThat(calls.find(1, true)).isEqualTo(CallDeduplicationTable.Answer.FORGOTTEN);
+		assertThat(calls.find(1, false)).isNull();
+		assertThat(calls.find(2, true)).isNotNull();
+		assertThat(calls.find(1000, true)).isNull();
+		assertThat(calls.find((1L << 40) + 1, true)).isNull();
+	}
+
+	private static Snapshot read(byte @Nullable [] book) {
+		return SnapshotFormat.fromColumns(new StoredState(1, null, book));
+	}
+
+}

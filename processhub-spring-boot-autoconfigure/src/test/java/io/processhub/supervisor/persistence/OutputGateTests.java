@@ -1,0 +1,36 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+
+import io.processhub.state.Reminder;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link OutputGate}.
+ */
+class OutputGateTests {
+
+	@Test
+	void reminderThatCrashedTheProcessDuringASaveIsGone() {
+		Reminder reminder = new Reminder(5, 0, null, null, -1, null, new byte[] { 1 }, -1, 5, 0, Map.of());
+		Reminders reminders = Reminders.NONE.with("crash", reminder).with("other", reminder);
+		OutputGate gate = new OutputGate();
+		gate.begin(Snapshot.of(null, reminders), true);
+		gate.requestWrite();
+		assertThat(gate.beginFlush(null, reminders)).isTrue();
+		gate.replaceReminder("crash", null);
+		gate.acknowledge(null);
+		assertThat(gate.restart().reminders().byName()).containsOnlyKeys("other");
+	}
+
+}
