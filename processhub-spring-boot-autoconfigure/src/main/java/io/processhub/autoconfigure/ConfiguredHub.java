@@ -22,6 +22,7 @@ import io.processhub.core.ProcessHubTemplate;
 import io.processhub.engine.HubEngine;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.TransactionListener;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -111,13 +112,8 @@ final class ConfiguredHub implements ManagedHub {
 	}
 
 	@Override
-	public void beforeTransaction() {
-		this.engine.beforeTransaction();
-	}
-
-	@Override
-	public void beforeCommit() {
-		this.engine.beforeCommit();
+	public TransactionListener transactions() {
+		return this.engine.transactions();
 	}
 
 	@Override

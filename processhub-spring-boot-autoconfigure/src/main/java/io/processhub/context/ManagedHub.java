@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.strategy.HubView;
+import io.processhub.supervisor.TransactionListener;
 
 /**
  * A hub on this node that is started and stopped with the application.
@@ -59,17 +60,11 @@ public interface ManagedHub {
 	}
 
 	/**
-	 * Prepare for a transaction that the calling thread is about to open, if a handler of
-	 * the hub runs on it.
+	 * Return the listener for the transactions that the handlers of the hub open.
+	 * @return the listener
 	 */
-	default void beforeTransaction() {
-	}
-
-	/**
-	 * Let the process whose handler runs on the calling thread, if any, take part in the
-	 * commit that is about to follow.
-	 */
-	default void beforeCommit() {
+	default TransactionListener transactions() {
+		return TransactionListener.NONE;
 	}
 
 	/**

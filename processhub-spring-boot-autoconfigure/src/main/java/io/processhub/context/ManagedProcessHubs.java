@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -27,6 +28,7 @@ import org.springframework.util.Assert;
 import io.processhub.HubNotFoundException;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
+import io.processhub.supervisor.TransactionListener;
 
 /**
  * The hubs of an application, which run as long as its context does.
@@ -148,19 +150,11 @@ public final class ManagedProcessHubs implements ProcessHubs, SmartLifecycle, Di
 	}
 
 	/**
-	 * Prepare all hubs for a transaction that the calling thread is about to open: see
-	 * {@link ManagedHub#beforeTransaction()}.
+	 * Pass an event of the calling thread's transaction to all hubs.
+	 * @param event calls the listener of a hub
 	 */
-	public void beforeTransaction() {
-		this.hubs.values().forEach((hub) -> hub.hub().beforeTransaction());
-	}
-
-	/**
-	 * Let the process whose handler runs on the calling thread, if any, take part in the
-	 * commit that is about to follow.
-	 */
-	public void beforeCommit() {
-		this.hubs.values().forEach((hub) -> hub.hub().beforeCommit());
+	public void onTransaction(Consumer<TransactionListener> event) {
+		this.hubs.values().forEach((hub) -> event.accept(hub.hub().transactions()));
 	}
 
 	/**

@@ -48,7 +48,6 @@ import io.processhub.StopResult;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
-import io.processhub.engine.durable.DurableMessages;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.engine.routing.Parcel;
 import io.processhub.engine.routing.StreamRequest;
@@ -56,6 +55,7 @@ import io.processhub.engine.streams.Inlets;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.TransactionListener;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
@@ -550,25 +550,11 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Prepare the process whose handler runs on the calling thread, if any, for a
-	 * transaction which that is about to open.
+	 * Return the listener for the transactions that the handlers of this hub open.
+	 * @return the listener
 	 */
-	public void beforeTransaction() {
-		NodeSession hub = this.running;
-		if (hub != null) {
-			hub.parts().supervisor.callers().beforeTransaction();
-		}
-	}
-
-	/**
-	 * Let the process whose handler runs on the calling thread, if any, take part in the
-	 * commit that is about to follow.
-	 */
-	public void beforeCommit() {
-		DurableMessages messages = read((hub) -> hub.durable);
-		if (messages != null) {
-			messages.sender().beforeCommit();
-		}
+	public TransactionListener transactions() {
+		return read((hub) -> hub.supervisor.callers().transactions(), TransactionListener.NONE);
 	}
 
 	/**

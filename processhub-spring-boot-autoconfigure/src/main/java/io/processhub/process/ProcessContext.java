@@ -123,8 +123,9 @@ public interface ProcessContext {
 	 * call.
 	 * <p>
 	 * If the state goes to a database, and the thread has a transaction open there, it is
-	 * saved when that commits. After a rollback the process restarts with the state of
-	 * before.
+	 * saved when that commits. After a rollback the process restarts with the last saved
+	 * state. A transaction that is declared on the handler includes the state without
+	 * this call, and its rollback is not a crash.
 	 * @return completes when the state would survive the loss of this node; fails if
 	 * states cannot be saved at the moment
 	 * @throws IllegalStateException if the state of this process type is not

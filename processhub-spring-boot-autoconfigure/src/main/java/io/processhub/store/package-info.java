@@ -35,7 +35,7 @@
  * without it. {@code StoreTemplate} tells the errors of databases apart.</li>
  * <li>Nodes say in their announcements which types they store. As long as some do not, or
  * are of a release that does not say so, the others also keep these states in the
- * directory, in the form of the messages ({@code SharedCopies}, {@code SharedStates}). A
+ * directory, in the form of the messages ({@code MixedClusterStateWriter}). A
  * state that comes from a node without a store is newer than the row, which gets it when
  * the process is taken ({@code StoreTaker}).</li>
  * </ul>

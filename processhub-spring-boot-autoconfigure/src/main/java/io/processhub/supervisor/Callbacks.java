@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -147,6 +148,38 @@ final class Callbacks {
 	}
 
 	/**
+	 * Bring a running instance back to an earlier state. {@link HandoverAware} allows a
+	 * restore only before the start, so only {@code @ProcessState} fields can be changed.
+	 * @return whether the instance has the earlier state now
+	 */
+	static boolean revert(Instance instance, @Nullable EncodedState state) {
+		if (hasState(instance, state)) {
+			return true;
+		}
+		ProcessType type = instance.cell().type();
+		StateAccess fields = type.states().access();
+		try {
+			return fields != null && state != null
+					&& restore(fields.of(instance.requiredTarget()), type, instance.cell().supervision.codec, state);
+		}
+		catch (RuntimeException ex) {
+			warn(instance, "its state could not be reverted after a rollback, so the instance is replaced", ex);
+			return false;
+		}
+	}
+
+	private static boolean hasState(Instance instance, @Nullable EncodedState state) {
+		try {
+			return Objects.equals(serialize(instance), state);
+		}
+		catch (Throwable ex) {
+			// The earlier state could be serialized, so this is another one
+			keepInterrupt(ex);
+			return false;
+		}
+	}
+
+	/**
 	 * Take the state of an instance.
 	 * @param otherwise what it means if that fails, for the log
 	 * @return the state, or {@code null} if it could not be taken
@@ -225,6 +258,10 @@ final class Callbacks {
 	 * @return the serialized state, or {@code null} if there is none
 	 */
 	static @Nullable EncodedState serialize(Instance instance) {
+		Snapshot reverted = instance.revertedTo();
+		if (reverted != null) {
+			return reverted.state();
+		}
 		Object state = state(instance);
 		return (state != null) ? serializer(instance).encode(state) : null;
 	}

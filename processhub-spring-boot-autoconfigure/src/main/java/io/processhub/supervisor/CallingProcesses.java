@@ -9,8 +9,6 @@ import java.util.Collection;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.supervisor.persistence.StoreCommits;
-
 /**
  * The processes of this node as callers: what they send, and whom they wait for.
  * Thread-safe.
@@ -21,8 +19,11 @@ public final class CallingProcesses {
 
 	private final Supervision supervision;
 
+	private final TransactionListener transactions;
+
 	CallingProcesses(Supervision supervision) {
 		this.supervision = supervision;
+		this.transactions = new TransactionDispatcher(supervision);
 	}
 
 	/**
@@ -90,15 +91,11 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Prepare the process that the calling thread works on, if any, for a transaction
-	 * which that is about to open, and in which the process may save its state.
+	 * Return the listener for the transactions that processes open.
+	 * @return the listener
 	 */
-	public void beforeTransaction() {
-		Turn current = this.supervision.waits.present();
-		StoreCommits commits = (current != null) ? current.cell().persistence().storeCommits() : null;
-		if (commits != null) {
-			commits.beforeTransaction();
-		}
+	public TransactionListener transactions() {
+		return this.transactions;
 	}
 
 	/**
@@ -129,16 +126,6 @@ public final class CallingProcesses {
 	public boolean isAt(String id) {
 		Turn current = this.supervision.waits.present();
 		return current != null && current.cell().id.equals(id);
-	}
-
-	/**
-	 * Return whether the handler on the calling thread handles a durable message, or has
-	 * sent one in its transaction.
-	 * @return whether it does
-	 */
-	public boolean hasDurableMessages() {
-		Turn current = this.supervision.waits.present();
-		return current != null && current.hasDurableMessages();
 	}
 
 }

@@ -70,6 +70,11 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 		return this.ending != null;
 	}
 
+	@Override
+	public boolean isStopped() {
+		return stopReason() == StopReason.STOPPED;
+	}
+
 	@Nullable StopReason stopReason() {
 		return (this.ending != null) ? this.ending.reason() : null;
 	}

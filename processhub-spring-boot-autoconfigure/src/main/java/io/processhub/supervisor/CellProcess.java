@@ -276,7 +276,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	@Override
 	public void restoreReminders(Reminders reminders) {
 		if (this.reminding != null || !reminders.isEmpty()) {
-			reminding().begin(reminders);
+			reminding().restore(reminders);
 		}
 	}
 

@@ -14,7 +14,9 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.state.PendingMessage;
 import io.processhub.store.HandledMessage;
+import io.processhub.supervisor.persistence.StoreCommits;
 
 /**
  * A durable message in a mailbox. It never follows its process: what is not handled here
@@ -28,7 +30,12 @@ public final class DurableDelivery implements Envelope {
 
 	private @Nullable Content content;
 
-	private volatile @Nullable CompletionStage<Boolean> committed;
+	/**
+	 * The removal of the message, if it is committed with the state of the process.
+	 */
+	private volatile @Nullable PendingMessage pending;
+
+	private @Nullable StoreCommits commits;
 
 	private final Recipient recipient;
 
@@ -97,18 +104,29 @@ public final class DurableDelivery implements Envelope {
 	 * on counts the message.
 	 */
 	void begin(Cell cell) {
-		StoredSender stored = StoredSender.of(cell);
-		this.committed = (stored != null) ? stored.include(this.removal) : null;
+		this.commits = cell.isRunnable() ? null : cell.persistence().storeCommits();
+		this.pending = (this.commits != null) ? this.commits.include(this.removal) : null;
+	}
+
+	/**
+	 * Leave the message in the store, because the transaction of its handler has rolled
+	 * back.
+	 */
+	void rollBack() {
+		PendingMessage removed = this.pending;
+		if (this.commits != null && removed != null) {
+			this.commits.exclude(removed);
+		}
 	}
 
 	boolean isPartOfState() {
-		return this.committed != null;
+		return this.pending != null;
 	}
 
 	void handled(@Nullable Throwable error) {
-		CompletionStage<Boolean> commit = this.committed;
-		if (commit != null) {
-			commit.thenAccept((done) -> end(done ? Result.COMMITTED : Result.UNHANDLED, error));
+		PendingMessage removed = this.pending;
+		if (removed != null) {
+			removed.committed().thenAccept((done) -> end(done ? Result.COMMITTED : Result.UNHANDLED, error));
 		}
 		else {
 			end(Result.HANDLED, error);

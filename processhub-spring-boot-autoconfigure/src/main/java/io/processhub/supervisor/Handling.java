@@ -16,6 +16,7 @@ import org.springframework.util.Assert;
 
 import io.processhub.ProcessCallException;
 import io.processhub.annotation.ErrorPolicy;
+import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.propagation.Propagation;
@@ -23,6 +24,7 @@ import io.processhub.state.CallDeduplicationTable.Answer;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.Publishers;
 import io.processhub.supervisor.persistence.StatePersistence;
+import io.processhub.supervisor.persistence.TransactionResult;
 import io.processhub.work.WorkerFuture;
 
 /**
@@ -193,7 +195,7 @@ final class Handling {
 			if (this.envelope instanceof DurableDelivery delivery) {
 				delivery.begin(this.cell);
 			}
-			Object answer = handler.handle(this.instance.requiredTarget(), message, this.instance);
+			Object answer = invoke(handler, message);
 			if (this.stream != null) {
 				answer = this.supervision.listener.stream(this.stream, new StreamSource(Publishers.from(answer),
 						handler.overflow(), this.readOnly, this.instance.streams()));
@@ -203,6 +205,16 @@ final class Handling {
 		catch (Throwable ex) {
 			Callbacks.keepInterrupt(ex);
 			return Outcome.failed(this.envelope, ex);
+		}
+	}
+
+	private @Nullable Object invoke(MessageHandler handler, Object message) throws Throwable {
+		this.turn.handler(this.instance.isRunnable() ? null : handler);
+		try {
+			return handler.handle(this.instance.requiredTarget(), message, this.instance);
+		}
+		finally {
+			this.turn.handler(null);
 		}
 	}
 
@@ -245,11 +257,18 @@ final class Handling {
 		this.turn.giveAway(settle(outcome));
 	}
 
-	private Outcome settle(Outcome outcome) {
+	private Outcome settle(Outcome handled) {
+		TransactionResult transaction = this.persistence.takeTransactionResult();
+		Outcome outcome = withResult(handled, transaction);
 		Throwable error = outcome.error();
 		if (error != null && outcome.kind() == Outcome.Kind.FAILED) {
 			this.cell.type().monitor().failed();
-			failed(error);
+			if (transaction == TransactionResult.ROLLED_BACK) {
+				rolledBack(error);
+			}
+			else {
+				failed(error);
+			}
 		}
 		if (this.envelope instanceof Tick tick) {
 			tick.handled(error != null);
@@ -258,6 +277,22 @@ final class Handling {
 			this.instance.worked();
 		}
 		return persist(outcome);
+	}
+
+	private Outcome withResult(Outcome outcome, TransactionResult transaction) {
+		if (transaction == TransactionResult.UNKNOWN) {
+			Throwable cause = outcome.error();
+			String reason = "the outcome of its transaction is unknown; state, tables and messages were either all "
+					+ "committed or all rolled back" + ((cause != null) ? ": " + ErrorText.of(cause) : "");
+			return Outcome.failed(this.envelope, this.supervision.persistence.unavailable(this.cell.id, reason, cause));
+		}
+		boolean retried = this.envelope instanceof DurableDelivery || this.envelope instanceof ReminderTick;
+		if (transaction == TransactionResult.ROLLED_BACK && outcome.error() == null && retried) {
+			// The message counts as handled only with a commit
+			return Outcome.failed(this.envelope,
+					new IllegalStateException("The transaction of the handler was rolled back"));
+		}
+		return outcome;
 	}
 
 	/**
@@ -289,6 +324,22 @@ final class Handling {
 		}
 		else if (!this.envelope.isCall()) {
 			this.supervision.survived.log(this.cell, error);
+		}
+	}
+
+	/**
+	 * Continue after an exception whose changes the transaction has undone. Under no
+	 * policy is that a crash.
+	 */
+	private void rolledBack(Throwable error) {
+		if (this.envelope instanceof DurableDelivery delivery) {
+			delivery.rollBack();
+		}
+		else if (!this.envelope.isCall()) {
+			this.supervision.survived.log(this.cell, error);
+		}
+		if (this.cell.type().onError() == ErrorPolicy.RESTART) {
+			this.instance.replace();
 		}
 	}
 

@@ -29,6 +29,7 @@ import io.processhub.process.ProcessTimer;
 import io.processhub.process.When;
 import io.processhub.state.EncodedState;
 import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.supervisor.persistence.InstanceHandle;
 
@@ -82,7 +83,16 @@ final class Instance implements ProcessContext, InstanceHandle {
 	 */
 	private boolean overMessage;
 
+	/**
+	 * Whether the instance is replaced to undo a handler, which does not count as a
+	 * crash.
+	 */
 	private volatile boolean rolledBack;
+
+	/**
+	 * The state to report instead of that of the target, which could not be reverted.
+	 */
+	private volatile @Nullable Snapshot revertedTo;
 
 	private int checks;
 
@@ -312,6 +322,41 @@ final class Instance implements ProcessContext, InstanceHandle {
 		this.rolledBack = true;
 		crashedOverMessage();
 		crash(error);
+	}
+
+	@Override
+	public void revertTo(@Nullable EncodedState state) {
+		boolean replaced;
+		synchronized (this.cell) {
+			Turn turn = this.cell.turn();
+			if (turn != null) {
+				turn.discardSent();
+			}
+			if (this.crash != null) {
+				return;
+			}
+			// Neither stop() nor the items of a stream can be taken back in place
+			replaced = this.ended || (this.streams != null && this.streams.hasUnreleasedItems());
+		}
+		if (replaced || !Callbacks.revert(this, state)) {
+			this.revertedTo = Snapshot.of(state, Reminders.NONE);
+			replace();
+		}
+	}
+
+	@Nullable Snapshot revertedTo() {
+		return this.revertedTo;
+	}
+
+	/**
+	 * Have the instance replaced once its state has been persisted.
+	 */
+	void replace() {
+		synchronized (this.cell) {
+			this.rolledBack = true;
+			this.ended = true;
+			close();
+		}
 	}
 
 	boolean isRolledBack() {

@@ -64,6 +64,12 @@ final class InstanceEnd {
 	 * then.
 	 */
 	void end() {
+		if (this.instance.isRolledBack()) {
+			this.instance.endStreams(false);
+			Callbacks.destroy(this.instance, this.cell.type());
+			restart(this.cell.restartsSoFar(), Duration.ZERO);
+			return;
+		}
 		this.instance.endStreams(!isFollowed(null));
 		keepState(null);
 		Callbacks.stopping(this.instance, StopReason.STOPPED);

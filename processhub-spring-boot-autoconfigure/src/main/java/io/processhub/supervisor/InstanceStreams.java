@@ -65,6 +65,10 @@ public final class InstanceStreams {
 		return this.streams.isEmpty();
 	}
 
+	boolean hasUnreleasedItems() {
+		return !this.unsafe.isEmpty();
+	}
+
 	boolean hasEnded() {
 		return this.ended;
 	}
@@ -160,7 +164,8 @@ public final class InstanceStreams {
 			this.ended = true;
 			open = List.copyOf(this.streams);
 			StatePersistence persistence = this.cell.persistence();
-			safe = this.instance.crash() == null && !persistence.hasUnflushedChanges() && !persistence.isWriting();
+			safe = this.instance.crash() == null && !this.instance.isRolledBack() && !persistence.hasUnflushedChanges()
+					&& !persistence.isWriting();
 		}
 		open.forEach((stream) -> stream.instanceEnds(safe || forGood, forGood));
 	}

@@ -125,10 +125,13 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Begin with the reminders that were saved with a state.
+	 * Replace the reminders with those of a snapshot.
 	 */
-	void begin(Reminders saved) {
+	void restore(Reminders saved) {
 		this.reminders = saved;
+		if (this.cell.phase() == Phase.UP) {
+			setTimer();
+		}
 	}
 
 	/**

@@ -5,13 +5,11 @@
 
 package io.processhub.supervisor;
 
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.state.PendingMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
 import io.processhub.supervisor.persistence.StoreCommits;
@@ -53,7 +51,7 @@ public final class StoredSender {
 	 * @return whether it is
 	 */
 	public boolean ownsTransactions() {
-		return !this.instance.cell().isOnCallersThread();
+		return !this.instance.cell().isOnCallersThread() || this.commits.isInHandlerTransaction();
 	}
 
 	/**
@@ -87,43 +85,15 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Note that a message is about to be sent in a transaction. If that is around the
-	 * handler, the state is part of it. One within the handler ends too early: the state
-	 * would count a message that is half handled.
+	 * Note that a message is about to be sent in a transaction.
 	 * @param transaction the transaction
 	 */
 	public void join(MessageTransaction transaction) {
-		if (!isAroundHandler(transaction)) {
-			return;
-		}
-		Objects.requireNonNull(this.instance.cell().turn()).noteSentInTransaction();
-		transaction.unlessCommitted(() -> this.instance
-			.crash(new IllegalStateException("The transaction that it sent a durable message in did not commit")));
-		if (this.commits.pending().stream().anyMatch(PendingMessage::isSent)) {
-			// What was sent before gets the lower numbers
-			saveIn(transaction);
-		}
-	}
-
-	/**
-	 * Save the state in a transaction, if that is around the handler.
-	 * @param transaction the transaction
-	 */
-	public void saveIn(MessageTransaction transaction) {
-		if (!isAroundHandler(transaction)) {
-			return;
-		}
-		Throwable crash = this.instance.crash();
-		if (crash != null) {
-			throw new IllegalStateException(
-					"The process goes back to its last saved state, so its transaction cannot commit", crash);
-		}
-		this.instance.checkpoint();
-	}
-
-	private boolean isAroundHandler(MessageTransaction transaction) {
 		String name = transaction.name();
-		return name != null && ownsTransactions() && this.instance.cell().type().handlers().isOwnMethod(name);
+		Turn turn = this.instance.cell().turn();
+		if (name != null && turn != null && turn.isAroundHandler(name)) {
+			this.commits.beforeSendInHandlerTransaction();
+		}
 	}
 
 }

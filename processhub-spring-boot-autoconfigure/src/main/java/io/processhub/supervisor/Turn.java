@@ -16,6 +16,7 @@ import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.CellPhase.Phase;
+import io.processhub.supervisor.handler.MessageHandler;
 
 /**
  * The work on a cell, from when somebody takes it until there is nothing left to do. One
@@ -67,9 +68,9 @@ final class Turn implements Runnable {
 	private @Nullable List<Runnable> sent;
 
 	/**
-	 * Whether the handler at work has sent a durable message in its transaction.
+	 * The handler that the thread is in, unless the instance is a background process.
 	 */
-	private boolean sentInTransaction;
+	private @Nullable MessageHandler handler;
 
 	Turn(Cell cell) {
 		this.cell = cell;
@@ -136,16 +137,26 @@ final class Turn implements Runnable {
 	 */
 	void collectSent(boolean waiting) {
 		this.sent = waiting ? new ArrayList<>(0) : null;
-		this.sentInTransaction = false;
 
 	}
 
-	void noteSentInTransaction() {
-		this.sentInTransaction = true;
+	void discardSent() {
+		if (this.sent != null) {
+			this.sent.clear();
+		}
 	}
 
-	boolean hasDurableMessages() {
-		return this.sentInTransaction || this.current instanceof DurableDelivery;
+	void handler(@Nullable MessageHandler handler) {
+		this.handler = handler;
+	}
+
+	/**
+	 * Return whether a transaction of the calling thread is declared on the current
+	 * handler, and does not merely begin within it.
+	 * @param name the name of the transaction
+	 */
+	boolean isAroundHandler(String name) {
+		return this.handler != null && this.handler.isMethod(name);
 	}
 
 	/**

@@ -92,7 +92,7 @@ class CheckpointTests {
 		start();
 		TestEnvelope first = call((text, context) -> text.text = "first");
 		TestEnvelope second = this.fixture.call("p", (Handler) (text, context) -> {
-			this.fixture.supervisor.callers().beforeTransaction();
+			this.fixture.supervisor.callers().transactions().beforeBegin("");
 			return first.answer.isDone();
 		});
 		Thread worker = new Thread(this.fixture::run);

@@ -7,7 +7,7 @@ package io.processhub.autoconfigure.store;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +20,12 @@ import org.springframework.transaction.TransactionExecutionListener;
 
 import io.processhub.context.ManagedProcessHubs;
 import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.TransactionListener;
 
 /**
- * Tells the hubs when a handler is about to open a transaction, so that they save nothing
- * beside it, and to commit one. It hears of each transaction manager when that is made,
- * which may be late.
+ * Passes the begin and the commit of read-write transactions to the hubs, so that the
+ * state of a stored process can take part in them. Each transaction manager is registered
+ * when it is created, which may be late.
  */
 final class TransactionStarts implements BeanPostProcessor, SmartInitializingSingleton, TransactionExecutionListener {
 
@@ -63,7 +64,14 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 
 	@Override
 	public void beforeBegin(TransactionExecution transaction) {
-		tell(transaction, ManagedProcessHubs::beforeTransaction);
+		tell(transaction, TransactionListener::beforeBegin);
+	}
+
+	@Override
+	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
+		if (beginFailure == null) {
+			tell(transaction, TransactionListener::afterBegin);
+		}
 	}
 
 	/**
@@ -72,13 +80,13 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 	 */
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
-		tell(transaction, ManagedProcessHubs::beforeCommit);
+		tell(transaction, TransactionListener::beforeCommit);
 	}
 
-	private void tell(TransactionExecution transaction, Consumer<ManagedProcessHubs> event) {
+	private void tell(TransactionExecution transaction, BiConsumer<TransactionListener, String> event) {
 		ManagedProcessHubs current = this.told;
 		if (current != null && !transaction.isReadOnly() && !transaction.isNested()) {
-			event.accept(current);
+			current.onTransaction((listener) -> event.accept(listener, transaction.getTransactionName()));
 		}
 	}
 

@@ -94,26 +94,6 @@ public final class DurableSender {
 		return commit.waitsForCaller() ? CompletableFuture.completedFuture(null) : commit;
 	}
 
-	/**
-	 * Let the transaction around the handler of a stored process, which is about to
-	 * commit, have its state if durable messages depend on that.
-	 */
-	public void beforeCommit() {
-		CallingProcesses callers = this.calls.supervisor().callers();
-		StoredSender process = callers.hasDurableMessages() ? callers.storedSender() : null;
-		MessageTransaction transaction;
-		try {
-			transaction = (process != null) ? this.table.transaction() : null;
-		}
-		catch (IllegalStateException ex) {
-			// It is on another database, so the state is saved after it
-			return;
-		}
-		if (process != null && transaction != null) {
-			process.saveIn(transaction);
-		}
-	}
-
 	private CommitFuture store(String id, @Nullable Class<?> through, Object message, SendOptions options) {
 		this.specs.checkId(id);
 		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);

@@ -78,6 +78,11 @@ public final class MixedClusterStateWriter implements StateWriter {
 		return this.delegate.transaction();
 	}
 
+	@Override
+	public boolean isTransactionSufficient() {
+		return !isMixed();
+	}
+
 	private boolean isMixed() {
 		return this.nodes.cluster().isPartlyStored(this.type) && this.directory.isAvailable();
 	}

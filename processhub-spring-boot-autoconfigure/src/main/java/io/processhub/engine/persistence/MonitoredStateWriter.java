@@ -46,7 +46,7 @@ public final class MonitoredStateWriter implements StateWriter {
 	public CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot snapshot) {
 		long start = this.context.now();
 		CompletionStage<Void> written = this.delegate.write(id, assignment, snapshot);
-		written.thenRun(() -> this.monitor.saved(Duration.ofNanos(this.context.now() - start)));
+		written.thenRun(() -> report(start));
 		return written;
 	}
 
@@ -57,7 +57,47 @@ public final class MonitoredStateWriter implements StateWriter {
 
 	@Override
 	public @Nullable StateTransaction transaction() {
-		return this.delegate.transaction();
+		StateTransaction transaction = this.delegate.transaction();
+		return (transaction != null) ? new MonitoredTransaction(transaction) : null;
+	}
+
+	@Override
+	public boolean isTransactionSufficient() {
+		return this.delegate.isTransactionSufficient();
+	}
+
+	private void report(long start) {
+		this.monitor.saved(Duration.ofNanos(this.context.now() - start));
+	}
+
+	/**
+	 * Reports the time from the last write in a transaction to its commit.
+	 */
+	private final class MonitoredTransaction implements StateTransaction {
+
+		private final StateTransaction transaction;
+
+		private @Nullable Long start;
+
+		MonitoredTransaction(StateTransaction transaction) {
+			this.transaction = transaction;
+		}
+
+		@Override
+		public void write(String id, @Nullable Assignment assignment, Snapshot snapshot) {
+			this.start = MonitoredStateWriter.this.context.now();
+			this.transaction.write(id, assignment, snapshot);
+		}
+
+		@Override
+		public CompletionStage<Boolean> end() {
+			return this.transaction.end().whenComplete((committed, failure) -> {
+				if (this.start != null && Boolean.TRUE.equals(committed)) {
+					report(this.start);
+				}
+			});
+		}
+
 	}
 
 }

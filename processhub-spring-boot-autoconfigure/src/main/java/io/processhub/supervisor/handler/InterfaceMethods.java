@@ -117,7 +117,8 @@ final class InterfaceMethods {
 		return new Target(
 				new MessageHandler(this.receivers.reach(method, MethodInvokers.forInvocation(method)),
 						OnMessageHandlers.isReadOnly(implementation),
-						AnnotatedElementUtils.findMergedAnnotation(implementation, OnOverflow.class)),
+						AnnotatedElementUtils.findMergedAnnotation(implementation, OnOverflow.class),
+						ClassUtils.getQualifiedMethodName(method, this.userClass)),
 				method.getParameterTypes(), declared);
 	}
 

@@ -7,6 +7,8 @@ package io.processhub.supervisor.handler;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.ClassUtils;
+
 import io.processhub.annotation.OnOverflow;
 import io.processhub.process.ProcessContext;
 
@@ -39,6 +41,11 @@ public final class MessageHandler {
 
 	private final @Nullable OnOverflow overflow;
 
+	/**
+	 * The name of the handler method, qualified with the process class.
+	 */
+	private final @Nullable String method;
+
 	// An average that leans to the latest; racy updates only blur it
 	private volatile long recentNanos = UNKNOWN;
 
@@ -58,10 +65,11 @@ public final class MessageHandler {
 	 * @param readOnly whether that leaves the state of the process as it is
 	 */
 	public MessageHandler(Invoker invoker, boolean readOnly) {
-		this(invoker, readOnly, null);
+		this(invoker, readOnly, null, null);
 	}
 
-	MessageHandler(Invoker invoker, boolean readOnly, @Nullable OnOverflow overflow) {
+	MessageHandler(Invoker invoker, boolean readOnly, @Nullable OnOverflow overflow, @Nullable String method) {
+		this.method = method;
 		this.overflow = overflow;
 		this.invoker = invoker;
 		this.readOnly = readOnly;
@@ -71,7 +79,20 @@ public final class MessageHandler {
 	 * Return the same handler, which does not know how long it takes.
 	 */
 	MessageHandler copy() {
-		return new MessageHandler(this.invoker, this.readOnly, this.overflow);
+		return new MessageHandler(this.invoker, this.readOnly, this.overflow, this.method);
+	}
+
+	/**
+	 * Return whether a name is that of the handler method.
+	 * @param name the name of a method, qualified with the process class or with a
+	 * subclass that the container has generated
+	 * @return whether the handler calls that method
+	 */
+	public boolean isMethod(String name) {
+		int generated = name.indexOf(ClassUtils.CGLIB_CLASS_SEPARATOR);
+		int method = name.lastIndexOf('.');
+		return ((generated >= 0 && generated < method) ? name.substring(0, generated) + name.substring(method) : name)
+			.equals(this.method);
 	}
 
 	public boolean isReadOnly() {

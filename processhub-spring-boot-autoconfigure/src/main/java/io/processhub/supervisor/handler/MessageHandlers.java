@@ -43,15 +43,6 @@ public interface MessageHandlers {
 	}
 
 	/**
-	 * Return whether a method is one of the class of the process.
-	 * @param name the names of its class and of the method, with a dot between them
-	 * @return whether it is
-	 */
-	default boolean isOwnMethod(String name) {
-		return false;
-	}
-
-	/**
 	 * Return what is to be handled in place of a message.
 	 * @param message the message, or what it came in
 	 * @return the message itself
@@ -81,11 +72,6 @@ public interface MessageHandlers {
 			@Override
 			public @Nullable Class<?> implemented(String name) {
 				return handlers.implemented(name);
-			}
-
-			@Override
-			public boolean isOwnMethod(String name) {
-				return handlers.isOwnMethod(name);
 			}
 
 			@Override

@@ -111,8 +111,9 @@ public final class OnMessageHandlers implements MessageHandlers {
 			}
 		});
 		Map<Class<?>, MessageHandler> handlers = new LinkedHashMap<>();
-		methods.forEach((messageType, method) -> handlers.put(messageType, new MessageHandler(
-				receivers.reach(method, MethodInvokers.forMessage(invocable.apply(method))), isReadOnly(method))));
+		methods.forEach((messageType, method) -> handlers.put(messageType,
+				new MessageHandler(receivers.reach(method, MethodInvokers.forMessage(invocable.apply(method))),
+						isReadOnly(method), null, ClassUtils.getQualifiedMethodName(method, userClass))));
 		return new OnMessageHandlers(userClass, receivers, hub, typeName, handlers);
 	}
 
@@ -178,11 +179,6 @@ public final class OnMessageHandlers implements MessageHandlers {
 	@Override
 	public @Nullable Class<?> implemented(String name) {
 		return this.interfaceMethods.named(name);
-	}
-
-	@Override
-	public boolean isOwnMethod(String name) {
-		return name.startsWith(this.userClass.getName() + ".");
 	}
 
 	@Override

@@ -65,6 +65,11 @@ public interface CellHandle {
 	boolean isEnding();
 
 	/**
+	 * Return whether the process has been stopped for good. Called under the monitor.
+	 */
+	boolean isStopped();
+
+	/**
 	 * Apply a change under the monitor, notify the threads that wait on the monitor, and
 	 * schedule any work that the change has made possible.
 	 */

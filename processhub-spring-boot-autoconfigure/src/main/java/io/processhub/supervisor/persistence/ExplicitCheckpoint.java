@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor.persistence;
 
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -20,6 +22,8 @@ import io.processhub.state.Snapshot;
  */
 final class ExplicitCheckpoint {
 
+	private static final String UNKNOWN_OUTCOME = "It is unknown whether the transaction with its state has committed";
+
 	private final WriteThroughPersistence persistence;
 
 	private final CellHandle cell;
@@ -32,6 +36,11 @@ final class ExplicitCheckpoint {
 	 * Orders this snapshot among the others of the process.
 	 */
 	private long sequence;
+
+	/**
+	 * The last buffered output whose changes the snapshot includes.
+	 */
+	private @Nullable MessageOutput lastOutput;
 
 	/**
 	 * The snapshot, once the writer or the transaction has accepted it.
@@ -47,7 +56,10 @@ final class ExplicitCheckpoint {
 
 	void start(CheckpointFuture result) {
 		// The transaction of a caller commits only after the reply
-		StateTransaction transaction = this.cell.isOnCallersThread() ? null : this.cell.stateWriter().transaction();
+		StoreCommits commits = this.persistence.storeCommits();
+		boolean ownsTransactions = commits != null
+				&& (!this.cell.isOnCallersThread() || commits.isInHandlerTransaction());
+		StateTransaction transaction = ownsTransactions ? this.cell.stateWriter().transaction() : null;
 		if (transaction == null) {
 			writeAlone(result);
 			return;
@@ -68,14 +80,14 @@ final class ExplicitCheckpoint {
 				result.fail(failure);
 			}
 			else {
-				committed();
+				onPersisted();
 				result.succeed();
 			}
 			this.cell.update(this.gate::endExplicitWrite);
 		});
 	}
 
-	private void writeIn(StateTransaction transaction) {
+	void writeIn(StateTransaction transaction) {
 		Assert.state(this.persistence.awaitWrites(), () -> this.cell.persistenceContext()
 			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
 		Snapshot snapshot = capture();
@@ -84,19 +96,46 @@ final class ExplicitCheckpoint {
 		this.persistence.onOwnershipConfirmed();
 	}
 
-	private void ended(boolean committed, @Nullable Throwable failure, CheckpointFuture result) {
+	private void ended(boolean committed, @Nullable Throwable unknown, CheckpointFuture result) {
 		if (committed) {
-			if (committed()) {
+			if (this.written != null) {
+				onCommit();
 				result.succeed();
 			}
 			return;
 		}
 		IllegalStateException cause = new IllegalStateException(
-				"The transaction that its state was saved in did not commit", failure);
-		if (failure != null || !isSuperseded()) {
+				(unknown != null) ? UNKNOWN_OUTCOME : "The transaction that its state was saved in did not commit",
+				unknown);
+		if (unknown != null) {
+			onUnknownOutcome(unknown);
+		}
+		else if (!isSuperseded() && !commits().isRolledBack()) {
 			this.instance.crash(cause);
 		}
 		result.fail(cause);
+	}
+
+	void onCommit() {
+		onPersisted();
+		if (!this.cell.stateWriter().isTransactionSufficient()) {
+			synchronized (this.cell) {
+				this.gate.requestWrite();
+			}
+		}
+	}
+
+	/**
+	 * Give up the instance, because only the store knows which state is valid. The writer
+	 * has fenced the process.
+	 */
+	void onUnknownOutcome(Throwable cause) {
+		commits().onUnknownOutcome();
+		this.instance.crash(new IllegalStateException(UNKNOWN_OUTCOME, cause));
+	}
+
+	private StoreCommits commits() {
+		return Objects.requireNonNull(this.persistence.storeCommits());
 	}
 
 	/**
@@ -122,24 +161,18 @@ final class ExplicitCheckpoint {
 				this.gate.requestWrite();
 			}
 			this.sequence = this.gate.nextSequence();
+			this.lastOutput = this.gate.lastUnflushed();
 			return this.persistence.snapshot(state).withMessages(this.persistence.pendingMessages());
 		}
 	}
 
-	/**
-	 * Record that the snapshot has been persisted.
-	 * @return {@code false} if no snapshot was written
-	 */
-	private boolean committed() {
-		Snapshot snapshot = this.written;
-		if (snapshot == null) {
-			return false;
-		}
-		this.persistence.onCommitted(snapshot);
+	private void onPersisted() {
+		Snapshot snapshot = Objects.requireNonNull(this.written);
+		this.persistence.onCheckpointCommitted(snapshot);
 		synchronized (this.cell) {
 			this.gate.persisted(this.sequence, snapshot.state(), snapshot.reminders());
+			this.gate.markPersisted(this.lastOutput);
 		}
-		return true;
 	}
 
 }

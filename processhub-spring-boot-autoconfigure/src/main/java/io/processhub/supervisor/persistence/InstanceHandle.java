@@ -39,6 +39,14 @@ public interface InstanceHandle {
 	@Nullable Snapshot copyState();
 
 	/**
+	 * Undo the current handler: go back to an earlier state, and drop the messages that
+	 * the handler has sent. If that cannot be done in place, the instance is replaced
+	 * once the earlier state has been persisted. Must not be called under the monitor of
+	 * the cell.
+	 */
+	void revertTo(@Nullable EncodedState state);
+
+	/**
 	 * Return whether the instance is a background process.
 	 */
 	boolean isRunnable();

@@ -52,6 +52,12 @@ final class OutputGate {
 	private int sentMessages;
 
 	/**
+	 * The last output in {@link #unflushed} whose changes an explicit checkpoint has
+	 * persisted.
+	 */
+	private @Nullable MessageOutput lastPersistedOutput;
+
+	/**
 	 * Whether {@link #unflushed} has a reply or a sent message of a handler that is not
 	 * read-only.
 	 */
@@ -150,8 +156,34 @@ final class OutputGate {
 	 * durable message would be redelivered.
 	 */
 	boolean isLastAtRisk() {
-		return !this.unflushed.isEmpty()
-				&& this.unflushed.get(this.unflushed.size() - 1).source() != MessageOutput.Source.DURABLE_MESSAGE;
+		MessageOutput last = lastUnflushed();
+		return last != null && last.source() != MessageOutput.Source.DURABLE_MESSAGE;
+	}
+
+	@Nullable MessageOutput lastUnflushed() {
+		return this.unflushed.isEmpty() ? null : this.unflushed.get(this.unflushed.size() - 1);
+	}
+
+	/**
+	 * Note that an explicit checkpoint has persisted the changes of some output, and of
+	 * all output before it.
+	 */
+	void markPersisted(@Nullable MessageOutput last) {
+		if (this.unflushed.indexOf(last) > this.unflushed.indexOf(this.lastPersistedOutput)) {
+			this.lastPersistedOutput = last;
+		}
+	}
+
+	/**
+	 * Take the output that survives a crash because it is {@linkplain #markPersisted
+	 * persisted}.
+	 */
+	List<MessageOutput> takePersisted() {
+		List<MessageOutput> head = this.unflushed.subList(0, this.unflushed.indexOf(this.lastPersistedOutput) + 1);
+		List<MessageOutput> persisted = List.copyOf(head);
+		head.clear();
+		this.lastPersistedOutput = null;
+		return taken(persisted);
 	}
 
 	/**
@@ -306,6 +338,9 @@ final class OutputGate {
 	List<MessageOutput> acknowledge(@Nullable EncodedState state) {
 		persisted(this.flushingSequence, state, this.flushingReminders);
 		this.flushAcknowledged = true;
+		if (this.flushing.contains(this.lastPersistedOutput)) {
+			this.lastPersistedOutput = null;
+		}
 		List<MessageOutput> released = taken(this.flushing);
 		this.flushing = new ArrayList<>(1);
 		return released;

@@ -80,6 +80,14 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
+	 * Return what the transactions of the handler that has just ended mean for its
+	 * changes.
+	 */
+	public TransactionResult takeTransactionResult() {
+		return TransactionResult.KEPT;
+	}
+
+	/**
 	 * Offer the output of a handler.
 	 * @param readOnly whether the handler leaves the state unchanged
 	 * @return whether the output has been buffered, and is released later

@@ -61,4 +61,12 @@ public interface StateWriter {
 		return null;
 	}
 
+	/**
+	 * Return whether a snapshot that a transaction has committed reaches every possible
+	 * successor. If not, it has to be {@linkplain #write written} as well.
+	 */
+	default boolean isTransactionSufficient() {
+		return true;
+	}
+
 }

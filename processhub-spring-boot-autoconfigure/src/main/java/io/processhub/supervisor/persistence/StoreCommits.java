@@ -9,12 +9,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.state.PendingMessage;
+import io.processhub.state.Snapshot;
 import io.processhub.store.MessageChange;
 
 /**
  * The parts of a {@code STORE} process's commits besides its snapshot: the durable
- * messages that the instance has sent and handled since the last commit. Thread-safe.
+ * messages that the instance has sent and handled since the last commit, and the
+ * transaction around the current handler.
  *
  * @since 0.1.0
  */
@@ -24,7 +28,18 @@ public final class StoreCommits {
 
 	private final CellHandle cell;
 
+	/**
+	 * Guarded by the monitor of the cell.
+	 */
 	private final Set<PendingMessage> messages = new LinkedHashSet<>();
+
+	/**
+	 * The last transaction around the current handler. There can be several in turn if an
+	 * advice retries the handler.
+	 */
+	private volatile @Nullable HandlerTransaction transaction;
+
+	private volatile boolean outcomeUnknown;
 
 	StoreCommits(WriteThroughPersistence persistence) {
 		this.persistence = persistence;
@@ -44,7 +59,14 @@ public final class StoreCommits {
 		return message;
 	}
 
-	public List<PendingMessage> pending() {
+	/**
+	 * Leave a change out of the next snapshot, unless it has been committed already.
+	 */
+	public void exclude(PendingMessage message) {
+		settle(List.of(message), false);
+	}
+
+	List<PendingMessage> pending() {
 		synchronized (this.cell) {
 			return List.copyOf(this.messages);
 		}
@@ -61,14 +83,90 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Wait for the writes in flight, because the handler is about to begin a transaction.
-	 * Above READ COMMITTED, a transaction cannot update a row that has changed since it
-	 * began. No further write starts until the handler has returned.
+	 * Wait for the writes in flight, because the thread that has the turn is about to
+	 * begin a transaction. Above READ COMMITTED, a transaction cannot update a row that
+	 * has changed since it began. No further flush starts until the handler has returned.
 	 */
 	public void beforeTransaction() {
-		if (!this.cell.isOnCallersThread()) {
-			this.persistence.awaitWrites();
+		this.persistence.awaitWrites();
+	}
+
+	/**
+	 * Prepare for a transaction that is about to begin around the handler.
+	 */
+	public void beforeHandlerTransaction(InstanceHandle instance) {
+		beforeTransaction();
+		this.transaction = new HandlerTransaction(this.persistence, this, instance);
+	}
+
+	/**
+	 * Join the transaction that has begun around the handler.
+	 */
+	public void joinHandlerTransaction() {
+		HandlerTransaction current = this.transaction;
+		if (current != null) {
+			current.join();
 		}
+	}
+
+	/**
+	 * Prepare for a durable message that is sent in the transaction around the handler.
+	 * Messages that were sent earlier are written first, to keep their order.
+	 */
+	public void beforeSendInHandlerTransaction() {
+		if (pending().stream().anyMatch(PendingMessage::isSent)) {
+			writeInHandlerTransaction();
+		}
+	}
+
+	/**
+	 * Write the snapshot in the transaction around the handler.
+	 * @throws RuntimeException if the transaction must not commit
+	 */
+	public void writeInHandlerTransaction() {
+		HandlerTransaction current = this.transaction;
+		if (current != null) {
+			current.write();
+		}
+	}
+
+	/**
+	 * Return whether the current handler has a transaction of its own around it, even if
+	 * the handler runs on the thread of its caller.
+	 */
+	public boolean isInHandlerTransaction() {
+		HandlerTransaction current = this.transaction;
+		return current != null && !current.hasEnded();
+	}
+
+	/**
+	 * Return whether the transaction around the handler has just reverted the state.
+	 */
+	boolean isRolledBack() {
+		HandlerTransaction current = this.transaction;
+		return current != null && current.isRolledBack();
+	}
+
+	void onCheckpointPersisted(Snapshot snapshot) {
+		HandlerTransaction current = this.transaction;
+		if (current != null) {
+			current.onPersisted(snapshot);
+		}
+	}
+
+	void onUnknownOutcome() {
+		this.outcomeUnknown = true;
+	}
+
+	/**
+	 * Return the result for the handler that has ended, and forget its transaction.
+	 */
+	TransactionResult takeResult() {
+		TransactionResult result = this.outcomeUnknown ? TransactionResult.UNKNOWN
+				: isRolledBack() ? TransactionResult.ROLLED_BACK : TransactionResult.KEPT;
+		this.transaction = null;
+		this.outcomeUnknown = false;
+		return result;
 	}
 
 }

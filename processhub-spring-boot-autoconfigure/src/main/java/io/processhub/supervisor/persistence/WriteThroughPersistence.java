@@ -359,7 +359,13 @@ final class WriteThroughPersistence extends DurablePersistence {
 		}
 	}
 
-	// Durable messages
+	// Durable messages and transactions
+
+	@Override
+	public TransactionResult takeTransactionResult() {
+		StoreCommits current = this.commits;
+		return (current != null) ? current.takeResult() : TransactionResult.KEPT;
+	}
 
 	@Override
 	public @Nullable StoreCommits storeCommits() {
@@ -376,9 +382,17 @@ final class WriteThroughPersistence extends DurablePersistence {
 		return (current != null) ? current.pending() : List.of();
 	}
 
-	void onCommitted(Snapshot snapshot) {
+	private void onCommitted(Snapshot snapshot) {
 		onSaved(snapshot);
 		settle(snapshot.messages(), true);
+	}
+
+	void onCheckpointCommitted(Snapshot snapshot) {
+		onCommitted(snapshot);
+		StoreCommits current = this.commits;
+		if (current != null) {
+			current.onCheckpointPersisted(snapshot);
+		}
 	}
 
 	private void settle(List<PendingMessage> messages, boolean committed) {
@@ -406,10 +420,13 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public void onCrash(InstanceHandle instance) {
+		List<MessageOutput> persisted;
 		List<MessageOutput> lost;
 		synchronized (this.cell) {
+			persisted = this.gate.takePersisted();
 			lost = this.gate.takeUnflushed();
 		}
+		persisted.forEach(MessageOutput::release);
 		settle(pendingMessages(), false);
 		Throwable crash = Objects.requireNonNull(instance.crash());
 		if (!instance.hasCrashedOverMessage()) {

@@ -33,6 +33,7 @@ import io.processhub.context.ManagedHub;
 import io.processhub.context.ManagedProcessHubs;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.TransactionListener;
 import io.processhub.test.InMemoryProcessStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,8 +146,15 @@ class TransactionStartsTests {
 		}
 
 		@Override
-		public void beforeTransaction() {
-			this.transactions++;
+		public TransactionListener transactions() {
+			return new TransactionListener() {
+
+				@Override
+				public void beforeBegin(String name) {
+					FakeHub.this.transactions++;
+				}
+
+			};
 		}
 
 		@Override

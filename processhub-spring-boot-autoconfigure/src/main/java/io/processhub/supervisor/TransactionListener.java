@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+/**
+ * Receives the events of the application's read-write transactions, on the thread of each
+ * transaction. The name of a declarative transaction is the qualified name of its method.
+ *
+ * @since 0.1.0
+ */
+public interface TransactionListener {
+
+	/**
+	 * A listener that ignores all events.
+	 */
+	TransactionListener NONE = new TransactionListener() {
+	};
+
+	/**
+	 * A transaction is about to begin.
+	 * @param name the name of the transaction, which may be empty
+	 */
+	default void beforeBegin(String name) {
+	}
+
+	/**
+	 * A transaction has begun. Must not throw.
+	 * @param name the name of the transaction, which may be empty
+	 */
+	default void afterBegin(String name) {
+	}
+
+	/**
+	 * A transaction is about to commit. An exception rolls it back.
+	 * @param name the name of the transaction, which may be empty
+	 */
+	default void beforeCommit(String name) {
+	}
+
+}

@@ -1,0 +1,171 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.EncodedState;
+import io.processhub.state.PendingMessage;
+import io.processhub.state.Snapshot;
+
+/**
+ * A read-write transaction around the handler of a {@code STORE} process, which includes
+ * the state. The snapshot is written just before the commit. A rollback reverts state and
+ * reminders to what they were when the transaction began, which keeps the changes of
+ * earlier messages even if those have not been persisted yet.
+ * <p>
+ * All methods are called on the thread of the transaction.
+ */
+final class HandlerTransaction {
+
+	private final WriteThroughPersistence persistence;
+
+	private final StoreCommits commits;
+
+	private final CellHandle cell;
+
+	private final InstanceHandle instance;
+
+	/**
+	 * The snapshot that a rollback returns to.
+	 */
+	private volatile Snapshot before;
+
+	/**
+	 * The transaction on the store, from its begin to its end.
+	 */
+	private @Nullable StateTransaction transaction;
+
+	/**
+	 * The failure to join the transaction, which must prevent the commit.
+	 */
+	private @Nullable RuntimeException failure;
+
+	private @Nullable ExplicitCheckpoint checkpoint;
+
+	private volatile boolean ended;
+
+	private volatile boolean rolledBack;
+
+	/**
+	 * Remember the state before a transaction that is about to begin.
+	 */
+	HandlerTransaction(WriteThroughPersistence persistence, StoreCommits commits, InstanceHandle instance) {
+		this.persistence = persistence;
+		this.commits = commits;
+		this.cell = persistence.cell;
+		this.instance = instance;
+		EncodedState state = instance.captureState();
+		synchronized (this.cell) {
+			this.before = Snapshot.of(state, this.cell.reminders()).withMessages(commits.pending());
+		}
+	}
+
+	/**
+	 * Join the transaction that has begun, unless it is on another database. Does not
+	 * throw, because a transaction manager does not clean up after a listener that fails
+	 * at this point.
+	 */
+	void join() {
+		try {
+			StateTransaction open = this.cell.stateWriter().transaction();
+			if (open != null) {
+				open.end().whenComplete((committed, unknown) -> end(Boolean.TRUE.equals(committed), unknown));
+				this.transaction = open;
+			}
+		}
+		catch (RuntimeException ex) {
+			this.failure = ex;
+		}
+	}
+
+	/**
+	 * Write the current snapshot in the transaction.
+	 * @throws RuntimeException if the transaction must not commit
+	 */
+	void write() {
+		if (this.failure != null) {
+			onRollback();
+			throw this.failure;
+		}
+		StateTransaction open = this.transaction;
+		if (open == null || isStateObsolete()) {
+			return;
+		}
+		Throwable crash = this.instance.crash();
+		if (crash != null) {
+			throw new IllegalStateException(
+					"The process goes back to its last saved state, so its transaction cannot commit", crash);
+		}
+		ExplicitCheckpoint next = new ExplicitCheckpoint(this.persistence, this.instance);
+		next.writeIn(open);
+		this.checkpoint = next;
+	}
+
+	/**
+	 * Return whether the process has been stopped for good, perhaps by this handler. The
+	 * tables can then commit alone, unless durable messages depend on the state.
+	 */
+	private boolean isStateObsolete() {
+		synchronized (this.cell) {
+			return this.cell.isStopped() && this.commits.pending().isEmpty();
+		}
+	}
+
+	private void end(boolean committed, @Nullable Throwable unknown) {
+		this.transaction = null;
+		this.ended = true;
+		ExplicitCheckpoint written = this.checkpoint;
+		if (committed) {
+			if (written != null) {
+				written.onCommit();
+			}
+		}
+		else if (unknown != null && written != null) {
+			written.onUnknownOutcome(unknown);
+		}
+		else {
+			// The snapshot is written before the commit, so without it there was no
+			// commit
+			onRollback();
+		}
+	}
+
+	private void onRollback() {
+		// A checkpoint outside of the transaction may still move the point to return to
+		this.persistence.awaitWrites();
+		Snapshot target = this.before;
+		List<PendingMessage> undone = new ArrayList<>(this.commits.pending());
+		undone.removeAll(target.messages());
+		this.commits.settle(undone, false);
+		synchronized (this.cell) {
+			this.cell.restoreReminders(target.reminders());
+			this.persistence.gate().requestFlush();
+		}
+		this.instance.revertTo(target.state());
+		this.rolledBack = true;
+	}
+
+	/**
+	 * Note that a snapshot was persisted on its own, or in an inner transaction. A
+	 * rollback cannot go back further than that.
+	 */
+	void onPersisted(Snapshot snapshot) {
+		this.before = snapshot;
+	}
+
+	boolean hasEnded() {
+		return this.ended;
+	}
+
+	boolean isRolledBack() {
+		return this.rolledBack;
+	}
+
+}

@@ -1,0 +1,321 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.processhub.ProcessUnavailableException;
+import io.processhub.RestartPolicy;
+import io.processhub.StopReason;
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.ErrorPolicy;
+import io.processhub.annotation.OnMessage;
+import io.processhub.directory.StoredSpec;
+import io.processhub.process.HandoverAware;
+import io.processhub.process.ProcessContext;
+import io.processhub.process.When;
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.PersistenceSettings;
+import io.processhub.state.Snapshot;
+import io.processhub.store.jackson.JacksonStoreCodec;
+import io.processhub.supervisor.handler.OnMessageHandlers;
+import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.supervisor.persistence.StateTransaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the transaction around the handler of a stored process, with writes that the
+ * test completes.
+ */
+class HandlerTransactionTests {
+
+	private static final String HANDLER = Text.class.getName() + ".handle";
+
+	private final SupervisorFixture fixture = new SupervisorFixture();
+
+	private final TransactionListener listener = this.fixture.supervisor.callers().transactions();
+
+	private final List<Snapshot> written = new ArrayList<>();
+
+	private CompletableFuture<Boolean> end = new CompletableFuture<>();
+
+	private int instances;
+
+	@Test
+	void commitIncludesStateAndReminders() {
+		start(true);
+		TestEnvelope call = call(transactional(true, (text, context) -> {
+			context.remind("r", When.in(Duration.ofHours(1)), "wake");
+			return text.value = "changed";
+		}));
+		assertThat(call.answer).isCompletedWithValue("changed");
+		assertThat(this.written).singleElement().satisfies((snapshot) -> {
+			assertThat(new String(snapshot.state().bytes(), StandardCharsets.UTF_8)).contains("changed");
+			assertThat(snapshot.reminders().byName()).containsOnlyKeys("r");
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void rollbackRevertsStateRemindersAndSentMessages(boolean fields) {
+		start(fields);
+		call((text, context) -> {
+			context.remind("kept", When.in(Duration.ofHours(1)), "wake");
+			return text.value = "before";
+		});
+		AtomicBoolean sent = new AtomicBoolean();
+		TestEnvelope call = call(transactional(false, (text, context) -> {
+			text.value = "changed";
+			context.cancelReminder("kept");
+			context.remind("undone", When.in(Duration.ofHours(1)), "wake");
+			this.fixture.supervisor.callers().sendWhenSafe(() -> sent.set(true));
+			throw new IllegalArgumentException("Told to fail");
+		}));
+		assertThat(call.answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("Told to fail");
+		assertThat(call((text, context) -> text.value + context.reminders().keySet()).answer)
+			.isCompletedWithValue("before[kept]");
+		assertThat(sent).isFalse();
+		assertThat(this.instances).isEqualTo(fields ? 1 : 2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void rollbackKeepsEarlierCallsThatAreNotPersistedYet(boolean fields) {
+		start(fields);
+		TestEnvelope earlier = callBehindAWriteInFlight(
+				transactional(false, (text, context) -> text.value = "changed"));
+		assertThat(earlier.answer).isCompletedWithValue("earlier");
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("earlier");
+	}
+
+	@Test
+	void earlierCallsThatACommitHasPersistedSurviveACrash() {
+		this.fixture.onError = ErrorPolicy.RESTART;
+		start(true);
+		TestEnvelope earlier = callBehindAWriteInFlight(transactional(true, (text, context) -> {
+			throw new IllegalStateException("Told to fail without a rollback");
+		}));
+		assertThat(earlier.answer).isCompletedWithValue("earlier");
+	}
+
+	@ParameterizedTest
+	@EnumSource(ErrorPolicy.class)
+	void rollbacksDoNotCountAsCrashes(ErrorPolicy policy) {
+		this.fixture.onError = policy;
+		start(true);
+		for (int i = 0; i < 10; i++) {
+			this.fixture.send("p", transactional(false, (text, context) -> {
+				text.value = "changed";
+				throw new IllegalStateException("Told to fail");
+			}));
+			settle();
+		}
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("");
+		assertThat(this.fixture.news).isSubsetOf("restarted p 1 0");
+	}
+
+	@Test
+	void rollbackUndoesTheStopOfTheProcess() {
+		this.fixture.restart = RestartPolicy.TRANSIENT;
+		start(true);
+		call((text, context) -> text.value = "before");
+		call(transactional(false, (text, context) -> {
+			context.stop();
+			return null;
+		}));
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("before");
+	}
+
+	@Test
+	void retriedHandlerStartsFromTheRevertedState() {
+		start(true);
+		Handler append = (text, context) -> text.value += "a";
+		TestEnvelope call = call((text, context) -> {
+			transactional(false, append).handle(text, context);
+			return transactional(true, append).handle(text, context);
+		});
+		assertThat(call.answer).isCompletedWithValue("a");
+	}
+
+	@Test
+	void handlerIsNotRetriedOnAnInstanceThatCouldNotBeReverted() {
+		start(false);
+		Handler append = (text, context) -> text.value += "a";
+		TestEnvelope call = call((text, context) -> {
+			transactional(false, append).handle(text, context);
+			return transactional(true, append).handle(text, context);
+		});
+		assertThat(call.answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("retry the call");
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("");
+	}
+
+	@Test
+	void callerIsToldOfAnUnknownOutcome() {
+		start(true);
+		TestEnvelope call = call(transactional(null, (text, context) -> text.value = "changed"));
+		assertThat(call.answer).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.havingCause()
+			.isInstanceOf(ProcessUnavailableException.class)
+			.withMessageContaining("unknown");
+	}
+
+	@Test
+	void transactionThatBeginsWithinTheHandlerHasNoState() {
+		start(true);
+		call((text, context) -> {
+			this.listener.beforeBegin("com.example.Service.work");
+			this.listener.afterBegin("com.example.Service.work");
+			text.value = "changed";
+			this.listener.beforeCommit("com.example.Service.work");
+			this.end.complete(false);
+			return null;
+		});
+		assertThat(this.written).isEmpty();
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("changed");
+	}
+
+	@Test
+	void transactionOfAStoppedProcessCommitsWithoutTheState() {
+		start(true);
+		TestEnvelope call = call(transactional(true, (text, context) -> {
+			this.fixture.supervisor.stop(Map.of("p", 0L), StopReason.STOPPED);
+			return "done";
+		}));
+		assertThat(call.answer).isCompletedWithValue("done");
+		assertThat(this.written).isEmpty();
+	}
+
+	/**
+	 * Handle a call while the write of the one before it is in flight, and then another
+	 * message before the call has been flushed.
+	 * @return the call, which has set the value {@code earlier}
+	 */
+	private TestEnvelope callBehindAWriteInFlight(Handler next) {
+		this.fixture.call("p", (Handler) (text, context) -> text.value = "first");
+		TestEnvelope earlier = this.fixture.call("p", (Handler) (text, context) -> text.value = "earlier");
+		call((text, context) -> {
+			this.fixture.saves.get(0).done().complete(null);
+			assertThat(earlier.answer).isNotDone();
+			return next.handle(text, context);
+		});
+		return earlier;
+	}
+
+	/**
+	 * Wrap a handler in the events of a transaction.
+	 * @param committed the outcome, or {@code null} if it is unknown
+	 */
+	private Handler transactional(@Nullable Boolean committed, Handler handler) {
+		return (text, context) -> {
+			this.listener.beforeBegin(HANDLER);
+			this.listener.afterBegin(HANDLER);
+			try {
+				return handler.handle(text, context);
+			}
+			finally {
+				if (!Boolean.FALSE.equals(committed)) {
+					this.listener.beforeCommit(HANDLER);
+				}
+				if (committed != null) {
+					this.end.complete(committed);
+				}
+				else {
+					this.end.completeExceptionally(new IllegalStateException("The connection is lost"));
+				}
+			}
+		};
+	}
+
+	private TestEnvelope call(Handler handler) {
+		TestEnvelope envelope = this.fixture.call("p", handler);
+		settle();
+		return envelope;
+	}
+
+	private void settle() {
+		int completed = -1;
+		while (completed < this.fixture.saves.size()) {
+			completed = this.fixture.saves.size();
+			this.fixture.saves.forEach((save) -> save.done().complete(null));
+			this.fixture.run();
+		}
+	}
+
+	private void start(boolean fields) {
+		this.fixture.transaction = new Transaction();
+		JsonStateSerializer json = new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class);
+		ProcessType type = this.fixture.type(() -> {
+			this.instances++;
+			return new Text();
+		}, OnMessageHandlers.of(Text.class, (method) -> method, "hub", "type"))
+			.keeping(new PersistenceSettings(Durability.STORE, 1, json, fields ? Text.class::cast : null));
+		StoredSpec spec = new StoredSpec("p", "type", null, this.fixture.restart, 1000, null, Map.of());
+		Activation activation = new Activation(spec, type, 1, 0, null, Replica.FIRST, 0).taken(null);
+		assertThat(this.fixture.run(this.fixture.supervisor.start(List.of(activation), false))).isEmpty();
+	}
+
+	interface Handler {
+
+		@Nullable Object handle(Text text, ProcessContext context);
+
+	}
+
+	static final class Text implements HandoverAware<String> {
+
+		private String value = "";
+
+		@OnMessage
+		@Nullable Object handle(Handler handler, ProcessContext context) {
+			return handler.handle(this, context);
+		}
+
+		@OnMessage
+		void wake(String reminder) {
+		}
+
+		@Override
+		public String handoverState() {
+			return this.value;
+		}
+
+		@Override
+		public void restoreState(String state) {
+			this.value = state;
+		}
+
+	}
+
+	private final class Transaction implements StateTransaction {
+
+		@Override
+		public void write(String id, @Nullable Assignment assignment, Snapshot snapshot) {
+			HandlerTransactionTests.this.written.add(snapshot);
+		}
+
+		@Override
+		public CompletionStage<Boolean> end() {
+			HandlerTransactionTests.this.end = new CompletableFuture<>();
+			return HandlerTransactionTests.this.end;
+		}
+
+	}
+
+}
