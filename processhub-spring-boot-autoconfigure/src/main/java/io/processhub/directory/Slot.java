@@ -82,6 +82,9 @@ public final class Slot {
 		if (command instanceof SlotCommand.Read read) {
 			return reply(List.of(), read(read.ids()));
 		}
+		if (command instanceof SlotCommand.ReadWithCheckpoints read) {
+			return reply(List.of(), withCheckpoints(read(read.ids()), Set.copyOf(read.starting())));
+		}
 		if (command instanceof SlotCommand.ReadRemoved query) {
 			return reply(query.incarnations()
 				.stream()
@@ -108,6 +111,13 @@ public final class Slot {
 			this.replicas.of(id).forEach((replica) -> find(replica, found));
 		}
 		return new ArrayList<>(found.values());
+	}
+
+	private List<ProcessRecord> withCheckpoints(List<ProcessRecord> records, Set<String> ids) {
+		return records.stream()
+			.map((record) -> (record.handover() == null && ids.contains(record.id()))
+					? record.withHandover(this.checkpoints.state(record.id())) : record)
+			.toList();
 	}
 
 	private void find(String id, Map<String, ProcessRecord> found) {

@@ -154,6 +154,26 @@ public sealed interface SlotCommand {
 	}
 
 	/**
+	 * Ask for the records of some processes, and for the state that new instances of some
+	 * of them start with. A node of the previous release treats this as a {@link Read}.
+	 *
+	 * @param ids the process ids
+	 * @param starting the ids whose records get the last checkpoint as their handover
+	 * state, unless they have one
+	 */
+	record ReadWithCheckpoints(Collection<String> ids, Collection<String> starting) implements SlotCommand {
+
+		@Override
+		public byte[] toBytes() {
+			return new WireWriter(64 * this.ids.size()).writeByte(3)
+				.writeAll(this.ids, WireWriter::writeString)
+				.writeAll(this.starting, WireWriter::writeString)
+				.toByteArray();
+		}
+
+	}
+
+	/**
 	 * Ask for the records that are to run but are assigned to none of some nodes.
 	 *
 	 * @param nodes the ids of the nodes that are there
@@ -201,13 +221,19 @@ public sealed interface SlotCommand {
 					reader.readAll(SlotOperation::readFrom));
 			case 1 -> new Digest();
 			case 2 -> new ReadAll();
-			case 3 -> new Read(new ArrayList<>(reader.readAll(WireReader::readString)));
+			case 3 -> readRecordQuery(reader);
 			case 4 -> new ReadOrphans(Set.copyOf(reader.readAll(WireReader::readString)));
 			case 5 -> new Rejoin(WireFields.readRevision(reader), reader.readString(),
 					reader.readAll(ProcessRecord::readFrom), readRemoved(reader));
 			case 6 -> new ReadRemoved(WireFields.readProcess(reader), reader.readAll(WireReader::readLong));
 			default -> throw new WireException("Unknown slot command " + kind);
 		};
+	}
+
+	private static SlotCommand readRecordQuery(WireReader reader) {
+		List<String> ids = new ArrayList<>(reader.readAll(WireReader::readString));
+		return (reader.remaining() > 0) ? new ReadWithCheckpoints(ids, reader.readAll(WireReader::readString))
+				: new Read(ids);
 	}
 
 	private static Map<String, Long> readRemoved(WireReader reader) {

@@ -31,9 +31,17 @@ class SlotSerializationTests {
 	void questionsComeBack() {
 		for (SlotCommand question : List.of(new SlotCommand.Digest(), new SlotCommand.ReadAll(),
 				new SlotCommand.Read(List.of()), new SlotCommand.Read(List.of("b", "a", "ü")),
+				new SlotCommand.ReadWithCheckpoints(List.of("a", "b"), List.of("b")),
 				new SlotCommand.ReadOrphans(Set.of()), new SlotCommand.ReadOrphans(Set.of("n1", "n2")))) {
 			assertThat(SlotCommand.fromBytes(question.toBytes())).isEqualTo(question);
 		}
+	}
+
+	@Test
+	void readWithCheckpointsBeginsLikeTheReadOfThePreviousRelease() {
+		List<String> ids = List.of("a", "b");
+		assertThat(new SlotCommand.ReadWithCheckpoints(ids, List.of("b")).toBytes())
+			.startsWith(new SlotCommand.Read(ids).toBytes());
 	}
 
 	@Test

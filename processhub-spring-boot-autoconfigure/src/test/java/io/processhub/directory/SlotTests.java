@@ -497,6 +497,17 @@ class SlotTests {
 	}
 
 	@Test
+	void readReturnsTheCheckpointsOfStartingProcessesOnly() {
+		change(claim("a", "n1", 1));
+		change(checkpoint("a", 1, 5, 50));
+		change(checkpoint("b", change(claim("b", "n1", 2)).epoch(), 5, 60));
+		assertThat(this.slot.execute(new SlotCommand.ReadWithCheckpoints(List.of("a", "b"), List.of("a"))).records())
+			.extracting(ProcessRecord::handover)
+			.containsExactly(new byte[] { 50 }, null);
+		assertThat(read("a").handover()).isNull();
+	}
+
+	@Test
 	void mergeTakesTheCopiesOfWhatItTakes() {
 		Slot other = copy(this.slot);
 		other.execute(new SlotCommand.Change(0, List.of(claim("a", "n1", 1), checkpoint("a", 1, 5, 50))));

@@ -140,7 +140,20 @@ public final class InstanceReview {
 		Set<String> records = new HashSet<>(doubtful.keySet());
 		doubtful.keySet()
 			.forEach((process) -> this.registry.replicas(process).forEach((replica) -> records.add(replica.id())));
-		return this.directory.read(records).thenAccept((answers) -> clear(doubtful, answers));
+		Set<String> starting = new HashSet<>(doubtful.keySet());
+		starting.removeIf((process) -> isContinued(process, doubtful.get(process)));
+		return this.directory.read(records, starting).thenAccept((answers) -> clear(doubtful, answers));
+	}
+
+	/**
+	 * Return whether an instance keeps its state according to the registry. Any other
+	 * process may need its last checkpoint, because an earlier instance can have run
+	 * under the same assignment.
+	 */
+	private boolean isContinued(String process, @Nullable Assignment here) {
+		String local = this.context.node().id();
+		InstanceCheck check = InstanceCheck.of(here, this.registry.on(local, process), local);
+		return check == InstanceCheck.RENEWED || check == InstanceCheck.AHEAD;
 	}
 
 	private void doubt(String process, @Nullable ProcessRecord record, Map<String, @Nullable Assignment> doubtful) {

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -159,9 +160,24 @@ public final class DirectoryClient {
 	 * @return the answers by process id
 	 */
 	public CompletionStage<Map<String, Answer>> read(Collection<String> ids) {
+		return read(ids, Set.of());
+	}
+
+	/**
+	 * Read records, some of them with the state that a new instance starts with.
+	 * @param ids the process ids
+	 * @param starting the ids whose records get the last checkpoint as their handover
+	 * state, unless they have one
+	 * @return the answers by process id
+	 */
+	public CompletionStage<Map<String, Answer>> read(Collection<String> ids, Set<String> starting) {
 		Map<Integer, List<String>> bySlot = group(ids, Function.identity());
 		Map<Integer, SlotCommand> commands = new HashMap<>();
-		bySlot.forEach((slot, members) -> commands.put(slot, new SlotCommand.Read(members)));
+		bySlot.forEach((slot, members) -> {
+			List<String> withState = members.stream().filter(starting::contains).toList();
+			commands.put(slot, withState.isEmpty() ? new SlotCommand.Read(members)
+					: new SlotCommand.ReadWithCheckpoints(members, withState));
+		});
 		return execute(commands).thenApply((replies) -> {
 			Map<String, Answer> answers = new HashMap<>(ids.size() * 2);
 			bySlot.forEach((slot, members) -> {
@@ -280,14 +296,19 @@ public final class DirectoryClient {
 		}
 
 		/**
-		 * Return whether the directory has lost a process, rather than had it removed.
-		 * @param known the process as this node knows it
-		 * @return whether it is missing there, and the slot does not know all that this
-		 * node knows of it
+		 * Return whether the directory has lost a record, rather than removed or replaced
+		 * it.
+		 * @param known the record in the registry of this node
+		 * @return whether the slot may have lost that revision, and has either no record
+		 * or an older one
 		 */
 		public boolean hasLost(ProcessRecord known) {
-			return this.outcome.present() == null
-					&& (known.revision() > this.slotRevision || known.revision() <= this.unsure);
+			ProcessRecord present = this.outcome.present();
+			if (present != null) {
+				// A higher revision than that of the slot may stem from a later change
+				return present.revision() < known.revision() && known.revision() <= this.unsure;
+			}
+			return known.revision() > this.slotRevision || known.revision() <= this.unsure;
 		}
 
 	}

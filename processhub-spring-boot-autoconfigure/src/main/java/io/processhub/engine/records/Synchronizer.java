@@ -458,7 +458,8 @@ public final class Synchronizer {
 
 	/**
 	 * Apply an answer of the directory to the registry. A process that is missing there
-	 * was removed, unless the directory has lost it: then it is restored.
+	 * was removed, unless the directory has lost it. A lost record is restored, also if
+	 * the directory still has an older one.
 	 * @param id the process id
 	 * @param answer the answer
 	 * @return the present record, or {@code null} if the process was removed

@@ -1,0 +1,91 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import io.processhub.annotation.Durability;
+import io.processhub.directory.Slot;
+import io.processhub.directory.SlotCommand;
+import io.processhub.directory.SlotOperation;
+import io.processhub.directory.Slots;
+import io.processhub.directory.StoredSpec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for a move whose assignment is lost with the owner of its directory slot, so that
+ * the backup still assigns the process to the former node.
+ */
+class LostAssignmentTests {
+
+	private final TestCluster cluster = new TestCluster();
+
+	private Member source;
+
+	private Member target;
+
+	private String id;
+
+	private long lostRevision;
+
+	@BeforeEach
+	void moveAndLoseTheAssignment() {
+		this.cluster.durability = Durability.CLUSTER;
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			@Override
+			public void mergeState(Long other) {
+				// The state of a fenced instance must not make up for a lost one
+			}
+
+		};
+		this.source = this.cluster.join("m1");
+		this.target = this.cluster.join("m2");
+		this.id = this.cluster.startOn(this.source);
+		assertThat(call(this.source, "add")).isEqualTo(1L);
+		this.cluster.advance(Duration.ofSeconds(1));
+		Map<Integer, Slot> backups = this.cluster.copyOfSlots();
+		this.cluster.await(this.source.hub.move(this.id, this.target.hub.localNode()));
+		this.cluster.advance(Duration.ofSeconds(1));
+		this.lostRevision = this.cluster.directory().get(this.id).revision();
+		this.cluster.slots.putAll(backups);
+	}
+
+	@Test
+	void instanceRestoresItsAssignmentWhenItSaves() {
+		int instances = this.cluster.made;
+		assertThat(call(this.target, "add")).isEqualTo(2L);
+		assertThat(this.cluster.directory().get(this.id).node()).isEqualTo(this.target.hub.localNode().id());
+		assertThat(this.cluster.made).isEqualTo(instances);
+	}
+
+	@Test
+	void formerNodeContinuesFromTheCheckpointIfTheLossGoesUnnoticed() {
+		// Other assignments raise the revision of the slot above that of the lost one
+		Slot slot = this.cluster.slots.get(Slots.of(this.id));
+		StoredSpec spec = this.cluster.directory().get(this.id).spec().withId("other");
+		Random random = new Random(1);
+		while (slot.execute(new SlotCommand.Digest()).revision() <= this.lostRevision) {
+			slot.execute(new SlotCommand.Change(0, List.of(new SlotOperation.Claim(spec, "node", random.nextLong()),
+					new SlotOperation.Remove("other", 0))));
+		}
+		this.cluster.advance(Duration.ofSeconds(40));
+		assertThat(this.source.parts().supervisor().contains(this.id)).isTrue();
+		assertThat(call(this.target, "get")).isEqualTo(1L);
+	}
+
+	private long call(Member member, String message) {
+		return this.cluster.await(member.hub.<Long>call(this.id, message));
+	}
+
+}
