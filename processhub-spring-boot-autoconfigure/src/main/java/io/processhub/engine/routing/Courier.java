@@ -52,6 +52,8 @@ public final class Courier {
 
 	private final Cancellations cancellations;
 
+	private final RedeliveryFilter redeliveries = new RedeliveryFilter();
+
 	/**
 	 * Incremented when members have left, or this node has become another member.
 	 */
@@ -93,6 +95,10 @@ public final class Courier {
 
 	Cancellations cancellations() {
 		return this.cancellations;
+	}
+
+	RedeliveryFilter redeliveries() {
+		return this.redeliveries;
 	}
 
 	String local() {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageHandlerException;
 import io.processhub.ProcessHubException;
+import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.WireFields;
@@ -41,6 +42,8 @@ final class RemoteParcel extends PassedParcel {
 	private final String local;
 
 	private long settledBelow = Long.MIN_VALUE;
+
+	private boolean forwarded;
 
 	private @Nullable ProcessSpec creation;
 
@@ -76,6 +79,7 @@ final class RemoteParcel extends PassedParcel {
 		Map<String, String> trace = TraceFields.read(reader);
 		RemoteParcel parcel = new RemoteParcel(courier, processId, replica, payload, trace, correlation,
 				origin.isEmpty() ? sender : origin, courier.deadline(patience), hops);
+		parcel.forwarded = !origin.isEmpty();
 		if (reader.remaining() > 0 && reader.readBoolean()) {
 			parcel.repeat();
 		}
@@ -163,14 +167,34 @@ final class RemoteParcel extends PassedParcel {
 		return this.origin;
 	}
 
+	/**
+	 * Record the arrival of this message from another node.
+	 * @return {@code false} if it is the second copy of a call
+	 */
+	boolean accept() {
+		return !mayArriveTwice() || this.courier.redeliveries().accept(this.origin, this.correlation, this.local);
+	}
+
+	private void release() {
+		if (mayArriveTwice()) {
+			this.courier.redeliveries().release(this.origin, this.correlation);
+		}
+	}
+
+	private boolean mayArriveTwice() {
+		return isCall() && (this.forwarded || isRepeated());
+	}
+
 	@Override
 	void passOn(String member) {
+		release();
 		this.courier.passOn(this, member);
 	}
 
 	@Override
 	public void giveBack(ProcessHubException why) {
 		if (isCall()) {
+			release();
 			this.courier.tellCaller(this.origin, this.correlation, "");
 		}
 		else {
@@ -250,6 +274,10 @@ final class RemoteParcel extends PassedParcel {
 			this.courier.dropped("Message to process '%s' of hub '%s' was dropped: %s".formatted(processId(),
 					this.courier.hub(), ErrorText.message(failure)));
 			return;
+		}
+		if (failure instanceof ProcessNotFoundException) {
+			// The caller may start the process and send the same call again
+			release();
 		}
 		WireWriter writer = Frame.begin(MessageKind.REPLY, this.correlation, 256).writeBoolean(false);
 		FailureCode.write(failure, this.courier::sent, writer);

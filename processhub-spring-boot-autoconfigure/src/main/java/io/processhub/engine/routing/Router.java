@@ -359,6 +359,13 @@ public final class Router {
 
 	public void delivered(String member, Frame frame, @Nullable Runnable replying) {
 		RemoteParcel parcel = RemoteParcel.readFrom(this.courier, member, frame.correlation(), frame.body());
+		if (!parcel.accept()) {
+			return;
+		}
+		if (parcel.isCall() && parcel.origin().equals(this.courier.local())) {
+			// The call is back at its caller, which need not wait for the notice
+			callMoved(parcel.correlation(), parcel.origin());
+		}
 		if (parcel.isCall() && replying != null) {
 			replying.run();
 		}
@@ -385,12 +392,19 @@ public final class Router {
 
 	private void passedOn(String sender, Frame frame) {
 		String member = frame.body().readString();
-		PendingCall call = this.table.get(frame.correlation());
-		if (call == null) {
+		if (!member.isEmpty()) {
+			callMoved(frame.correlation(), member);
 			return;
 		}
-		if (member.isEmpty()) {
+		PendingCall call = this.table.get(frame.correlation());
+		if (call != null) {
 			redeliver(call, sender);
+		}
+	}
+
+	private void callMoved(long correlation, String member) {
+		PendingCall call = this.table.get(correlation);
+		if (call == null) {
 			return;
 		}
 		call.member(member);

@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.routing;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Detects a call that reaches this node twice because a node on its route was lost.
+ * <p>
+ * A caller redelivers a call when the last node known to have it leaves the cluster. If
+ * that node has forwarded the call and its notice has not reached the caller, both copies
+ * arrive at the node of the process, in either order. The second copy is dropped, because
+ * the reply to the first goes directly to the caller. Only forwarded and redelivered
+ * calls are recorded, so a call on the direct route costs nothing.
+ */
+final class RedeliveryFilter {
+
+	/**
+	 * The number of recent calls that are remembered.
+	 */
+	static final int CAPACITY = 10_000;
+
+	/**
+	 * The accepted calls, each with the member id that this node had at its arrival. An
+	 * entry of a former member id does not count, because such a call is discarded.
+	 */
+	private final Map<Call, String> accepted = new LinkedHashMap<>();
+
+	/**
+	 * Record the arrival of a call.
+	 * @param origin the member id of the caller
+	 * @param correlation the number of the call on that member
+	 * @param local the current member id of this node
+	 * @return {@code false} if this node already has the call, or has replied to it
+	 */
+	synchronized boolean accept(String origin, long correlation, String local) {
+		String previous = this.accepted.put(new Call(origin, correlation), local);
+		if (this.accepted.size() > CAPACITY) {
+			this.accepted.remove(this.accepted.keySet().iterator().next());
+		}
+		return !local.equals(previous);
+	}
+
+	/**
+	 * Forget a call that leaves this node unhandled, and may therefore arrive again.
+	 */
+	synchronized void release(String origin, long correlation) {
+		this.accepted.remove(new Call(origin, correlation));
+	}
+
+	private record Call(String origin, long correlation) {
+
+	}
+
+}
