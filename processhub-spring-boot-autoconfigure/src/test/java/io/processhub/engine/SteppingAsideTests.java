@@ -64,6 +64,15 @@ class SteppingAsideTests {
 	}
 
 	@Test
+	void stateWaitsForANodeThatIsStillStartingWhenTheOtherLeaves() {
+		Member second = this.cluster.begin("m2");
+		this.cluster.await(second.engine.start(false));
+		this.cluster.leave(this.first);
+		this.cluster.await(second.engine.takeProcesses());
+		countOn(second, 2);
+	}
+
+	@Test
 	void nodeTakesProcessesAgainWhenTheOtherLeaves() {
 		Member second = this.cluster.join("m2");
 		this.cluster.await(second.engine.stepAside(PATIENCE));

@@ -27,6 +27,7 @@ import io.processhub.engine.routing.Router;
 import io.processhub.engine.saving.SharedCopies;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
@@ -35,9 +36,9 @@ import io.processhub.supervisor.Suspended;
 
 /**
  * Saves the states of processes in the directory when this node leaves and no other node
- * can run them: they may run here only, no other node can read their state, or there is
- * no other node. They continue when this node is back, or another one joins that can run
- * them.
+ * can run them: they may run here only, no other node can read their state, or no other
+ * node takes processes, because all are starting or leaving. They continue when this node
+ * is back, or another one joins that can run them.
  *
  * @since 0.1.0
  */
@@ -88,12 +89,13 @@ public final class Parking {
 	 * @return completes when the directory has the states, or the time is over
 	 */
 	public CompletionStage<Void> park(Duration patience) {
-		boolean last = this.nodes.cluster().others().isEmpty();
-		if (!last && this.replicas.areUnbound()) {
+		Cluster cluster = this.nodes.cluster();
+		boolean unbound = this.replicas.areUnbound();
+		if (unbound && !cluster.view().targets().stream().allMatch(cluster::isHere)) {
 			return CompletableFuture.completedStage(null);
 		}
 		// The cluster may outlive the hub, but need not
-		StopReason reason = last ? StopReason.SHUTDOWN : StopReason.MIGRATED;
+		StopReason reason = (unbound || cluster.others().isEmpty()) ? StopReason.SHUTDOWN : StopReason.MIGRATED;
 		List<String> ids = new ArrayList<>(this.supervisor.ids());
 		warnOfUnopened(ids);
 		CompletionStage<Void> parked = park(ids, 0, reason).exceptionally((failure) -> {
