@@ -303,7 +303,7 @@ final class Faults {
 				yield () -> network.slowness(1);
 			}
 			case LOSS -> {
-				this.workload.excuseTimeouts(action.length());
+				this.workload.messagesLost(action.length());
 				network.loss((1 + action.first() % 20) / 100.0);
 				yield () -> network.loss(0);
 			}

@@ -301,7 +301,8 @@ final class Ledger {
 
 	/**
 	 * Check that an answered call has reached a handler once. A call is redelivered if
-	 * the caller takes the node of the process for dead before the reply arrives. For a
+	 * the caller takes the node of the process for dead before the reply arrives. That
+	 * node may handle the original call before or after the redelivered one. For a
 	 * process that saves before it replies, {@link AnsweredCalls} checks that it is
 	 * applied once.
 	 * @param sent when the call was sent, in milliseconds
@@ -314,8 +315,10 @@ final class Ledger {
 		else if (!this.plan.isSavedFirst()) {
 			SimulatedMember first = handlings.get(0).member();
 			boolean checked = !first.wasSeparatedSince(sent) && !caller.wasSeparatedSince(sent);
-			this.coverage.count(Check.HANDLED_ONCE, checked);
-			if (checked && handlings.size() > 1) {
+			List<Handling> repeats = handlings.subList(1, handlings.size());
+			long excused = repeats.stream().filter((repeat) -> repeat.lastSeparation() >= sent).count();
+			this.coverage.count(Check.HANDLED_ONCE, checked && excused == 0);
+			if (checked && repeats.size() > excused) {
 				violated("I4",
 						"call %d from %s at %d ms was handled %s".formatted(message, caller.name(), sent, handlings));
 			}
@@ -371,7 +374,14 @@ final class Ledger {
 		return this.running.size();
 	}
 
-	private record Handling(SimulatedMember member, long millis) {
+	/**
+	 * The delivery of a message to a handler.
+	 *
+	 * @param member the node of the handler
+	 * @param millis when the handler began
+	 * @param lastSeparation when the node had last been separated from others by then
+	 */
+	private record Handling(SimulatedMember member, long millis, long lastSeparation) {
 
 		@Override
 		public String toString() {
@@ -499,7 +509,7 @@ final class Ledger {
 						this.member.name(), epoch));
 			}
 			Ledger.this.handled.computeIfAbsent(message, (key) -> new ArrayList<>(1))
-				.add(new Handling(this.member, Ledger.this.world.millis()));
+				.add(new Handling(this.member, Ledger.this.world.millis(), this.member.lastSeparation()));
 		}
 
 		/**

@@ -121,6 +121,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	private long upSince;
 
+	private long joinedAt;
+
 	private int mostSeen;
 
 	private long lastSeparation = Long.MIN_VALUE;
@@ -298,6 +300,18 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 				|| this.side.members().stream().anyMatch((each) -> each.side != this.side);
 	}
 
+	long lastSeparation() {
+		return this.lastSeparation;
+	}
+
+	/**
+	 * Return whether this member has introduced itself to the others, after its start or
+	 * after a merge, at some time in the given period.
+	 */
+	boolean wasJoiningBetween(long from, long until) {
+		return this.joinedAt <= until && Math.max(this.joinedAt, this.upSince) >= from;
+	}
+
 	String describe() {
 		return "alive %s, paused %s, up %s, leaving %s".formatted(this.alive, this.paused, this.up, this.leaving);
 	}
@@ -335,6 +349,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	// What happens to it
 
 	void start() {
+		this.joinedAt = this.world.millis();
 		see(this.side.names());
 		this.engine.start().whenComplete((started, failure) -> {
 			this.up = failure == null;
@@ -406,6 +421,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	void merge(SimulatedSide target, String newUuid) {
 		this.copies.clear();
 		this.uuid = newUuid;
+		this.joinedAt = this.world.millis();
 		see(List.of(newUuid));
 		this.side = target;
 		target.add(this);

@@ -60,6 +60,11 @@ final class Workload {
 	 */
 	private static final Duration DELIVERY = Duration.ofSeconds(6);
 
+	/**
+	 * How long calls may be affected after message loss or a database outage has ended.
+	 */
+	private static final long RECOVERY_MILLIS = 6000;
+
 	private final SimulatedCluster cluster;
 
 	private final SimulatedWorld world;
@@ -69,6 +74,14 @@ final class Workload {
 	private final Set<String> acknowledged = new TreeSet<>();
 
 	private final Set<String> unclear = new HashSet<>();
+
+	/**
+	 * The processes whose record may have been lost with all its copies, or with all
+	 * nodes that knew it.
+	 */
+	private final Set<String> endangered = new HashSet<>();
+
+	private final List<MessageLoss> messageLosses = new ArrayList<>();
 
 	/**
 	 * Among whom an id was started or stopped: what is done on both sides of a split has
@@ -147,7 +160,15 @@ final class Workload {
 	 * Let calls end without an answer for a while, as messages are lost.
 	 */
 	void excuseTimeouts(int millis) {
-		this.timeoutsExcusedUntil = Math.max(this.timeoutsExcusedUntil, this.world.millis() + millis + 6000);
+		this.timeoutsExcusedUntil = Math.max(this.timeoutsExcusedUntil, this.world.millis() + millis + RECOVERY_MILLIS);
+	}
+
+	/**
+	 * Record that the network loses messages from now on.
+	 */
+	void messagesLost(int millis) {
+		this.messageLosses.add(new MessageLoss(this.world.millis(), this.world.millis() + millis));
+		excuseTimeouts(millis);
 	}
 
 	void startAll() {
@@ -231,6 +252,7 @@ final class Workload {
 	private void expectNothingOf(String id) {
 		this.acknowledged.remove(id);
 		this.unclear.add(id);
+		this.endangered.add(id);
 	}
 
 	private void touched(Set<String> ids, SimulatedMember member) {
@@ -452,8 +474,8 @@ final class Workload {
 		AnsweredCalls answered = this.cluster.ledger().answered();
 		Set<String> ids = answered.processes();
 		if (!this.cluster.plan().hasQuorum()) {
-			// Their records may have been lost with a side
-			ids.removeIf(this.unclear::contains);
+			Set<String> recorded = this.cluster.directory().keySet();
+			ids.removeIf((id) -> this.endangered.contains(id) && !recorded.contains(id));
 		}
 		Map<String, Object> replies = new HashMap<>();
 		SimulatedMember reader = this.cluster.upMembers().get(0);
@@ -501,14 +523,14 @@ final class Workload {
 	}
 
 	/**
-	 * Return whether a caller may not count all nodes because of message loss. A node
-	 * that has joined or merged meanwhile may have to wait for the next round of
-	 * announcements.
+	 * Return whether a caller has joined or merged during message loss, and may not count
+	 * all nodes until the first round of announcements after it.
 	 */
 	private boolean mayHaveMissedAnnouncements(SimulatedMember caller, long since) {
 		long round = EngineDefaults.settings("sim").discoveryInterval().toMillis();
-		return since < this.timeoutsExcusedUntil || (since < this.timeoutsExcusedUntil + round
-				&& (!caller.isUpSince(since - 2 * round) || caller.wasSeparatedSince(since - 2 * round)));
+		return this.messageLosses.stream()
+			.anyMatch((loss) -> caller.wasJoiningBetween(loss.from(), loss.until())
+					&& since < loss.until() + RECOVERY_MILLIS + round);
 	}
 
 	/**
@@ -549,6 +571,16 @@ final class Workload {
 	 * @param millis when it was
 	 */
 	private record Touch(Object circle, long millis) {
+
+	}
+
+	/**
+	 * A period in which the network loses messages.
+	 *
+	 * @param from its beginning, in milliseconds
+	 * @param until its end, in milliseconds
+	 */
+	private record MessageLoss(long from, long until) {
 
 	}
 
