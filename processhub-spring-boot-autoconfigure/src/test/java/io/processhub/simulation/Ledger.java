@@ -125,6 +125,7 @@ final class Ledger {
 		if (instances.put(member, entry) != null) {
 			violated("I1", "two instances of " + id + " on " + member.name());
 		}
+		instances.values().forEach((other) -> other.takenByOtherSide |= other.member.side() != member.side());
 		boolean restart = this.newest.containsKey(id);
 		this.newest.merge(id, context.epoch(), Math::max);
 		boolean checked = checkCrashRestart(entry);
@@ -231,6 +232,18 @@ final class Ledger {
 		this.exempt.add(id);
 		this.answered.forget(id);
 		this.continuity.forget(id);
+	}
+
+	/**
+	 * Record that an instance relies on the directory instead of the database. If another
+	 * side has taken its row in a partition, it cannot notice that until the database is
+	 * back, even if that side no longer exists.
+	 */
+	void bypassingStore(String id, SimulatedMember member) {
+		Entry instance = this.running.getOrDefault(id, Map.of()).get(member);
+		if (this.plan.hasOutages() && instance != null && instance.takenByOtherSide) {
+			exempt(id);
+		}
 	}
 
 	boolean isExempt(String id) {
@@ -417,6 +430,11 @@ final class Ledger {
 		 * Whether the next instance may begin with the last saved state.
 		 */
 		private boolean reverting;
+
+		/**
+		 * Whether a later instance has started on another side of a partition.
+		 */
+		private boolean takenByOtherSide;
 
 		private Entry(SimulatedMember member, ProcessContext context, long count, Set<Long> messages) {
 			this.member = member;

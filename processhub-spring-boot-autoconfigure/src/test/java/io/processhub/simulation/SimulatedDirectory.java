@@ -111,6 +111,9 @@ final class SimulatedDirectory implements Directory {
 				if (operation instanceof SlotOperation.Checkpoint) {
 					this.member.cluster().ledger().answered().copied(operation.id());
 				}
+				if (operation instanceof SlotOperation.Checkpoint || operation instanceof SlotOperation.Settle) {
+					this.member.cluster().ledger().bypassingStore(operation.id(), this.member);
+				}
 			}
 		}
 	}
