@@ -26,10 +26,7 @@ final class StartupSteps {
 
 	private static final Log logger = LogFactory.getLog(StartupSteps.class);
 
-	/**
-	 * Generous, because a step may have to load all processes of a large hub.
-	 */
-	private static final Duration TIMEOUT = Duration.ofMinutes(10);
+	private static final Duration TIMEOUT = StartupWatchdog.TIMEOUT;
 
 	private final HubContext context;
 

@@ -20,8 +20,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Logs periodically what a blocking step of the startup is waiting for, until it is
- * closed. The step stays on the calling thread, which may hold locks of the application
- * context.
+ * closed.
  *
  * @since 0.1.0
  */
@@ -32,15 +31,22 @@ public final class StartupWatchdog implements AutoCloseable {
 	 */
 	public static final Duration INTERVAL = Duration.ofSeconds(30);
 
+	/**
+	 * The time after which a step of the startup fails. It is generous, because a step
+	 * may have to create an index, or to load all processes of a large hub.
+	 */
+	public static final Duration TIMEOUT = Duration.ofMinutes(10);
+
 	private static final Log logger = LogFactory.getLog(StartupWatchdog.class);
 
-	private final Thread starter = Thread.currentThread();
+	private final Thread starter;
 
 	private final CountDownLatch closed = new CountDownLatch(1);
 
 	private volatile @Nullable String lastReported;
 
-	private StartupWatchdog() {
+	private StartupWatchdog(Thread starter) {
+		this.starter = starter;
 	}
 
 	/**
@@ -50,7 +56,11 @@ public final class StartupWatchdog implements AutoCloseable {
 	 * @return the watchdog, to be closed when the step has ended
 	 */
 	public static StartupWatchdog watch(Duration interval, Supplier<String> awaited) {
-		StartupWatchdog watchdog = new StartupWatchdog();
+		return watch(Thread.currentThread(), interval, awaited);
+	}
+
+	static StartupWatchdog watch(Thread starter, Duration interval, Supplier<String> awaited) {
+		StartupWatchdog watchdog = new StartupWatchdog(starter);
 		Thread thread = new Thread(() -> watchdog.report(interval, awaited), "processhub-startup-watchdog");
 		thread.setDaemon(true);
 		thread.start();
@@ -58,20 +68,17 @@ public final class StartupWatchdog implements AutoCloseable {
 	}
 
 	/**
-	 * Run a step, and report it while it takes longer than {@link #INTERVAL}.
+	 * Run a step, and report it while it takes longer than {@link #INTERVAL}. The step
+	 * runs on another thread. It must not look up beans, because the caller may hold the
+	 * lock of the bean factory.
 	 * @param <T> the type of the result
 	 * @param awaited what the step is waiting for
 	 * @param step the step
 	 * @return the result of the step
+	 * @throws IllegalStateException if the step has not ended after {@link #TIMEOUT}
 	 */
 	public static <T> T call(String awaited, Supplier<T> step) {
-		StartupWatchdog watchdog = watch(INTERVAL, () -> awaited);
-		try {
-			return step.get();
-		}
-		finally {
-			watchdog.close();
-		}
+		return new StartupCall<>(awaited, step).call(INTERVAL, TIMEOUT);
 	}
 
 	private void report(Duration interval, Supplier<String> awaited) {

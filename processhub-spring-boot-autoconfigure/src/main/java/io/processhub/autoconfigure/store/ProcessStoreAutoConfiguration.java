@@ -6,6 +6,7 @@
 package io.processhub.autoconfigure.store;
 
 import java.time.Clock;
+import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -84,11 +85,12 @@ public final class ProcessStoreAutoConfiguration {
 			StoreProperties store = properties.store();
 			String application = StringUtils.hasText(store.application()) ? store.application()
 					: ApplicationName.of(beanFactory, environment);
+			Clock storeClock = clock.getIfUnique(Clock::systemUTC);
+			Set<String> storedHubs = NameColumns.storedHubs(properties, beanFactory, environment);
 			return StartupWatchdog.call("the database, to check the tables of the process store", () -> {
 				ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), schema, store.jdbc(),
-						application, clock.getIfUnique(Clock::systemUTC));
-				new NameColumns(dataSource, store.jdbc().tablePrefix()).check(properties,
-						NameColumns.storedHubs(properties, beanFactory, environment));
+						application, storeClock);
+				new NameColumns(dataSource, store.jdbc().tablePrefix()).check(properties, storedHubs);
 				return created;
 			});
 		}

@@ -116,15 +116,18 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	}
 
 	@Override
+	public boolean initializeDatabase() {
+		return StartupWatchdog.call("the database, to create the tables of the process store",
+				super::initializeDatabase);
+	}
+
+	@Override
 	protected void runScripts(Scripts scripts) {
 		List<Resource> adapted = new ArrayList<>();
 		scripts.forEach((script) -> adapted.add(withPrefix(script)));
-		StartupWatchdog.call("the database, to create the tables of the process store", () -> {
-			super.runScripts(new Scripts(adapted).continueOnError(!this.strict)
-				.separator(scripts.getSeparator())
-				.encoding(scripts.getEncoding()));
-			return true;
-		});
+		super.runScripts(new Scripts(adapted).continueOnError(!this.strict)
+			.separator(scripts.getSeparator())
+			.encoding(scripts.getEncoding()));
 	}
 
 	private Resource withPrefix(Resource script) {

@@ -15,6 +15,7 @@ import com.hazelcast.config.DiscoveryStrategyConfig;
 import com.hazelcast.config.EndpointConfig;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
+import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.config.PartitionGroupConfig.MemberGroupType;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.instance.EndpointQualifier;
@@ -196,6 +197,7 @@ public final class HazelcastClusterConfig {
 			.getDiscoveryConfig()
 			.addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(discovery));
 		config.setProperty("hazelcast.discovery.enabled", "true");
+		config.addListenerConfig(new ListenerConfig(JoinGuard.listener(discovery)));
 		// If two members suspect each other for one more heartbeat, the oldest member
 		// removes one. Only this discovery keeps it from returning: see MergePrecheck.
 		config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "1");

@@ -94,6 +94,9 @@ public final class HazelcastClusterMember {
 			HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls)
 					: Hazelcast.newHazelcastInstance(config);
 			instance.getLoggingService().addLogListener(Level.INFO, new OtherVersions(config.getClusterName()));
+			if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::needsLabel)) {
+				PortLabel.attach(instance);
+			}
 			return instance;
 		}
 		catch (IllegalStateException ex) {

@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import com.hazelcast.instance.EndpointQualifier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -103,11 +102,7 @@ final class LocalCluster {
 
 	private static void keep(PortLabel label, @Nullable HazelcastInstance instance) {
 		if (instance != null && instance.getCluster().getLocalMember().getAddress().getPort() == label.port()) {
-			instance.getLifecycleService().addLifecycleListener((event) -> {
-				if (event.getState() == LifecycleState.SHUTDOWN) {
-					label.close();
-				}
-			});
+			label.closeWith(instance);
 		}
 		else {
 			label.close();

@@ -8,6 +8,7 @@ package io.processhub.cluster.hazelcast;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,8 @@ final class MemberHosts {
 
 	private final Map<String, List<InetAddress>> known = new ConcurrentHashMap<>();
 
+	private volatile Set<Address> designated = Set.of();
+
 	private final Set<String> unknown = ConcurrentHashMap.newKeySet();
 
 	/**
@@ -62,18 +65,40 @@ final class MemberHosts {
 	 */
 	Set<Address> candidates(String own) {
 		Set<Address> candidates = new LinkedHashSet<>();
+		Set<Address> firstPorts = new HashSet<>();
 		for (String host : this.hosts.isEmpty() ? List.of(own) : this.hosts) {
 			int colon = host.lastIndexOf(':');
 			boolean hasPort = colon > 0 && (host.indexOf(':') == colon || host.charAt(colon - 1) == ']');
 			String name = (hasPort ? host.substring(0, colon) : host).replaceAll("[\\[\\]]", "");
 			int first = hasPort ? Integer.parseInt(host.substring(colon + 1)) : this.port;
 			for (InetAddress address : addresses(name, own.indexOf(':') >= 0)) {
+				if (hasPort || !searchesRanges() || !isSameHost(address, own)) {
+					firstPorts.add(new Address(address, first));
+				}
 				for (int i = 0; i < (hasPort ? 1 : this.portCount); i++) {
 					candidates.add(new Address(address, first + i));
 				}
 			}
 		}
+		this.designated = firstPorts;
 		return candidates;
+	}
+
+	/**
+	 * Return whether the configuration designates a candidate as the address of a member,
+	 * rather than as one port of a range. The first port of another host counts, because
+	 * a member listens there unless that port is taken.
+	 */
+	boolean isDesignated(Address candidate) {
+		return this.designated.contains(candidate);
+	}
+
+	boolean searchesRanges() {
+		return this.portCount > 1;
+	}
+
+	static boolean isSameHost(InetAddress address, String own) {
+		return address.isLoopbackAddress() || address.getHostAddress().equals(own);
 	}
 
 	NameService names() {

@@ -118,6 +118,29 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		return (strategy != null) ? Set.copyOf(strategy.openSince.keySet()) : Set.of();
 	}
 
+	/**
+	 * Return whether a member is expected at an address, because the configuration
+	 * designates it, or because a member on this machine has labelled the port.
+	 */
+	boolean expectsMemberAt(Address address, Address local, String cluster) {
+		try {
+			PortLabel.Owner owner = MemberHosts.isSameHost(address.getInetAddress(), local.getHost())
+					? PortLabel.read(address.getPort()) : null;
+			return this.hosts.isDesignated(address) || (owner != null && owner.cluster().equals(cluster));
+		}
+		catch (UnknownHostException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Return whether other members on this machine need a label to recognize the port of
+	 * a suspended member, and no {@link LocalCluster} provides it.
+	 */
+	boolean needsLabel() {
+		return this.hosts.searchesRanges() && this.cluster == null;
+	}
+
 	boolean asksKubernetes() {
 		return this.hosts.names() instanceof KubernetesPods;
 	}

@@ -17,6 +17,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says which cluster the member at a port of this machine is of, so that members of
  * others need not ask it: Hazelcast takes seconds for that, and warns on both sides. It
- * is a temporary file, which counts as long as its lock is held. Where there is none,
+ * also distinguishes a suspended member from another program that is silent. It is a
+ * temporary file, which counts as long as its lock is held. Where there is none,
  * Hazelcast finds out.
  */
 final class PortLabel implements AutoCloseable {
@@ -59,7 +62,7 @@ final class PortLabel implements AutoCloseable {
 	static @Nullable PortLabel claim(int first, int count, Owner owner) {
 		try {
 			for (int port = first; port < first + count; port++) {
-				PortLabel label = claim(port, owner);
+				PortLabel label = MemberPort.isFree(InetAddress.getLoopbackAddress(), port) ? claim(port, owner) : null;
 				if (label != null) {
 					return label;
 				}
@@ -71,10 +74,24 @@ final class PortLabel implements AutoCloseable {
 		return null;
 	}
 
-	private static @Nullable PortLabel claim(int port, Owner owner) throws IOException {
-		if (!MemberPort.isFree(InetAddress.getLoopbackAddress(), port)) {
-			return null;
+	/**
+	 * Label the port of a running member with the name of its cluster, if that is
+	 * possible.
+	 */
+	static void attach(HazelcastInstance instance) {
+		try {
+			PortLabel label = claim(instance.getCluster().getLocalMember().getAddress().getPort(),
+					new Owner(instance.getConfig().getClusterName(), ""));
+			if (label != null) {
+				label.closeWith(instance);
+			}
 		}
+		catch (IOException ex) {
+			logger.debug("Ports cannot be labelled on this machine", ex);
+		}
+	}
+
+	private static @Nullable PortLabel claim(int port, Owner owner) throws IOException {
 		FileChannel channel = FileChannel.open(file(port), StandardOpenOption.CREATE, StandardOpenOption.WRITE,
 				LinkOption.NOFOLLOW_LINKS);
 		try {
@@ -126,6 +143,14 @@ final class PortLabel implements AutoCloseable {
 		return this.port;
 	}
 
+	void closeWith(HazelcastInstance instance) {
+		instance.getLifecycleService().addLifecycleListener((event) -> {
+			if (event.getState() == LifecycleState.SHUTDOWN) {
+				close();
+			}
+		});
+	}
+
 	@Override
 	public void close() {
 		try (this.channel) {
@@ -140,7 +165,8 @@ final class PortLabel implements AutoCloseable {
 	 * Whose member listens at a port.
 	 *
 	 * @param cluster the name of its cluster
-	 * @param application the name of the application
+	 * @param application the name of the application, or empty if the cluster has a
+	 * configured name
 	 */
 	record Owner(String cluster, String application) {
 

@@ -35,6 +35,8 @@ final class TlsMember {
 
 	private static final String ENCRYPTED = "processhub.tls";
 
+	private static final String CONNECTS_WITH_TLS = "processhub.tls.outbound";
+
 	private TlsMember() {
 	}
 
@@ -49,7 +51,7 @@ final class TlsMember {
 		}
 		logOtherPorts(config);
 		TlsNodeContext context = new TlsNodeContext(tls);
-		ListenerConfig guard = new ListenerConfig(new Guard(context));
+		ListenerConfig guard = new ListenerConfig(new Guard(context, tls));
 		config.addListenerConfig(guard);
 		try {
 			HazelcastInstance instance = hazelcast.apply(context);
@@ -67,6 +69,13 @@ final class TlsMember {
 
 	static boolean isEncrypted(HazelcastInstance instance) {
 		return instance.getUserContext().containsKey(ENCRYPTED);
+	}
+
+	/**
+	 * Return whether a member, which may still be starting, opens connections with TLS.
+	 */
+	static boolean connectsWithTls(HazelcastInstance instance) {
+		return instance.getUserContext().containsKey(CONNECTS_WITH_TLS);
 	}
 
 	private static void logOtherPorts(Config config) {
@@ -96,12 +105,15 @@ final class TlsMember {
 	 * Ends the start of a member that ignores the context, before it takes or makes a
 	 * connection: that is when listeners are given their instance.
 	 */
-	private record Guard(TlsNodeContext context) implements HazelcastInstanceAware, LifecycleListener {
+	private record Guard(TlsNodeContext context, NodeTls tls) implements HazelcastInstanceAware, LifecycleListener {
 
 		@Override
 		public void setHazelcastInstance(HazelcastInstance instance) {
 			if (!this.context.isUsed()) {
 				throw HazelcastClusterTlsException.unsupported(null);
+			}
+			if (this.tls.mode().connectsWithTls()) {
+				instance.getUserContext().put(CONNECTS_WITH_TLS, true);
 			}
 		}
 
