@@ -14,6 +14,8 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
@@ -119,6 +121,19 @@ class StoreFailoverTests {
 		cutOffFromStore(this.second);
 		this.cluster.advance(Duration.ofSeconds(8));
 		assertThat(processesOn(this.third)).hasSameSizeAs(IDS);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1, 2, 3, 4 })
+	void manyNodesHandOverToTheOnlyOneThatReachesTheStore(int index) {
+		start();
+		List<Member> all = List.of(this.first, this.second, this.third, this.cluster.join("m4"),
+				this.cluster.join("m5"));
+		this.cluster.withoutStore.addAll(all);
+		this.cluster.withoutStore.remove(all.get(index));
+		addToAll();
+		this.cluster.advance(Duration.ofSeconds(25));
+		assertThat(processesOn(all.get(index))).hasSameSizeAs(IDS);
 	}
 
 	@Test

@@ -8,6 +8,7 @@ package io.processhub.engine.saving;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +99,11 @@ public final class StoreReachability {
 	private int successes;
 
 	private int rounds;
+
+	/**
+	 * The member that has last reported that it reaches the store.
+	 */
+	private volatile @Nullable String witness;
 
 	private volatile boolean steppedBack;
 
@@ -210,7 +216,8 @@ public final class StoreReachability {
 	}
 
 	/**
-	 * Ask a few nodes, different ones each time, whether they reach the store.
+	 * Ask a few nodes whether they reach the store: the last one that did, and different
+	 * others each time. A round of failing nodes only would look like a general outage.
 	 * @return completes with whether any does
 	 */
 	private CompletionStage<Boolean> askPeers() {
@@ -222,6 +229,8 @@ public final class StoreReachability {
 		peers.removeIf((node) -> cluster.isHere(node) || this.storedTypes.stream()
 			.noneMatch((type) -> cluster.knows(node, type) && !cluster.topology().lacksStore(node, type)));
 		Collections.rotate(peers, this.rounds++);
+		String preferred = this.witness;
+		peers.sort(Comparator.comparing((node) -> !Objects.equals(cluster.member(node.id()), preferred)));
 		CompletableFuture<Boolean> any = new CompletableFuture<>();
 		CompletableFuture<?>[] replies = peers.stream()
 			.limit(MAX_PEERS)
@@ -229,6 +238,7 @@ public final class StoreReachability {
 			.filter(Objects::nonNull)
 			.map((member) -> askPeer(member).thenAccept((reached) -> {
 				if (reached) {
+					this.witness = member;
 					any.complete(true);
 				}
 			}))
