@@ -152,8 +152,10 @@ final class MessageDispatcher implements MessageReceiver {
 		switch (frame.kind()) {
 			case ANNOUNCE -> {
 				this.hub.nodes.learn(member, Announcement.readFrom(frame.body()));
-				Announcement self = this.hub.nodes.self();
-				answer(member, frame, CompletableFuture.completedStage(self::writeTo));
+				if (!this.hub.nodes.isWithdrawn()) {
+					Announcement self = this.hub.nodes.self();
+					answer(member, frame, CompletableFuture.completedStage(self::writeTo));
+				}
 			}
 			case START -> {
 				if (isFirst(member, frame)) {

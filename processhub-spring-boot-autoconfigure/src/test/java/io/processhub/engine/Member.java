@@ -83,6 +83,11 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	 */
 	boolean deaf;
 
+	/**
+	 * The members whose messages arrive although this one is deaf.
+	 */
+	final Set<Member> stillHeard = new HashSet<>();
+
 	int rejoins;
 
 	CompletionStage<Boolean> safe = CompletableFuture.completedStage(true);
@@ -207,7 +212,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 		}
 		this.cluster.executor.execute(() -> {
 			Member target = this.cluster.members.get(member);
-			if (target != null && !target.deaf
+			if (target != null && (!target.deaf || target.stillHeard.contains(this))
 					&& Collections.disjoint(this.cluster.unreachable, List.of(this, target))) {
 				target.take(this.name, lane, (target.otherVersion == this.otherVersion) ? bytes : foreign(bytes));
 			}

@@ -60,6 +60,23 @@ class WithdrawalTests {
 	}
 
 	@Test
+	void nodeThatHearsTooFewOthersStaysWithdrawn() {
+		this.members = List.of(this.members.get(0), this.members.get(1), this.affected, this.cluster.join("m4"),
+				this.cluster.join("m5"));
+		this.cluster.await(this.affected.hub.stop(this.id));
+		this.id = this.cluster.startOn(this.affected);
+		this.affected.deaf = true;
+		this.affected.stillHeard.add(this.members.get(0));
+		this.cluster.advance(TWO_DETECTION_TIMES.plusSeconds(2));
+		assertRunsOnAnotherNode();
+		this.cluster.advance(Duration.ofMinutes(5));
+		assertRunsOnAnotherNode();
+		this.affected.deaf = false;
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertRecovered();
+	}
+
+	@Test
 	void quorumThatReturnsSoonCausesNoRejoin() {
 		this.affected.deaf = true;
 		for (int i = 0; i < 100 && !this.affected.hub.isPartitioned(); i++) {

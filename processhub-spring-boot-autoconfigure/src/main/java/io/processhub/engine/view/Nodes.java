@@ -444,13 +444,21 @@ public final class Nodes {
 	 * @param member the member
 	 */
 	public void heard(String member) {
-		boolean withdrawn = this.withdrawal.end();
+		boolean withdrawn = this.withdrawal.heard(member, this::required);
 		if (this.heartbeats.heard(member) || withdrawn) {
 			refresh();
 		}
 		if (withdrawn) {
 			announce();
 		}
+	}
+
+	/**
+	 * Return whether this node hides from the others, so that they run its processes.
+	 * @return whether it must not reply to announcements
+	 */
+	public boolean isWithdrawn() {
+		return this.withdrawal.isActive();
 	}
 
 	/**
@@ -617,7 +625,7 @@ public final class Nodes {
 	/**
 	 * Return how many nodes this side must have to work.
 	 */
-	public int required() {
+	public synchronized int required() {
 		return this.quorum.required(cluster().view());
 	}
 

@@ -5,7 +5,11 @@
 
 package io.processhub.engine.view;
 
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -17,10 +21,11 @@ import io.processhub.cluster.Membership;
  * cluster. Such a node has stopped its processes, and the other nodes only take over from
  * a node whose member is gone.
  * <p>
- * The node therefore rejoins as a new member, and stays withdrawn until it receives a
- * message from another node. A withdrawn node has no quorum and does not announce itself,
- * so that a node which can send but not receive is not given processes again. A node
- * withdraws at most once per loss of its quorum.
+ * The node therefore rejoins as a new member, and stays withdrawn until it has received
+ * messages from enough nodes for a quorum, or from all. A withdrawn node has no quorum
+ * and neither announces itself nor replies to announcements, so that a node which can
+ * send but not receive is not given processes again. A node withdraws at most once per
+ * loss of its quorum.
  */
 final class Withdrawal {
 
@@ -36,6 +41,11 @@ final class Withdrawal {
 	private final long gracePeriod;
 
 	private final AtomicBoolean active = new AtomicBoolean();
+
+	/**
+	 * The members that messages have come from during the withdrawal.
+	 */
+	private final Set<String> senders = ConcurrentHashMap.newKeySet();
 
 	private long beatsWithoutQuorum;
 
@@ -55,6 +65,7 @@ final class Withdrawal {
 		this.beatsWithoutQuorum = (!cluster.quorum() && cluster.silent() > 0) ? this.beatsWithoutQuorum + 1 : 0;
 		if (this.beatsWithoutQuorum >= this.gracePeriod && !this.rejoined && this.membership.rejoin()) {
 			this.rejoined = true;
+			this.senders.clear();
 			this.active.set(true);
 			logger.warn(("Hub '%s' on %s receives no messages from %d nodes that are still members of the cluster. "
 					+ "It leaves the cluster and joins it again, so that other nodes can take over its processes")
@@ -64,6 +75,24 @@ final class Withdrawal {
 
 	boolean isActive() {
 		return this.active.get();
+	}
+
+	/**
+	 * Record a message, and end the withdrawal if enough nodes have been heard from.
+	 * @param required supplies the number of nodes for a quorum, including this one
+	 * @return whether the withdrawal has ended
+	 */
+	boolean heard(String member, IntSupplier required) {
+		if (!isActive()) {
+			return false;
+		}
+		this.senders.add(member);
+		List<String> others = this.membership.members()
+			.stream()
+			.filter((each) -> !each.equals(this.membership.local()) && !this.membership.lacksHub(each))
+			.toList();
+		long count = others.stream().filter(this.senders::contains).count();
+		return count >= Math.min(others.size(), required.getAsInt() - 1) && end();
 	}
 
 	/**
