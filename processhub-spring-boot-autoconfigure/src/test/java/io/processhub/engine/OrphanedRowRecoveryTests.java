@@ -5,12 +5,16 @@
 
 package io.processhub.engine;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
@@ -77,6 +81,40 @@ class OrphanedRowRecoveryTests {
 		assertThat(count()).isEqualTo(1);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void orphansAreFoundInTheSlotsOfANodeThatCannotScanThem(boolean lacksType) {
+		StoredProcess row = createOrphan();
+		this.cluster.types = (name) -> lacksType ? List.of() : List.of(TestCluster.TYPE);
+		Member third = this.cluster.join("m3");
+		List<String> ids = IntStream.range(0, 30).mapToObj((i) -> ID + i).toList();
+		ids.forEach((id) -> addRow(id, row.spec()));
+		this.cluster.withoutStore.add(third);
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(this.cluster.directory()).containsKeys(ids.toArray(String[]::new));
+	}
+
+	@Test
+	void unreadableRowsDoNotKeepOthersFromBeingRecovered() {
+		createOrphan();
+		IntStream.range(0, 30).forEach((i) -> addRow("broken" + i, new byte[] { '?' }));
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(this.cluster.directory()).containsOnlyKeys(ID);
+	}
+
+	@Test
+	void staleRowIsNotRecoveredByANodeThatLacksItsType() {
+		byte[] spec = new String(createOrphan().spec(), StandardCharsets.UTF_8).replace(TestCluster.TYPE, "plain")
+			.getBytes(StandardCharsets.UTF_8);
+		this.cluster.durability = Durability.AUTO;
+		this.cluster.types = (name) -> List.of("plain");
+		this.cluster.join("m3");
+		// These processes were stopped after their type had ceased to be stored
+		IntStream.range(0, 30).forEach((i) -> addRow("stopped" + i, spec));
+		this.cluster.advance(Duration.ofMinutes(6));
+		assertThat(this.cluster.directory()).containsOnlyKeys(ID);
+	}
+
 	@Test
 	void stopThatDidNotReachTheStoreIsCompleted() {
 		this.cluster.await(this.first.hub.start(ProcessSpec.of(ID, TestCluster.TYPE)));
@@ -139,6 +177,11 @@ class OrphanedRowRecoveryTests {
 				row.epoch() + (1L << 40), "isolated", row.spec(), TakeCause.CONTINUED)));
 		assertThat(this.cluster.directory()).isEmpty();
 		return row();
+	}
+
+	private void addRow(String id, byte[] spec) {
+		this.cluster.store.take(HUB,
+				List.of(new TakeRequest(id, Slots.of(id), 1, 1L << 40, "isolated", spec, TakeCause.STARTED)));
 	}
 
 	private StoredProcess row() {

@@ -10,14 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.Slots;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
@@ -25,6 +30,8 @@ import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -38,10 +45,10 @@ import io.processhub.supervisor.ProcessType;
  * steps of a stop leaves one as well; the tombstone in the directory identifies that row,
  * which is not started.
  * <p>
- * Each node scans the slots that it looks after, and reads only rows of running
- * processes. It does so shortly after the nodes of the hub have changed and then with a
- * growing interval, because a node on the other side of a partition can end unnoticed at
- * any time.
+ * The nodes that can run a type divide the slots among themselves, and read only rows of
+ * running processes. Each node scans its share shortly after the nodes of the hub have
+ * changed and then with a growing interval, because a node on the other side of a
+ * partition can end unnoticed at any time.
  *
  * @since 0.1.0
  */
@@ -79,9 +86,13 @@ public final class OrphanedRowRecovery {
 
 	private final LostProcesses lost;
 
+	private final RateLimitedLog warnings;
+
 	private Duration interval = FIRST_INTERVAL;
 
 	private long nextScan;
+
+	private Set<Integer> share = Set.of();
 
 	public OrphanedRowRecovery(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
 			Clearance clearance, ReconcileTrigger trigger, StoreRequests store, LostProcesses lost) {
@@ -93,6 +104,7 @@ public final class OrphanedRowRecovery {
 		this.trigger = trigger;
 		this.store = store;
 		this.lost = lost;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.nextScan = context.now();
 	}
 
@@ -122,12 +134,10 @@ public final class OrphanedRowRecovery {
 			if (!this.clearance.isRunning()) {
 				return;
 			}
-			if (!this.clearance.mayAct() || !this.store.isAnswering() || !beginScanIfDue()) {
-				checkLater();
-				return;
-			}
-			scan().whenComplete((done, failure) -> {
+			// An exception must not end the checks
+			CompletableFuture.completedStage(null).thenCompose((none) -> scanIfDue()).whenComplete((done, failure) -> {
 				if (failure != null) {
+					logger.debug("The search for orphaned rows has failed, and is repeated", failure);
 					resetInterval();
 				}
 				checkLater();
@@ -135,7 +145,44 @@ public final class OrphanedRowRecovery {
 		});
 	}
 
-	private synchronized boolean beginScanIfDue() {
+	private CompletionStage<Void> scanIfDue() {
+		if (!this.clearance.mayAct() || !this.store.isAnswering()) {
+			return CompletableFuture.completedStage(null);
+		}
+		NavigableSet<Integer> slots = share(this.nodes.cluster());
+		return beginScanIfDue(slots) ? scan(slots) : CompletableFuture.completedStage(null);
+	}
+
+	/**
+	 * Return the slots that this node scans. A node that lacks a type or the store cannot
+	 * recover the rows of that type, so its slots fall to the others.
+	 */
+	private NavigableSet<Integer> share(Cluster cluster) {
+		NavigableSet<Integer> slots = new TreeSet<>();
+		List<HubNode> all = cluster.view().nodes();
+		for (ProcessType type : this.context.types().values()) {
+			List<HubNode> able = all.stream()
+				.filter((node) -> type.form() != null && cluster.knows(node, type.name())
+						&& !cluster.topology().lacksStore(node, type.name()))
+				.toList();
+			int rank = able.indexOf(cluster.view().local());
+			if (able.size() == all.size()) {
+				slots.addAll(this.synchronizer.slotsToLookAfter(cluster));
+			}
+			else if (rank >= 0) {
+				IntStream.range(0, Slots.COUNT)
+					.filter((slot) -> slot * able.size() / Slots.COUNT == rank)
+					.forEach(slots::add);
+			}
+		}
+		return slots;
+	}
+
+	private synchronized boolean beginScanIfDue(Set<Integer> slots) {
+		if (!this.share.containsAll(slots)) {
+			resetInterval();
+		}
+		this.share = slots;
 		if (this.context.now() - this.nextScan < 0) {
 			return false;
 		}
@@ -145,8 +192,7 @@ public final class OrphanedRowRecovery {
 		return true;
 	}
 
-	private CompletionStage<Void> scan() {
-		NavigableSet<Integer> slots = new TreeSet<>(this.synchronizer.slotsToLookAfter(this.nodes.cluster()));
+	private CompletionStage<Void> scan(NavigableSet<Integer> slots) {
 		return findUnregistered(slots, new ArrayList<>())
 			.thenCompose((rows) -> rows.isEmpty() ? CompletableFuture.completedStage(null)
 					: this.context.after(GRACE_PERIOD, () -> unchanged(rows)).thenCompose(this::recover));
@@ -185,18 +231,29 @@ public final class OrphanedRowRecovery {
 			.attempt((store) -> store.runningEpochs(this.context.hubId(), ids));
 		return current.thenApply((epochs) -> rows.stream()
 			.filter((row) -> Long.valueOf(row.epoch()).equals(epochs.get(row.id())))
-			.map(this.lost::record)
+			.flatMap(this::read)
 			.filter(this::isStoredEverywhere)
 			.toList());
 	}
 
+	private Stream<ProcessRecord> read(StoredProcess row) {
+		try {
+			return Stream.of(this.lost.record(row));
+		}
+		catch (RuntimeException ex) {
+			this.warnings.warn(() -> "Hub '%s' cannot recover process '%s', because its row is unreadable: %s"
+				.formatted(this.context.hubId(), row.id(), ErrorText.withRoot(ex)));
+			return Stream.empty();
+		}
+	}
+
 	/**
-	 * Return whether the row of a process is authoritative. A node that does not store
-	 * the type stops processes without removing their rows.
+	 * Return whether the row of a process is known to be authoritative. A node that does
+	 * not store the type stops processes without removing their rows.
 	 */
 	private boolean isStoredEverywhere(ProcessRecord process) {
 		ProcessType type = this.context.types().get(process.spec().type());
-		return this.lost.isStored(process) && (type == null || !SharedCopies.areNeeded(this.nodes.cluster(), type));
+		return type != null && type.form() != null && !SharedCopies.areNeeded(this.nodes.cluster(), type);
 	}
 
 	private CompletionStage<Void> recover(List<ProcessRecord> candidates) {
@@ -240,7 +297,7 @@ public final class OrphanedRowRecovery {
 				// A record that is made from a row has the epoch before that of the row
 				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
 			}
-			else if (type != null) {
+			else {
 				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
 			}
 		}
