@@ -276,6 +276,16 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	}
 
 	/**
+	 * Record the arrival of a message that a partition has held up. It is a sign of life,
+	 * even if its sender has been paused meanwhile.
+	 */
+	void heardLate(SimulatedMember sender) {
+		if (sees(sender)) {
+			this.heard.put(sender, this.world.millis());
+		}
+	}
+
+	/**
 	 * Forget the former size of the cluster, as the engine does when the quorum is reset.
 	 */
 	void quorumReset() {

@@ -144,7 +144,10 @@ final class SimulatedNetwork {
 		this.world.at(delay, () -> {
 			Outage outage = this.down.get(link(from, to));
 			if (outage != null) {
-				outage.held.add(() -> to.whenAwake(arrive));
+				outage.held.add(() -> to.whenAwake(() -> {
+					to.heardLate(from);
+					arrive.run();
+				}));
 			}
 			else {
 				to.whenAwake(arrive);
