@@ -330,7 +330,7 @@ final class HubParts {
 				this.busy, this::stateLeft, this.sleeping, states);
 		this.lost = new LostProcesses(this.context, this.registry, this.directory, types, requests);
 		this.orphanedRows = new OrphanedRowRecovery(this.context, this.registry, this.synchronizer, this.nodes,
-				clearance, this.trigger, requests, this.lost);
+				clearance, this.trigger, requests, this.lost, this.directory);
 		this.courier = new Courier(this.context, ports.membership(), ports.messaging(), payloads, ports.continuations(),
 				this::returned);
 		this.router = new Router(this.context, this.registry, this.directory, this.nodes, this.supervisor,

@@ -17,9 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.ProcessSpec;
+import io.processhub.RestartPolicy;
+import io.processhub.StartOptions;
+import io.processhub.StartResult;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.saving.OrphanedRowRecovery;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
@@ -118,12 +123,32 @@ class OrphanedRowRecoveryTests {
 	@Test
 	void stopThatDidNotReachTheStoreIsCompleted() {
 		this.cluster.await(this.first.hub.start(ProcessSpec.of(ID, TestCluster.TYPE)));
+		this.cluster.await(this.first.hub.call(ID, "add"));
 		this.cluster.await(this.first.parts().directory().change(List.of(new SlotOperation.Remove(ID, 0))));
 		int made = this.cluster.made;
 		this.cluster.advance(Duration.ofMinutes(3));
 		assertThat(this.cluster.directory()).isEmpty();
-		assertThat(this.cluster.store.runningEpochs(HUB, List.of(ID))).isEmpty();
+		assertThat(this.cluster.store.list(HUB, "", "", 1)).isEmpty();
 		assertThat(this.cluster.made).isEqualTo(made);
+	}
+
+	@Test
+	void startThatTimesOutDoesNotDeleteTheStateThatItHasFound() {
+		createOrphan(0);
+		startWithoutReply(ID);
+		this.cluster.advance(Duration.ofMinutes(6));
+		assertThat(this.cluster.directory()).isEmpty();
+		this.cluster.await(this.first.hub.start(ProcessSpec.of(ID, TestCluster.TYPE))).orThrow();
+		assertThat(count()).isEqualTo(1);
+	}
+
+	@Test
+	void startThatTimesOutLeavesNoEmptyRow() {
+		startWithoutReply(ID);
+		assertThat(this.cluster.store.runningEpochs(HUB, List.of(ID))).hasSize(1);
+		this.cluster.advance(Duration.ofMinutes(6));
+		assertThat(this.cluster.directory()).isEmpty();
+		assertThat(this.cluster.store.list(HUB, "", "", 1)).isEmpty();
 	}
 
 	@Test
@@ -165,6 +190,10 @@ class OrphanedRowRecoveryTests {
 	 * not know has taken under a much higher epoch.
 	 */
 	private StoredProcess createOrphan() {
+		return createOrphan(1L << 40);
+	}
+
+	private StoredProcess createOrphan(long epochIncrease) {
 		this.cluster.await(this.first.hub.start(ProcessSpec.of(ID, TestCluster.TYPE)));
 		this.cluster.await(this.first.hub.call(ID, "add"));
 		this.cluster.await(this.first.hub.call(ID, Map.of("later", Duration.ofMinutes(10))));
@@ -174,9 +203,22 @@ class OrphanedRowRecoveryTests {
 			this.cluster.await(member.parts().synchronizer().load());
 		}
 		this.cluster.store.take(HUB, List.of(new TakeRequest(ID, Slots.of(ID), row.incarnation(),
-				row.epoch() + (1L << 40), "isolated", row.spec(), TakeCause.CONTINUED)));
+				row.epoch() + epochIncrease, "isolated", row.spec(), TakeCause.CONTINUED)));
 		assertThat(this.cluster.directory()).isEmpty();
 		return row();
+	}
+
+	private void startWithoutReply(String id) {
+		Member caller = this.first.hub.localNode()
+			.equals(this.first.parts()
+				.cluster()
+				.target(new StoredSpec(id, TestCluster.TYPE, null, RestartPolicy.PERMANENT, 1000, null, Map.of())))
+						? this.second : this.first;
+		this.cluster.lost.add(MessageKind.ANSWER);
+		StartResult result = this.cluster.await(caller.hub.start(List.of(ProcessSpec.of(id, TestCluster.TYPE)),
+				StartOptions.defaults().withTimeout(Duration.ofMillis(500))));
+		this.cluster.lost.clear();
+		assertThat(result.errors()).hasSize(1);
 	}
 
 	private void addRow(String id, byte[] spec) {

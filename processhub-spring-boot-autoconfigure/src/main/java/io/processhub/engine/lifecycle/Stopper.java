@@ -165,7 +165,10 @@ public final class Stopper {
 	 */
 	CompletionStage<Void> takeBack(Collection<String> ids, long token, long deadline) {
 		return remove(ids, (id) -> new SlotOperation.Withdraw(id, token), (record) -> record.incarnation() == token)
-			.thenAccept((removed) -> end(removed, deadline));
+			.thenAccept((removed) -> {
+				this.stored.startsTakenBack(removed.records());
+				end(removed, deadline);
+			});
 	}
 
 	private CompletionStage<StopResult> stop(Collection<String> ids, Function<String, SlotOperation> removal,

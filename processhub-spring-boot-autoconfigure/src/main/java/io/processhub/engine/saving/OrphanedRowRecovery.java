@@ -23,6 +23,7 @@ import org.apache.commons.logging.LogFactory;
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
+import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
@@ -33,8 +34,6 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
-import io.processhub.store.RemoveRequest;
-import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.supervisor.ProcessType;
 
@@ -86,6 +85,8 @@ public final class OrphanedRowRecovery {
 
 	private final LostProcesses lost;
 
+	private final TombstonedRows tombstoned;
+
 	private final RateLimitedLog warnings;
 
 	private Duration interval = FIRST_INTERVAL;
@@ -95,7 +96,8 @@ public final class OrphanedRowRecovery {
 	private Set<Integer> share = Set.of();
 
 	public OrphanedRowRecovery(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
-			Clearance clearance, ReconcileTrigger trigger, StoreRequests store, LostProcesses lost) {
+			Clearance clearance, ReconcileTrigger trigger, StoreRequests store, LostProcesses lost,
+			DirectoryClient directory) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -104,6 +106,7 @@ public final class OrphanedRowRecovery {
 		this.trigger = trigger;
 		this.store = store;
 		this.lost = lost;
+		this.tombstoned = new TombstonedRows(context, store, new TimedOutStarts(directory));
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.nextScan = context.now();
 	}
@@ -269,40 +272,17 @@ public final class OrphanedRowRecovery {
 				.bringAlong(orphans.stream().filter((each) -> !this.registry.isBuried(each)).toList())
 				.thenApply((done) -> orphans);
 		});
-		return TimeLimit.whileItAnswers(this.context, "orphaned rows", restored).thenAccept(this::finish);
+		return TimeLimit.whileItAnswers(this.context, "orphaned rows", restored).thenCompose(this::finish);
 	}
 
-	private void finish(List<ProcessRecord> orphans) {
+	private CompletionStage<Void> finish(List<ProcessRecord> orphans) {
 		List<ProcessRecord> stopped = orphans.stream().filter(this.registry::isBuried).toList();
-		retire(stopped);
 		if (orphans.size() > stopped.size()) {
 			logger.info("Hub '%s' found %d processes in the store that run on no known node, and starts them again"
 				.formatted(this.context.hubId(), orphans.size() - stopped.size()));
 			this.trigger.sweep();
 		}
-	}
-
-	/**
-	 * Take the rows of stopped processes out of the running ones, so that they stay
-	 * stopped when their tombstones expire. The row of a process that can be passivated
-	 * keeps its state, because a start that timed out leaves the same tombstone as a
-	 * stop.
-	 */
-	private void retire(List<ProcessRecord> stopped) {
-		List<RemoveRequest> removals = new ArrayList<>();
-		List<SleepRequest> passivations = new ArrayList<>();
-		for (ProcessRecord record : stopped) {
-			ProcessType type = this.context.types().get(record.spec().type());
-			if (type != null && type.idle(record.id()) != null) {
-				// A record that is made from a row has the epoch before that of the row
-				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
-			}
-			else {
-				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
-			}
-		}
-		this.store.remove(removals);
-		this.store.untilDone(passivations, (store, some) -> store.sleep(this.context.hubId(), some), List.of(false));
+		return this.tombstoned.retire(stopped).thenApply((retired) -> null);
 	}
 
 }

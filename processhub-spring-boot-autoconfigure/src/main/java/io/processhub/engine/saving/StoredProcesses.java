@@ -311,6 +311,20 @@ public final class StoredProcesses {
 	}
 
 	/**
+	 * Record that the starts of some processes were taken back, so that their rows keep
+	 * their state.
+	 * @param processes the records that were removed from the directory
+	 */
+	public void startsTakenBack(Collection<ProcessRecord> processes) {
+		new TimedOutStarts(this.directory)
+			.mark(processes.stream().filter((record) -> mayBeStored(record.spec().type())).toList());
+	}
+
+	private boolean mayBeStored(String type) {
+		return isStored(type) || !this.types.containsKey(type);
+	}
+
+	/**
 	 * Remove a process that has ended on a node which may not store it.
 	 * @param process the process, with the revision of its removal
 	 */

@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.saving;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.SlotOperation;
+import io.processhub.engine.records.DirectoryClient;
+
+/**
+ * Distinguishes the tombstone of a start that has timed out from that of a stop. Such a
+ * start may have taken over a row with acknowledged state, which must not be deleted: the
+ * row of an orphan, or of a process on the other side of a partition.
+ * <p>
+ * The marker is a second tombstone, for the complement of the incarnation. Nodes of all
+ * releases can store it, and it expires together with the first one.
+ */
+final class TimedOutStarts {
+
+	private final DirectoryClient directory;
+
+	TimedOutStarts(DirectoryClient directory) {
+		this.directory = directory;
+	}
+
+	void mark(List<ProcessRecord> withdrawn) {
+		if (!withdrawn.isEmpty()) {
+			this.directory.change(withdrawn.stream()
+				.<SlotOperation>map((record) -> new SlotOperation.MarkRemoved(record.id(), marker(record)))
+				.toList());
+		}
+	}
+
+	CompletionStage<Boolean> isMarked(ProcessRecord record) {
+		return this.directory.removed(record.id(), List.of(marker(record))).thenApply((found) -> !found.isEmpty());
+	}
+
+	private static long marker(ProcessRecord record) {
+		return ~record.incarnation();
+	}
+
+}

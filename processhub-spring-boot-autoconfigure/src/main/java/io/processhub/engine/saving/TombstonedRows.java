@@ -1,0 +1,110 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.saving;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.RemoveRequest;
+import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredState;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Retires rows that are marked as running although the directory has a tombstone for
+ * their process, so that it stays stopped when the tombstone expires.
+ * <p>
+ * The row of a stopped process is removed. A row is passivated instead, and keeps its
+ * state for the next start, if its process can be passivated anyway, or if it has a state
+ * and the tombstone is that of a {@linkplain TimedOutStarts start that has timed out}.
+ */
+final class TombstonedRows {
+
+	private static final Log logger = LogFactory.getLog(TombstonedRows.class);
+
+	private final HubContext context;
+
+	private final StoreRequests store;
+
+	private final TimedOutStarts timedOutStarts;
+
+	TombstonedRows(HubContext context, StoreRequests store, TimedOutStarts timedOutStarts) {
+		this.context = context;
+		this.store = store;
+		this.timedOutStarts = timedOutStarts;
+	}
+
+	/**
+	 * Try once to retire rows. Those that remain are found again by the next scan.
+	 * @param records the records that were made from the rows
+	 * @return completes when the store has replied
+	 */
+	CompletionStage<?> retire(List<ProcessRecord> records) {
+		Map<ProcessRecord, CompletableFuture<Boolean>> marked = new LinkedHashMap<>();
+		records.forEach((record) -> marked.put(record, this.timedOutStarts.isMarked(record).toCompletableFuture()));
+		CompletionStage<Void> known = CompletableFuture.allOf(marked.values().toArray(CompletableFuture[]::new));
+		return TimeLimit.whileItAnswers(this.context, "the tombstones of orphaned rows", known)
+			.thenCompose((all) -> this.store.attempt(records, (store, some) -> {
+				retire(store, some, (record) -> Objects.requireNonNull(marked.get(record)).join());
+				return List.of();
+			}, (record, refusal) -> List.of()));
+	}
+
+	private void retire(ProcessStore store, List<ProcessRecord> records, Predicate<ProcessRecord> timedOut) {
+		List<RemoveRequest> removals = new ArrayList<>();
+		List<SleepRequest> passivations = new ArrayList<>();
+		for (ProcessRecord record : records) {
+			ProcessType type = this.context.types().get(record.spec().type());
+			if ((type != null && type.idle(record.id()) != null)
+					|| (timedOut.test(record) && mayHaveState(store, record))) {
+				// A record that is made from a row has the epoch before that of the row
+				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
+			}
+			else {
+				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
+			}
+		}
+		if (!removals.isEmpty()) {
+			store.remove(this.context.hubId(), removals);
+		}
+		if (!passivations.isEmpty()) {
+			passivate(store, passivations);
+		}
+	}
+
+	private void passivate(ProcessStore store, List<SleepRequest> requests) {
+		try {
+			store.sleep(this.context.hubId(), requests);
+		}
+		catch (UnsupportedOperationException ex) {
+			logger.debug("The store cannot passivate processes, so their rows remain marked as running", ex);
+		}
+	}
+
+	private boolean mayHaveState(ProcessStore store, ProcessRecord record) {
+		try {
+			StoredState state = store.state(this.context.hubId(), record.id());
+			return state.state() != null || state.calls() != null;
+		}
+		catch (UnsupportedOperationException ex) {
+			return true;
+		}
+	}
+
+}
