@@ -43,7 +43,7 @@ final class PortProbe implements AutoCloseable {
 	}
 
 	/**
-	 * Continue the exchange, and return what is known so far.
+	 * Continue the exchange, and return its result so far.
 	 */
 	Result poll() {
 		if (this.result == Result.SILENT) {
@@ -109,7 +109,7 @@ final class PortProbe implements AutoCloseable {
 	}
 
 	/**
-	 * What is known about a port.
+	 * The result of a probe.
 	 */
 	enum Result {
 

@@ -39,6 +39,15 @@ class MemberHostsTests {
 	}
 
 	@Test
+	void listedPortsAndFirstPortsOfOtherHostsAreDesignated() throws UnknownHostException {
+		this.names.put("own", addresses("10.0.0.1"));
+		this.names.put("other", addresses("10.0.0.2"));
+		MemberHosts hosts = hosts("own", "other", "own:6000");
+		assertThat(hosts.candidates("10.0.0.1")).filteredOn(hosts::isDesignated)
+			.containsExactly(new Address("10.0.0.2", 5701), new Address("10.0.0.1", 6000));
+	}
+
+	@Test
 	void hostIsLookedForAtAllItsAddresses() throws UnknownHostException {
 		this.names.put("all", addresses("10.0.0.1", "10.0.0.2"));
 		assertThat(hosts("all:5701").candidates("own")).containsExactly(new Address("10.0.0.1", 5701),
