@@ -125,6 +125,7 @@ final class Ledger {
 		if (instances.put(member, entry) != null) {
 			violated("I1", "two instances of " + id + " on " + member.name());
 		}
+		instances.values().forEach((other) -> other.takenByOtherSide |= other.member.side() != member.side());
 		boolean restart = this.newest.containsKey(id);
 		this.newest.merge(id, context.epoch(), Math::max);
 		boolean checked = checkCrashRestart(entry);
@@ -233,6 +234,18 @@ final class Ledger {
 		this.continuity.forget(id);
 	}
 
+	/**
+	 * Record that an instance relies on the directory instead of the database. If another
+	 * side has taken its row in a partition, it cannot notice that until the database is
+	 * back, even if that side no longer exists.
+	 */
+	void bypassingStore(String id, SimulatedMember member) {
+		Entry instance = this.running.getOrDefault(id, Map.of()).get(member);
+		if (this.plan.hasOutages() && instance != null && instance.takenByOtherSide) {
+			exempt(id);
+		}
+	}
+
 	boolean isExempt(String id) {
 		return this.exempt.contains(id);
 	}
@@ -301,7 +314,8 @@ final class Ledger {
 
 	/**
 	 * Check that an answered call has reached a handler once. A call is redelivered if
-	 * the caller takes the node of the process for dead before the reply arrives. For a
+	 * the caller takes the node of the process for dead before the reply arrives. That
+	 * node may handle the original call before or after the redelivered one. For a
 	 * process that saves before it replies, {@link AnsweredCalls} checks that it is
 	 * applied once.
 	 * @param sent when the call was sent, in milliseconds
@@ -314,8 +328,10 @@ final class Ledger {
 		else if (!this.plan.isSavedFirst()) {
 			SimulatedMember first = handlings.get(0).member();
 			boolean checked = !first.wasSeparatedSince(sent) && !caller.wasSeparatedSince(sent);
-			this.coverage.count(Check.HANDLED_ONCE, checked);
-			if (checked && handlings.size() > 1) {
+			List<Handling> repeats = handlings.subList(1, handlings.size());
+			long excused = repeats.stream().filter((repeat) -> repeat.lastSeparation() >= sent).count();
+			this.coverage.count(Check.HANDLED_ONCE, checked && excused == 0);
+			if (checked && repeats.size() > excused) {
 				violated("I4",
 						"call %d from %s at %d ms was handled %s".formatted(message, caller.name(), sent, handlings));
 			}
@@ -371,7 +387,14 @@ final class Ledger {
 		return this.running.size();
 	}
 
-	private record Handling(SimulatedMember member, long millis) {
+	/**
+	 * The delivery of a message to a handler.
+	 *
+	 * @param member the node of the handler
+	 * @param millis when the handler began
+	 * @param lastSeparation when the node had last been separated from others by then
+	 */
+	private record Handling(SimulatedMember member, long millis, long lastSeparation) {
 
 		@Override
 		public String toString() {
@@ -407,6 +430,11 @@ final class Ledger {
 		 * Whether the next instance may begin with the last saved state.
 		 */
 		private boolean reverting;
+
+		/**
+		 * Whether a later instance has started on another side of a partition.
+		 */
+		private boolean takenByOtherSide;
 
 		private Entry(SimulatedMember member, ProcessContext context, long count, Set<Long> messages) {
 			this.member = member;
@@ -499,7 +527,7 @@ final class Ledger {
 						this.member.name(), epoch));
 			}
 			Ledger.this.handled.computeIfAbsent(message, (key) -> new ArrayList<>(1))
-				.add(new Handling(this.member, Ledger.this.world.millis()));
+				.add(new Handling(this.member, Ledger.this.world.millis(), this.member.lastSeparation()));
 		}
 
 		/**

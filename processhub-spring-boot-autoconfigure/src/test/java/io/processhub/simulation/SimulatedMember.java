@@ -121,6 +121,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	private long upSince;
 
+	private long joinedAt;
+
 	private int mostSeen;
 
 	private long lastSeparation = Long.MIN_VALUE;
@@ -274,6 +276,16 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	}
 
 	/**
+	 * Record the arrival of a message that a partition has held up. It is a sign of life,
+	 * even if its sender has been paused meanwhile.
+	 */
+	void heardLate(SimulatedMember sender) {
+		if (sees(sender)) {
+			this.heard.put(sender, this.world.millis());
+		}
+	}
+
+	/**
 	 * Forget the former size of the cluster, as the engine does when the quorum is reset.
 	 */
 	void quorumReset() {
@@ -296,6 +308,18 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	boolean wasSeparatedSince(long millis) {
 		return !this.alive || this.lastSeparation >= millis
 				|| this.side.members().stream().anyMatch((each) -> each.side != this.side);
+	}
+
+	long lastSeparation() {
+		return this.lastSeparation;
+	}
+
+	/**
+	 * Return whether this member has introduced itself to the others, after its start or
+	 * after a merge, at some time in the given period.
+	 */
+	boolean wasJoiningBetween(long from, long until) {
+		return this.joinedAt <= until && Math.max(this.joinedAt, this.upSince) >= from;
 	}
 
 	String describe() {
@@ -335,6 +359,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	// What happens to it
 
 	void start() {
+		this.joinedAt = this.world.millis();
 		see(this.side.names());
 		this.engine.start().whenComplete((started, failure) -> {
 			this.up = failure == null;
@@ -406,6 +431,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	void merge(SimulatedSide target, String newUuid) {
 		this.copies.clear();
 		this.uuid = newUuid;
+		this.joinedAt = this.world.millis();
 		see(List.of(newUuid));
 		this.side = target;
 		target.add(this);

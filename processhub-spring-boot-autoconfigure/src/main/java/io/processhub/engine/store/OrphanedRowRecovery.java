@@ -10,14 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.Slots;
+import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
@@ -25,9 +31,9 @@ import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
-import io.processhub.store.RemoveRequest;
-import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.supervisor.ProcessType;
 
@@ -38,10 +44,10 @@ import io.processhub.supervisor.ProcessType;
  * steps of a stop leaves one as well; the tombstone in the directory identifies that row,
  * which is not started.
  * <p>
- * Each node scans the slots that it looks after, and reads only rows of running
- * processes. It does so shortly after the nodes of the hub have changed and then with a
- * growing interval, because a node on the other side of a partition can end unnoticed at
- * any time.
+ * The nodes that can run a type divide the slots among themselves, and read only rows of
+ * running processes. Each node scans its share shortly after the nodes of the hub have
+ * changed and then with a growing interval, because a node on the other side of a
+ * partition can end unnoticed at any time.
  *
  * @since 0.1.0
  */
@@ -79,12 +85,19 @@ public final class OrphanedRowRecovery {
 
 	private final LostProcesses lost;
 
+	private final TombstonedRows tombstoned;
+
+	private final RateLimitedLog warnings;
+
 	private Duration interval = FIRST_INTERVAL;
 
 	private long nextScan;
 
+	private Set<Integer> share = Set.of();
+
 	public OrphanedRowRecovery(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
-			Clearance clearance, ReconcileTrigger trigger, StoreRequests store, LostProcesses lost) {
+			Clearance clearance, ReconcileTrigger trigger, StoreRequests store, LostProcesses lost,
+			DirectoryClient directory) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -93,6 +106,8 @@ public final class OrphanedRowRecovery {
 		this.trigger = trigger;
 		this.store = store;
 		this.lost = lost;
+		this.tombstoned = new TombstonedRows(context, store, new TimedOutStarts(directory));
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.nextScan = context.now();
 	}
 
@@ -122,12 +137,10 @@ public final class OrphanedRowRecovery {
 			if (!this.clearance.isRunning()) {
 				return;
 			}
-			if (!this.clearance.mayAct() || !this.store.isAnswering() || !beginScanIfDue()) {
-				checkLater();
-				return;
-			}
-			scan().whenComplete((done, failure) -> {
+			// An exception must not end the checks
+			CompletableFuture.completedStage(null).thenCompose((none) -> scanIfDue()).whenComplete((done, failure) -> {
 				if (failure != null) {
+					logger.debug("The search for orphaned rows has failed, and is repeated", failure);
 					resetInterval();
 				}
 				checkLater();
@@ -135,7 +148,44 @@ public final class OrphanedRowRecovery {
 		});
 	}
 
-	private synchronized boolean beginScanIfDue() {
+	private CompletionStage<Void> scanIfDue() {
+		if (!this.clearance.mayAct() || !this.store.isAnswering()) {
+			return CompletableFuture.completedStage(null);
+		}
+		NavigableSet<Integer> slots = share(this.nodes.cluster());
+		return beginScanIfDue(slots) ? scan(slots) : CompletableFuture.completedStage(null);
+	}
+
+	/**
+	 * Return the slots that this node scans. A node that lacks a type or the store cannot
+	 * recover the rows of that type, so its slots fall to the others.
+	 */
+	private NavigableSet<Integer> share(Cluster cluster) {
+		NavigableSet<Integer> slots = new TreeSet<>();
+		List<HubNode> all = cluster.view().nodes();
+		for (ProcessType type : this.context.types().values()) {
+			List<HubNode> able = all.stream()
+				.filter((node) -> type.isStored() && cluster.knows(node, type.name())
+						&& !cluster.topology().lacksStore(node, type.name()))
+				.toList();
+			int rank = able.indexOf(cluster.view().local());
+			if (able.size() == all.size()) {
+				slots.addAll(this.synchronizer.slotsToLookAfter(cluster));
+			}
+			else if (rank >= 0) {
+				IntStream.range(0, Slots.COUNT)
+					.filter((slot) -> slot * able.size() / Slots.COUNT == rank)
+					.forEach(slots::add);
+			}
+		}
+		return slots;
+	}
+
+	private synchronized boolean beginScanIfDue(Set<Integer> slots) {
+		if (!this.share.containsAll(slots)) {
+			resetInterval();
+		}
+		this.share = slots;
 		if (this.context.now() - this.nextScan < 0) {
 			return false;
 		}
@@ -145,8 +195,7 @@ public final class OrphanedRowRecovery {
 		return true;
 	}
 
-	private CompletionStage<Void> scan() {
-		NavigableSet<Integer> slots = new TreeSet<>(this.synchronizer.slotsToLookAfter(this.nodes.cluster()));
+	private CompletionStage<Void> scan(NavigableSet<Integer> slots) {
 		return findUnregistered(slots, new ArrayList<>())
 			.thenCompose((rows) -> rows.isEmpty() ? CompletableFuture.completedStage(null)
 					: this.context.after(GRACE_PERIOD, () -> unchanged(rows)).thenCompose(this::recover));
@@ -185,18 +234,29 @@ public final class OrphanedRowRecovery {
 			.attempt((store) -> store.runningEpochs(this.context.hubId(), ids));
 		return current.thenApply((epochs) -> rows.stream()
 			.filter((row) -> Long.valueOf(row.epoch()).equals(epochs.get(row.id())))
-			.map(this.lost::record)
+			.flatMap(this::read)
 			.filter(this::isStoredEverywhere)
 			.toList());
 	}
 
+	private Stream<ProcessRecord> read(StoredProcess row) {
+		try {
+			return Stream.of(this.lost.record(row));
+		}
+		catch (RuntimeException ex) {
+			this.warnings.warn(() -> "Hub '%s' cannot recover process '%s', because its row is unreadable: %s"
+				.formatted(this.context.hubId(), row.id(), ErrorText.withRoot(ex)));
+			return Stream.empty();
+		}
+	}
+
 	/**
-	 * Return whether the row of a process is authoritative. A node that does not store
-	 * the type stops processes without removing their rows.
+	 * Return whether the row of a process is known to be authoritative. A node that does
+	 * not store the type stops processes without removing their rows.
 	 */
 	private boolean isStoredEverywhere(ProcessRecord process) {
 		ProcessType type = this.context.types().get(process.spec().type());
-		return this.lost.isStored(process) && (type == null || !this.nodes.cluster().isPartlyStored(type));
+		return type != null && type.isStored() && !this.nodes.cluster().isPartlyStored(type);
 	}
 
 	private CompletionStage<Void> recover(List<ProcessRecord> candidates) {
@@ -212,40 +272,17 @@ public final class OrphanedRowRecovery {
 				.bringAlong(orphans.stream().filter((each) -> !this.registry.isBuried(each)).toList())
 				.thenApply((done) -> orphans);
 		});
-		return TimeLimit.whileItAnswers(this.context, "orphaned rows", restored).thenAccept(this::finish);
+		return TimeLimit.whileItAnswers(this.context, "orphaned rows", restored).thenCompose(this::finish);
 	}
 
-	private void finish(List<ProcessRecord> orphans) {
+	private CompletionStage<Void> finish(List<ProcessRecord> orphans) {
 		List<ProcessRecord> stopped = orphans.stream().filter(this.registry::isBuried).toList();
-		retire(stopped);
 		if (orphans.size() > stopped.size()) {
 			logger.info("Hub '%s' found %d processes in the store that run on no known node, and starts them again"
 				.formatted(this.context.hubId(), orphans.size() - stopped.size()));
 			this.trigger.sweep();
 		}
-	}
-
-	/**
-	 * Take the rows of stopped processes out of the running ones, so that they stay
-	 * stopped when their tombstones expire. The row of a process that can be passivated
-	 * keeps its state, because a start that timed out leaves the same tombstone as a
-	 * stop.
-	 */
-	private void retire(List<ProcessRecord> stopped) {
-		List<RemoveRequest> removals = new ArrayList<>();
-		List<SleepRequest> passivations = new ArrayList<>();
-		for (ProcessRecord record : stopped) {
-			ProcessType type = this.context.types().get(record.spec().type());
-			if (type != null && type.idle(record.id()) != null) {
-				// A record that is made from a row has the epoch before that of the row
-				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
-			}
-			else if (type != null) {
-				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
-			}
-		}
-		this.store.remove(removals);
-		this.store.untilDone(passivations, (store, some) -> store.sleep(this.context.hubId(), some), List.of(false));
+		return this.tombstoned.retire(stopped).thenApply((retired) -> null);
 	}
 
 }
