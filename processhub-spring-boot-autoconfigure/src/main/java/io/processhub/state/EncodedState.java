@@ -50,9 +50,15 @@ public record EncodedState(Encoding encoding, int version, byte[] bytes) {
 		BINARY,
 
 		/**
-		 * Written by the {@link StoreCodec}.
+		 * Written by the {@link StoreCodec}, for the store.
 		 */
-		JSON
+		JSON,
+
+		/**
+		 * Written by the {@link StoreCodec} on a node that does not store the process
+		 * type. Such a state is newer than any row of the process.
+		 */
+		UNSTORED_JSON
 
 	}
 

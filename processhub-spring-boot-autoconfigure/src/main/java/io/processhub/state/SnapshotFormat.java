@@ -29,7 +29,9 @@ import io.processhub.wire.WireWriter;
  * </pre>
  *
  * A value is JSON if it begins with a printable character. A binary value begins with a
- * control character. The store keeps version, value and book in separate columns.
+ * control character. JSON from a node that does not store the process type is preceded by
+ * a blank, which nodes of {@code 96ec812d} skip as white space. The store keeps version,
+ * value and book in separate columns.
  *
  * @since 0.1.0
  */
@@ -40,6 +42,8 @@ public final class SnapshotFormat {
 	private static final int VERSIONED = 0xB2;
 
 	private static final int OUTAGE_COPY = 0xB3;
+
+	private static final byte UNSTORED = ' ';
 
 	/**
 	 * The shortest book, which has neither calls nor reminders.
@@ -162,7 +166,7 @@ public final class SnapshotFormat {
 	}
 
 	/**
-	 * Return the encoding of a serialized state or start argument.
+	 * Return whether a serialized start argument is JSON or binary.
 	 */
 	public static EncodedState.Encoding encodingOf(byte[] value) {
 		return (value.length > 0 && value[0] >= ' ') ? EncodedState.Encoding.JSON : EncodedState.Encoding.BINARY;
@@ -172,10 +176,12 @@ public final class SnapshotFormat {
 		if (state == null) {
 			return null;
 		}
-		return (state.version() == 1) ? state.bytes()
-				: new WireWriter(state.bytes().length + 9).writeByte(VERSIONED)
+		byte[] value = (state.encoding() == EncodedState.Encoding.UNSTORED_JSON)
+				? concat(new byte[] { UNSTORED }, state.bytes()) : state.bytes();
+		return (state.version() == 1) ? value
+				: new WireWriter(value.length + 9).writeByte(VERSIONED)
 					.writeInt(state.version())
-					.writeBytes(state.bytes())
+					.writeBytes(value)
 					.toByteArray();
 	}
 
@@ -188,6 +194,10 @@ public final class SnapshotFormat {
 	}
 
 	private static EncodedState state(int version, byte[] value) {
+		if (value.length > 0 && value[0] == UNSTORED) {
+			return new EncodedState(EncodedState.Encoding.UNSTORED_JSON, version,
+					Arrays.copyOfRange(value, 1, value.length));
+		}
 		return new EncodedState(encodingOf(value), version, value);
 	}
 
@@ -197,11 +207,13 @@ public final class SnapshotFormat {
 		}
 		WireWriter writer = new WireWriter(128);
 		snapshot.reminders().writeTo(writer);
-		byte[] reminders = writer.toByteArray();
-		byte[] table = Objects.requireNonNullElse(snapshot.handledCalls(), EMPTY_TABLE);
-		byte[] book = Arrays.copyOf(table, table.length + reminders.length);
-		System.arraycopy(reminders, 0, book, table.length, reminders.length);
-		return book;
+		return concat(Objects.requireNonNullElse(snapshot.handledCalls(), EMPTY_TABLE), writer.toByteArray());
+	}
+
+	private static byte[] concat(byte[] first, byte[] second) {
+		byte[] both = Arrays.copyOf(first, first.length + second.length);
+		System.arraycopy(second, 0, both, first.length, second.length);
+		return both;
 	}
 
 	private static Snapshot readBook(byte @Nullable [] book, @Nullable EncodedState state) {

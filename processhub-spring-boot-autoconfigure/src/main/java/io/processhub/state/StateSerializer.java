@@ -28,9 +28,10 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 	 */
 	public EncodedState encode(Object state) {
 		JsonStateSerializer json = jsonForWriting();
+		EncodedState.Encoding encoding = this.settings.isStored() ? EncodedState.Encoding.JSON
+				: EncodedState.Encoding.UNSTORED_JSON;
 		EncodedState encoded = (json != null)
-				? new EncodedState(EncodedState.Encoding.JSON, this.settings.version(), json.writeState(state))
-				: encodeAsBinary(state);
+				? new EncodedState(encoding, this.settings.version(), json.writeState(state)) : encodeAsBinary(state);
 		int size = encoded.bytes().length;
 		Assert.state(size <= PayloadCodec.MAX_SIZE,
 				() -> "The state takes %d bytes, more than the limit of %d".formatted(size, PayloadCodec.MAX_SIZE));
@@ -53,7 +54,7 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 				() -> "It is of version %d of its class, but this node has version %d".formatted(state.version(),
 						this.settings.version()));
 		JsonStateSerializer json = this.settings.json();
-		if (json == null || state.encoding() != EncodedState.Encoding.JSON) {
+		if (json == null || state.encoding() == EncodedState.Encoding.BINARY) {
 			return this.codec.decode(state.bytes());
 		}
 		return (state.version() < this.settings.version()) ? json.readEarlier(state)

@@ -28,7 +28,11 @@ import io.processhub.directory.Slot;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
+import io.processhub.process.HandoverAware;
 import io.processhub.process.When;
+import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.PersistenceSettings;
+import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,6 +66,30 @@ class DurabilityChangeTests {
 			second = replace(second, next, ++count);
 		}
 		assertThat(add(first)).containsOnly(++count);
+	}
+
+	/**
+	 * {@code @ProcessState} fields are JSON on all nodes, so their encoding does not show
+	 * whether the store has them.
+	 */
+	@ParameterizedTest
+	@MethodSource("changes")
+	void fieldsAreKeptWhenNodesAreReplacedThereAndBack(Durability from, Durability to) {
+		useStateFields();
+		nothingIsLostWhenNodesAreReplacedThereAndBack(from, to);
+	}
+
+	@ParameterizedTest
+	@MethodSource("changes")
+	void fieldsAreKeptWhenANodeIsKilled(Durability from, Durability to) {
+		useStateFields();
+		killedNodeLosesNoMoreThanItsDurabilityAllows(from, to);
+	}
+
+	private void useStateFields() {
+		JsonStateSerializer json = new JsonStateSerializer(new JacksonStoreCodec(), Long.class, Object.class);
+		this.cluster.typeChange = (type) -> type
+			.keeping(new PersistenceSettings(type.durability(), 1, json, HandoverAware.class::cast));
 	}
 
 	/**

@@ -17,7 +17,7 @@ import io.processhub.store.StoredState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SnapshotFormat}. The expected bytes were written by the release
+ * Tests for {@link SnapshotFormat}. The hexadecimal bytes were written by the release
  * {@code 96ec812d}.
  */
 class SnapshotFormatTests {
@@ -64,6 +64,16 @@ class SnapshotFormatTests {
 	void stateWithCallsAndReminders() {
 		assertFormat(COMPLETE, "b12b0107010201020000000001017205000000ffffffffffffffffff0100010101ffffffffffffff"
 				+ "ffff010500010ab203077b2261223a317d");
+	}
+
+	@Test
+	void jsonOfANodeThatDoesNotStoreTheTypeIsMarked() {
+		Snapshot snapshot = Snapshot.of(new EncodedState(EncodedState.Encoding.UNSTORED_JSON, 1, JSON), Reminders.NONE);
+		byte[] bytes = SnapshotFormat.write(snapshot);
+		assertThat(bytes).asString(StandardCharsets.UTF_8).isEqualTo(" {\"a\":1}");
+		assertThat(SnapshotFormat.read(bytes).state()).isEqualTo(FIRST)
+			.extracting(EncodedState::encoding)
+			.isEqualTo(EncodedState.Encoding.UNSTORED_JSON);
 	}
 
 	@Test

@@ -70,7 +70,7 @@ public record StateTranscoder(PayloadCodec codec) {
 	 */
 	public @Nullable Snapshot unstored(ProcessType type, byte @Nullable [] bytes) {
 		Snapshot snapshot = SnapshotFormat.read(bytes);
-		if (!type.isStored() || SnapshotFormat.isStored(bytes) || isJson(snapshot)) {
+		if (!type.isStored() || SnapshotFormat.isStored(bytes) || isFromStoringNode(snapshot)) {
 			return null;
 		}
 		try {
@@ -92,9 +92,10 @@ public record StateTranscoder(PayloadCodec codec) {
 	}
 
 	/**
-	 * Return whether the state is JSON or, if there is no state, the reminders are.
+	 * Return whether the state or, if there is none, the reminders were written for the
+	 * store.
 	 */
-	private static boolean isJson(Snapshot snapshot) {
+	private static boolean isFromStoringNode(Snapshot snapshot) {
 		EncodedState state = snapshot.state();
 		return (state != null) ? state.encoding() == EncodedState.Encoding.JSON
 				: snapshot.reminders().byName().values().stream().anyMatch((each) -> each.messageClass() != null);
