@@ -33,11 +33,10 @@
  * then whoever waits for it fails. With an {@code EntryRefusedException}, that is only
  * the process which the store refuses, and {@code StoreAccess} sends the others again
  * without it. {@code StoreTemplate} tells the errors of databases apart.</li>
- * <li>Nodes say in their announcements which types they store. As long as some do not, or
- * are of a release that does not say so, the others also keep these states in the
- * directory, in the form of the messages ({@code MixedClusterStateWriter}). A
- * state that comes from a node without a store is newer than the row, which gets it when
- * the process is taken ({@code StoreTaker}).</li>
+ * <li>Nodes say in their announcements which types they store. As long as some do not,
+ * the others also keep these states in the directory, in the form of the messages
+ * ({@code MixedClusterStateWriter}). A state that comes from a node without a store is
+ * newer than the row, which gets it when the process is taken ({@code StoreTaker}).</li>
  * </ul>
  * <p>
  * What one version has stored must open in every later one: {@code SpecFormTests} and

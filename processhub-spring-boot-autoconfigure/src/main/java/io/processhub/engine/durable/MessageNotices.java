@@ -24,7 +24,6 @@ import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.routing.ProcessCreator;
 import io.processhub.engine.support.Clearance;
@@ -135,7 +134,7 @@ public final class MessageNotices {
 		if (node.equals(this.context.node().id())) {
 			this.reader.read(ids);
 		}
-		else if (member != null && cluster.protocol() >= Protocol.DURABLE_MESSAGES) {
+		else if (member != null) {
 			this.requests.tell(member, MessageKind.NOTICE, 32 * ids.size(),
 					(writer) -> writer.writeAll(ids, WireWriter::writeString));
 		}

@@ -17,30 +17,14 @@ public final class Protocol {
 
 	/**
 	 * The oldest version that this node can deal with: that of the release
-	 * {@code c2f0cb6}.
+	 * {@code 96ec812d}.
 	 */
-	public static final int OLDEST = 2;
+	public static final int OLDEST = 4;
 
 	/**
 	 * The version that this node speaks.
 	 */
 	public static final int NEWEST = 5;
-
-	/**
-	 * The version from which nodes give each other notice of durable messages.
-	 */
-	public static final int DURABLE_MESSAGES = 3;
-
-	/**
-	 * The version from which nodes spread the instances of a process over zones.
-	 */
-	public static final int ZONES = 4;
-
-	/**
-	 * The version from which nodes tell each other of cancelled calls. Streams came with
-	 * it, too, but go only between nodes that both have them.
-	 */
-	public static final int CANCELLED_CALLS = 4;
 
 	/**
 	 * The version from which nodes replicate the state of {@code CLUSTER} processes.

@@ -7,10 +7,9 @@
  * The messages between nodes, and requests that wait for an answer.
  * <p>
  * All nodes use the highest version of the {@code Protocol} that every node of the hub
- * speaks. The release {@code c2f0cb6} speaks {@code 2}, and older ones are left alone;
- * {@code 3} adds notices of durable messages, {@code 4} zones and cancelled calls, and
- * {@code 5} replicated state and failover from a node without its store. How to change
- * what nodes tell each other:
+ * speaks. The release {@code 96ec812d} speaks {@code 4}, and nodes of older releases are
+ * left alone; {@code 5} adds replicated state and failover from a node without its store.
+ * How to change what nodes tell each other:
  * <ul>
  * <li>a new field in a message: Write it last, and read it only if {@code remaining() >
  * 0}</li>

@@ -19,7 +19,6 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.Frame;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.store.LostProcesses;
 import io.processhub.engine.support.HubContext;
@@ -345,7 +344,7 @@ public final class Router {
 	void cancel(PendingCall call) {
 		this.courier.cancellations().cancel(call.correlation());
 		String member = call.member();
-		if (member != null && this.nodes.cluster().protocol() >= Protocol.CANCELLED_CALLS) {
+		if (member != null) {
 			this.courier.cancel(member, call.processId(), call.correlation());
 		}
 	}

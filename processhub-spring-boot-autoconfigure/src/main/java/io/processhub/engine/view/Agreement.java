@@ -62,7 +62,6 @@ public record Agreement(Map<String, String> settings) {
 
 	/**
 	 * Return a copy that says where processes of some types are while they do not run.
-	 * Nodes of earlier releases do not say so.
 	 * @param types the types that the node has
 	 * @param quorum whether the hub requires a quorum on the node
 	 * @return the changed copy

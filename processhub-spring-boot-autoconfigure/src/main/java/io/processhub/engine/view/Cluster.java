@@ -21,7 +21,6 @@ import io.processhub.HubNode;
 import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.strategy.DistributionStrategy.Placement;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.ProcessType;
@@ -99,7 +98,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 */
 	public List<HubNode> targets(StoredSpec spec, Collection<HubNode> kept) {
 		int all = this.view.targets().size();
-		if (this.topology.zones() == all || this.protocol < Protocol.ZONES) {
+		if (this.topology.zones() == all) {
 			return Stream.concat(kept.stream(), candidates(spec, wanted(spec)).stream())
 				.distinct()
 				.limit(this.replicas)
