@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -59,6 +60,17 @@ final class AcknowledgedSaves {
 		if (this.saves.size() > CAPACITY) {
 			this.saves.remove(this.saves.keySet().iterator().next());
 		}
+	}
+
+	/**
+	 * Remember a save in a transaction of the application once it has been committed.
+	 */
+	void addIfCommitted(String hub, StateSave save, CompletionStage<Boolean> outcome) {
+		outcome.thenAccept((committed) -> {
+			if (committed) {
+				add(hub, save);
+			}
+		});
 	}
 
 	/**

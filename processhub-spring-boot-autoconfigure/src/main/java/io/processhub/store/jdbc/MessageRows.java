@@ -5,6 +5,7 @@
 
 package io.processhub.store.jdbc;
 
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -12,13 +13,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.SqlParameterValue;
+import org.springframework.jdbc.support.GeneratedKeyHolder;
+import org.springframework.jdbc.support.KeyHolder;
 
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
@@ -92,13 +97,8 @@ final class MessageRows {
 	}
 
 	void add(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
-		String insert = "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, "
-				+ "SENT_AT, FORMAT, ATTEMPTS) VALUES (?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
-		List<Object[]> rows = messages.stream()
-			.map((message) -> new Object[] { hub, message.processId(), (message.dueAt() != null) ? DELAYED : WAITING,
-					time(message.dueAt()), new SqlParameterValue(Types.VARCHAR, message.key()), message.name(),
-					message.body(), message.sentAt().toEpochMilli() })
-			.toList();
+		String insert = insertStatement();
+		List<Object[]> rows = messages.stream().map((message) -> values(hub, message)).toList();
 		String unlessThere = messages.stream().anyMatch((message) -> message.key() != null) ? unlessThere(jdbc) : "";
 		if (unlessThere != null) {
 			JdbcProcessStore.update(jdbc, insert + unlessThere, rows);
@@ -112,6 +112,57 @@ final class MessageRows {
 				// It is the same message
 			}
 		}
+	}
+
+	/**
+	 * Insert a single message.
+	 * @return its id, or {@code null} if a message with its key exists
+	 */
+	@Nullable Long insert(JdbcTemplate jdbc, String hub, NewMessage message) {
+		String statement = insertStatement()
+				+ ((message.key() != null) ? Objects.requireNonNullElse(unlessThere(jdbc), "") : "");
+		KeyHolder keys = new GeneratedKeyHolder();
+		try {
+			// The driver of PostgreSQL quotes the name of the column
+			jdbc.update((connection) -> {
+				PreparedStatement insert = connection.prepareStatement(statement, new String[] { "id" });
+				new ArgumentPreparedStatementSetter(values(hub, message)).setValues(insert);
+				return insert;
+			}, keys);
+		}
+		catch (DuplicateKeyException ex) {
+			return null;
+		}
+		Number id = keys.getKey();
+		return (id != null && id.longValue() != 0) ? id.longValue() : null;
+	}
+
+	/**
+	 * Give a message that the open transaction has inserted the next id.
+	 * @return the new id, or the old one if the row has been rolled back
+	 */
+	long reinsert(JdbcTemplate jdbc, String hub, long id) {
+		List<NewMessage> found = jdbc.query(
+				"SELECT PROCESS_ID, MESSAGE_KEY, NAME, BODY, SENT_AT, DUE_AT FROM " + this.table + " WHERE ID = ?",
+				(row, number) -> new NewMessage(row.getString(1), row.getString(2), row.getString(3), row.getBytes(4),
+						Instant.ofEpochMilli(row.getLong(5)), time(row, 6)),
+				id);
+		if (found.isEmpty()) {
+			return id;
+		}
+		jdbc.update("DELETE FROM " + this.table + " WHERE ID = ?", id);
+		return Objects.requireNonNullElse(insert(jdbc, hub, found.get(0)), id);
+	}
+
+	private String insertStatement() {
+		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, "
+				+ "SENT_AT, FORMAT, ATTEMPTS) VALUES (?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
+	}
+
+	private static Object[] values(String hub, NewMessage message) {
+		return new Object[] { hub, message.processId(), (message.dueAt() != null) ? DELAYED : WAITING,
+				time(message.dueAt()), new SqlParameterValue(Types.VARCHAR, message.key()), message.name(),
+				message.body(), message.sentAt().toEpochMilli() };
 	}
 
 	/**

@@ -89,6 +89,9 @@ final class OpenTransaction implements StoreTransaction {
 			accepted.set(write.getAsBoolean());
 			return accepted.get() ? () -> isStored(hub, save) : null;
 		});
+		if (accepted.get()) {
+			this.states.acknowledged().addIfCommitted(hub, save, end());
+		}
 		return accepted.get();
 	}
 

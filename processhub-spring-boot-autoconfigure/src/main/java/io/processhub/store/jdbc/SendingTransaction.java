@@ -6,9 +6,7 @@
 package io.processhub.store.jdbc;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
@@ -67,24 +65,9 @@ final class SendingTransaction implements MessageTransaction {
 	@Override
 	public CompletionStage<Boolean> add(String hub, NewMessage message) {
 		TransactionWatch watch = TransactionWatch.of(this.bound);
-		Runnable insert = () -> this.rows.add(this.jdbc, hub, List.of(message));
-		watch.write(insert, () -> track(insert));
+		UncommittedMessages messages = UncommittedMessages.of(watch, this.jdbc, this.rows);
+		watch.write(() -> messages.insert(hub, message), () -> messages.insert(hub, message));
 		return watch.end();
-	}
-
-	/**
-	 * Insert a message into MySQL or MariaDB, and return a query for its row.
-	 */
-	private @Nullable BooleanSupplier track(Runnable insert) {
-		long before = lastInsertId();
-		insert.run();
-		long id = lastInsertId();
-		// A message whose key exists is not inserted
-		return (id != before) ? () -> this.rows.exists(this.jdbc, id) : null;
-	}
-
-	private long lastInsertId() {
-		return Objects.requireNonNull(this.jdbc.queryForObject("SELECT LAST_INSERT_ID()", Long.class));
 	}
 
 	@Override

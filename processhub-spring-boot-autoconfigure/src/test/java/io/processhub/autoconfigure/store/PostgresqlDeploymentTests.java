@@ -180,7 +180,7 @@ class PostgresqlDeploymentTests {
 	void savesThatAPromotedStandbyLacksAreLogged(CapturedOutput output) {
 		DriverManagerDataSource address = direct(this.primary);
 		ProcessStore store = new JdbcProcessStore(address, address, "PROCESSHUB_", Clock.systemUTC(), null);
-		take(store, 1, "intact", "saved", "handled", "woken");
+		take(store, 1, "intact", "saved", "handled", "joined", "woken");
 		store.save(HUB, List.of(state("intact", 1)));
 		try (DatabaseServer promoted = this.primary.standby()) {
 			JdbcTemplate jdbc = jdbc(promoted);
@@ -190,6 +190,12 @@ class PostgresqlDeploymentTests {
 			take(store, 1, "created");
 			store.save(HUB, List.of(state("saved", 1), state("woken", 1), state("created", 1)));
 			store.messages().save(HUB, List.of(new StateCommit(state("handled", 1), List.of())));
+			TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(address));
+			transaction.executeWithoutResult((status) -> store.transaction().save(HUB, state("joined", 1)));
+			transaction.executeWithoutResult((status) -> {
+				store.transaction().save(HUB, state("intact", 2));
+				status.setRollbackOnly();
+			});
 			jdbc.execute("SELECT PG_PROMOTE()");
 			address.setUrl(promoted.url());
 			assertThat(store.save(HUB, List.of(state("intact", 2)))).containsExactly(true);
@@ -197,10 +203,12 @@ class PostgresqlDeploymentTests {
 			assertThat(store.save(HUB, List.of(state("saved", 2), state("created", 2)))).containsExactly(true, false);
 			assertThat(store.state(HUB, "saved").state()).containsExactly(2);
 			store.messages().save(HUB, List.of(new StateCommit(state("handled", 2), List.of())));
+			transaction.executeWithoutResult((status) -> store.transaction().save(HUB, state("joined", 2)));
 			take(store, 2, "woken");
 			assertThat(output.getAll().lines().filter((line) -> line.contains(LOSS))).satisfiesExactly(
 					(line) -> assertThat(line).contains("ERROR", "[created, saved]"),
-					(line) -> assertThat(line).contains("[handled]"), (line) -> assertThat(line).contains("[woken]"));
+					(line) -> assertThat(line).contains("[handled]"), (line) -> assertThat(line).contains("[joined]"),
+					(line) -> assertThat(line).contains("[woken]"));
 		}
 	}
 

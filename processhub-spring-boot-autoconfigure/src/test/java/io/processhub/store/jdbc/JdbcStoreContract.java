@@ -5,16 +5,19 @@
 
 package io.processhub.store.jdbc;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -22,20 +25,28 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.contract.MessageStoreContract;
+import io.processhub.store.MessageStore;
+import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * What {@link JdbcProcessStore} must do on every database.
@@ -108,6 +119,45 @@ abstract class JdbcStoreContract extends MessageStoreContract {
 			other.rollback();
 		}
 		assertThat(ids()).containsExactlyInAnyOrder("runs", "sleeps");
+	}
+
+	@Test
+	void messagesOfASuspendedTransactionComeAfterThoseCommittedMeanwhile() {
+		MessageStore messages = store().messages();
+		messages.add("order", List.of(named("earlier", "taken")));
+		long earlier = queue(messages).get(0).id();
+		transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult((outer) -> {
+			// With a savepoint, MySQL and MariaDB watch the row of the first message
+			outer.createSavepoint();
+			messages.transaction().add("order", named("first", "new"));
+
+			transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+				.executeWithoutResult((inner) -> messages.transaction().add("order", named("inner", null)));
+			transaction(TransactionDefinition.PROPAGATION_NESTED).executeWithoutResult((nested) -> {
+				messages.transaction().add("order", named("undone", null));
+				nested.setRollbackOnly();
+			});
+			messages.transaction().add("order", named("duplicate", "taken"));
+			messages.transaction().add("order", named("second", null));
+		});
+		assertThat(queue(messages))
+			.extracting((message) -> new String(message.body(), StandardCharsets.UTF_8), StoredMessage::key)
+			.containsExactly(tuple("earlier", "taken"), tuple("inner", null), tuple("first", "new"),
+					tuple("second", null));
+		assertThat(queue(messages).get(0).id()).isEqualTo(earlier);
+	}
+
+	private TransactionTemplate transaction(int propagation) {
+		return new TransactionTemplate(new JdbcTransactionManager(database()),
+				new DefaultTransactionDefinition(propagation));
+	}
+
+	private static NewMessage named(String text, @Nullable String key) {
+		return new NewMessage("journal", key, "Text", text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH, null);
+	}
+
+	private static List<StoredMessage> queue(MessageStore messages) {
+		return messages.read("order", List.of("journal"), 10).get("journal").items();
 	}
 
 	void take(String... ids) {
