@@ -18,7 +18,8 @@ public enum StopReason {
 	STOPPED,
 
 	/**
-	 * The process continues in another instance, on another node.
+	 * The process continues in another instance: on another node or, after the rollback
+	 * of a handler's transaction, on the same one.
 	 */
 	MIGRATED,
 

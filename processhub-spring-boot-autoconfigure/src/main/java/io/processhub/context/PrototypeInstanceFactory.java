@@ -69,4 +69,9 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 		this.beanFactory.destroyBean(this.beanName, ProxyTargets.target(instance));
 	}
 
+	@Override
+	public Object unwrap(Object instance) {
+		return ProxyTargets.target(instance);
+	}
+
 }

@@ -5,7 +5,6 @@
 
 package io.processhub.supervisor;
 
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -132,8 +131,7 @@ final class Callbacks {
 	}
 
 	@SuppressWarnings("unchecked")
-	private static <S> boolean restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec,
-			EncodedState state) {
+	static <S> boolean restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec, EncodedState state) {
 		try {
 			Object restored = type.serializer(codec).decode(state);
 			if (restored != null) {
@@ -144,38 +142,6 @@ final class Callbacks {
 		catch (RuntimeException | LinkageError ex) {
 			throw new UnopenedStateException(
 					(ex instanceof ProcessHubException) ? ErrorText.message(ex) : ErrorText.of(ex), ex);
-		}
-	}
-
-	/**
-	 * Bring a running instance back to an earlier state. {@link HandoverAware} allows a
-	 * restore only before the start, so only {@code @ProcessState} fields can be changed.
-	 * @return whether the instance has the earlier state now
-	 */
-	static boolean revert(Instance instance, @Nullable EncodedState state) {
-		if (hasState(instance, state)) {
-			return true;
-		}
-		ProcessType type = instance.cell().type();
-		StateAccess fields = type.states().access();
-		try {
-			return fields != null && state != null
-					&& restore(fields.of(instance.requiredTarget()), type, instance.cell().supervision.codec, state);
-		}
-		catch (RuntimeException ex) {
-			warn(instance, "its state could not be reverted after a rollback, so the instance is replaced", ex);
-			return false;
-		}
-	}
-
-	private static boolean hasState(Instance instance, @Nullable EncodedState state) {
-		try {
-			return Objects.equals(serialize(instance), state);
-		}
-		catch (Throwable ex) {
-			// The earlier state could be serialized, so this is another one
-			keepInterrupt(ex);
-			return false;
 		}
 	}
 
@@ -249,7 +215,11 @@ final class Callbacks {
 	}
 
 	private static @Nullable Object state(Instance instance) {
-		HandoverAware<?> handoverAware = instance.cell().type().stateOf(instance.target());
+		ProcessType type = instance.cell().type();
+		Object target = instance.target();
+		// Bypass proxies, or @Transactional on the class would open a transaction for
+		// this
+		HandoverAware<?> handoverAware = type.stateOf((target != null) ? type.factory().unwrap(target) : null);
 		return (handoverAware != null) ? handoverAware.handoverState() : null;
 	}
 
@@ -258,10 +228,11 @@ final class Callbacks {
 	 * @return the serialized state, or {@code null} if there is none
 	 */
 	static @Nullable EncodedState serialize(Instance instance) {
-		Snapshot reverted = instance.revertedTo();
-		if (reverted != null) {
-			return reverted.state();
-		}
+		Reversal reversal = instance.incompleteReversal();
+		return (reversal != null) ? reversal.state() : serializeTarget(instance);
+	}
+
+	static @Nullable EncodedState serializeTarget(Instance instance) {
 		Object state = state(instance);
 		return (state != null) ? serializer(instance).encode(state) : null;
 	}
@@ -322,7 +293,7 @@ final class Callbacks {
 		}
 	}
 
-	private static void warn(Instance instance, String what, Throwable cause) {
+	static void warn(Instance instance, String what, Throwable cause) {
 		SafeLog.warn(Supervision.logger, instance.cell().supervision.text(instance.id(), what), cause);
 	}
 

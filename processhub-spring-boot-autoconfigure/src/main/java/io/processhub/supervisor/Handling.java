@@ -258,12 +258,13 @@ final class Handling {
 	}
 
 	private Outcome settle(Outcome handled) {
-		TransactionResult transaction = this.persistence.takeTransactionResult();
+		boolean redelivered = this.envelope instanceof DurableDelivery || this.envelope instanceof ReminderTick;
+		TransactionResult transaction = this.persistence.takeTransactionResult(redelivered);
 		Outcome outcome = withResult(handled, transaction);
 		Throwable error = outcome.error();
 		if (error != null && outcome.kind() == Outcome.Kind.FAILED) {
 			this.cell.type().monitor().failed();
-			if (transaction == TransactionResult.ROLLED_BACK) {
+			if (transaction == TransactionResult.ROLLED_BACK || transaction == TransactionResult.DISCARDED) {
 				rolledBack(error);
 			}
 			else {
@@ -271,7 +272,7 @@ final class Handling {
 			}
 		}
 		if (this.envelope instanceof Tick tick) {
-			tick.handled(error != null);
+			tick.handled(error != null && transaction != TransactionResult.COMMITTED);
 		}
 		if (error == null) {
 			this.instance.worked();
@@ -286,11 +287,9 @@ final class Handling {
 					+ "committed or all rolled back" + ((cause != null) ? ": " + ErrorText.of(cause) : "");
 			return Outcome.failed(this.envelope, this.supervision.persistence.unavailable(this.cell.id, reason, cause));
 		}
-		boolean retried = this.envelope instanceof DurableDelivery || this.envelope instanceof ReminderTick;
-		if (transaction == TransactionResult.ROLLED_BACK && outcome.error() == null && retried) {
-			// The message counts as handled only with a commit
-			return Outcome.failed(this.envelope,
-					new IllegalStateException("The transaction of the handler was rolled back"));
+		if (transaction == TransactionResult.DISCARDED && outcome.error() == null) {
+			return Outcome.failed(this.envelope, new IllegalStateException(this.supervision.text(this.cell.id,
+					"the transaction of its handler was rolled back, and all changes of the message were discarded")));
 		}
 		return outcome;
 	}

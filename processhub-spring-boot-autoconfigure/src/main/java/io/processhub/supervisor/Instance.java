@@ -29,7 +29,6 @@ import io.processhub.process.ProcessTimer;
 import io.processhub.process.When;
 import io.processhub.state.EncodedState;
 import io.processhub.state.JsonStateSerializer;
-import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.supervisor.persistence.InstanceHandle;
 
@@ -89,10 +88,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	 */
 	private volatile boolean rolledBack;
 
-	/**
-	 * The state to report instead of that of the target, which could not be reverted.
-	 */
-	private volatile @Nullable Snapshot revertedTo;
+	private volatile @Nullable Reversal reversal;
 
 	private int checks;
 
@@ -338,14 +334,29 @@ final class Instance implements ProcessContext, InstanceHandle {
 			// Neither stop() nor the items of a stream can be taken back in place
 			replaced = this.ended || (this.streams != null && this.streams.hasUnreleasedItems());
 		}
-		if (replaced || !Callbacks.revert(this, state)) {
-			this.revertedTo = Snapshot.of(state, Reminders.NONE);
+		if (this.reversal != null) {
+			this.reversal = this.reversal.withState(state);
+			return;
+		}
+		Reversal needed = Reversal.apply(this, state);
+		this.reversal = needed.isComplete() ? null : needed;
+		if (replaced || needed.requiresNewInstance()) {
 			replace();
 		}
 	}
 
-	@Nullable Snapshot revertedTo() {
-		return this.revertedTo;
+	@Override
+	public boolean hasAbandonedChanges() {
+		Reversal incomplete = this.reversal;
+		return incomplete != null && incomplete.isOutdated(this);
+	}
+
+	/**
+	 * Return the reversal that could not be applied to the target, if there is one. Its
+	 * state is reported instead of the target's.
+	 */
+	@Nullable Reversal incompleteReversal() {
+		return this.reversal;
 	}
 
 	/**
@@ -514,6 +525,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	public void stop() {
 		boolean[] looping = new boolean[1];
 		this.cell.change(() -> {
+			// A stop after a rollback ends the process instead of replacing the instance
+			this.rolledBack &= this.crash != null;
 			if (this.cell.instance() != this || this.closed) {
 				return false;
 			}

@@ -66,6 +66,7 @@ final class InstanceEnd {
 	void end() {
 		if (this.instance.isRolledBack()) {
 			this.instance.endStreams(false);
+			Callbacks.stopping(this.instance, StopReason.MIGRATED);
 			Callbacks.destroy(this.instance, this.cell.type());
 			restart(this.cell.restartsSoFar(), Duration.ZERO);
 			return;

@@ -221,6 +221,13 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 		}
 
 		/**
+		 * Return the object behind the proxies of an instance.
+		 */
+		default Object unwrap(Object instance) {
+			return instance;
+		}
+
+		/**
 		 * Release an instance that has stopped.
 		 */
 		default void destroy(Object instance) {

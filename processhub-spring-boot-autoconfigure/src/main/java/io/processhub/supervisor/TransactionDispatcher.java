@@ -29,8 +29,10 @@ final class TransactionDispatcher implements TransactionListener {
 		dispatch((turn, commits) -> {
 			if (turn.isAroundHandler(name)) {
 				Instance instance = turn.cell().requiredInstance();
-				Assert.state(!instance.isRolledBack(), () -> this.supervision.text(instance.id(),
-						"its instance is replaced after a rollback, so the handler cannot be retried on it; retry the call"));
+				Assert.state(instance.incompleteReversal() == null,
+						() -> this.supervision.text(instance.id(),
+								"a rollback cannot restore a HandoverAware state in place, so the handler cannot be "
+										+ "retried; retry the call, or use @ProcessState fields"));
 				commits.beforeHandlerTransaction(instance);
 			}
 			else if (!turn.isOnCallersThread()) {
@@ -47,6 +49,11 @@ final class TransactionDispatcher implements TransactionListener {
 	@Override
 	public void beforeCommit(String name) {
 		dispatchAroundHandler(name, StoreCommits::writeInHandlerTransaction);
+	}
+
+	@Override
+	public void afterRollback(String name) {
+		dispatchAroundHandler(name, StoreCommits::afterHandlerRollback);
 	}
 
 	private void dispatchAroundHandler(String name, Consumer<StoreCommits> event) {

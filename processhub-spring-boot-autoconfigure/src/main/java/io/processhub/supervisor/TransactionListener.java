@@ -40,4 +40,11 @@ public interface TransactionListener {
 	default void beforeCommit(String name) {
 	}
 
+	/**
+	 * A transaction has been rolled back, or its rollback has failed.
+	 * @param name the name of the transaction, which may be empty
+	 */
+	default void afterRollback(String name) {
+	}
+
 }

@@ -13,12 +13,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.util.Assert;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.RestartPolicy;
@@ -29,6 +33,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
+import io.processhub.process.ProcessLifecycle;
 import io.processhub.process.When;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
@@ -46,8 +51,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class HandlerTransactionTests {
 
-	private static final String HANDLER = Text.class.getName() + ".handle";
-
 	private final SupervisorFixture fixture = new SupervisorFixture();
 
 	private final TransactionListener listener = this.fixture.supervisor.callers().transactions();
@@ -57,6 +60,10 @@ class HandlerTransactionTests {
 	private CompletableFuture<Boolean> end = new CompletableFuture<>();
 
 	private int instances;
+
+	private boolean joinable = true;
+
+	private Handler onReminder = (text, context) -> null;
 
 	@Test
 	void commitIncludesStateAndReminders() {
@@ -144,6 +151,18 @@ class HandlerTransactionTests {
 	}
 
 	@Test
+	void stopAfterARollbackEndsTheProcess() {
+		this.fixture.restart = RestartPolicy.TRANSIENT;
+		start(false);
+		call((text, context) -> {
+			transactional(false, (same, unused) -> text.value = "changed").handle(text, context);
+			context.stop();
+			return null;
+		});
+		assertThat(this.fixture.news).containsExactly("ended p 1");
+	}
+
+	@Test
 	void retriedHandlerStartsFromTheRevertedState() {
 		start(true);
 		Handler append = (text, context) -> text.value += "a";
@@ -164,6 +183,66 @@ class HandlerTransactionTests {
 		});
 		assertThat(call.answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("retry the call");
 		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("");
+	}
+
+	@Test
+	void changeAfterARollbackIsKeptInFields() {
+		start(true);
+		assertThat(call(withFallback()).answer).isCompletedWithValue("fallback");
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("fallback");
+	}
+
+	@Test
+	void changeAfterARollbackFailsTheCallIfItCannotBeKept() {
+		start(false);
+		assertThat(call(withFallback()).answer).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withMessageContaining("discarded");
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("");
+	}
+
+	@Test
+	void changeAfterARollbackIsDiscardedIfTheMessageIsRetried() {
+		start(true);
+		this.onReminder = withFallback();
+		call((text, context) -> remind(context));
+		this.fixture.advance(Duration.ofMinutes(1));
+		assertThat(call((text, context) -> text.value + context.reminders().keySet()).answer)
+			.isCompletedWithValue("[r]");
+	}
+
+	@Test
+	void reminderThatHasCommittedIsHandledDespiteAnException() {
+		start(true);
+		AtomicInteger sent = new AtomicInteger();
+		this.onReminder = transactional(true, (text, context) -> {
+			text.value += "a";
+			this.fixture.supervisor.callers().sendWhenSafe(sent::incrementAndGet);
+			throw new IllegalStateException("Told to fail without a rollback");
+		});
+		call((text, context) -> remind(context));
+		this.fixture.advance(Duration.ofMinutes(2));
+		assertThat(call((text, context) -> text.value + context.reminders().keySet()).answer)
+			.isCompletedWithValue("a[]");
+		assertThat(sent).hasValue(1);
+	}
+
+	@Test
+	void rollbackRevertsTheStateIfTheTransactionCouldNotBeJoined() {
+		start(true);
+		this.joinable = false;
+		call(transactional(false, (text, context) -> text.value = "changed"));
+		assertThat(call((text, context) -> text.value).answer).isCompletedWithValue("");
+	}
+
+	@Test
+	void instanceWithALifecycleIsStoppedAndStartedAgainAfterItsFieldsWereRestored() {
+		List<String> events = new ArrayList<>();
+		start(true, () -> new ManagedText(events));
+		call(transactional(false, (text, context) -> null));
+		assertThat(events).containsExactly("started ");
+		call(transactional(false, (text, context) -> text.value = "changed"));
+		assertThat(events).containsExactly("started ", "stopping MIGRATED", "started ");
 	}
 
 	@Test
@@ -203,6 +282,18 @@ class HandlerTransactionTests {
 		assertThat(this.written).isEmpty();
 	}
 
+	private Handler withFallback() {
+		return (text, context) -> {
+			transactional(false, (same, unused) -> text.value = "changed").handle(text, context);
+			return text.value = "fallback";
+		};
+	}
+
+	private static String remind(ProcessContext context) {
+		context.remind("r", When.in(Duration.ofMinutes(1)), "wake");
+		return "set";
+	}
+
 	/**
 	 * Handle a call while the write of the one before it is in flight, and then another
 	 * message before the call has been flushed.
@@ -225,17 +316,21 @@ class HandlerTransactionTests {
 	 */
 	private Handler transactional(@Nullable Boolean committed, Handler handler) {
 		return (text, context) -> {
-			this.listener.beforeBegin(HANDLER);
-			this.listener.afterBegin(HANDLER);
+			String name = Text.class.getName() + (text.reminded ? ".wake" : ".handle");
+			this.listener.beforeBegin(name);
+			this.listener.afterBegin(name);
 			try {
 				return handler.handle(text, context);
 			}
 			finally {
 				if (!Boolean.FALSE.equals(committed)) {
-					this.listener.beforeCommit(HANDLER);
+					this.listener.beforeCommit(name);
 				}
 				if (committed != null) {
 					this.end.complete(committed);
+					if (!committed) {
+						this.listener.afterRollback(name);
+					}
 				}
 				else {
 					this.end.completeExceptionally(new IllegalStateException("The connection is lost"));
@@ -260,11 +355,17 @@ class HandlerTransactionTests {
 	}
 
 	private void start(boolean fields) {
+		start(fields, Text::new);
+	}
+
+	private void start(boolean fields, Supplier<Text> texts) {
 		this.fixture.transaction = new Transaction();
 		JsonStateSerializer json = new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class);
 		ProcessType type = this.fixture.type(() -> {
 			this.instances++;
-			return new Text();
+			Text text = texts.get();
+			text.onReminder = (same, context) -> this.onReminder.handle(same, context);
+			return text;
 		}, OnMessageHandlers.of(Text.class, (method) -> method, "hub", "type"))
 			.keeping(new PersistenceSettings(Durability.STORE, 1, json, fields ? Text.class::cast : null));
 		StoredSpec spec = new StoredSpec("p", "type", null, this.fixture.restart, 1000, null, Map.of());
@@ -278,17 +379,24 @@ class HandlerTransactionTests {
 
 	}
 
-	static final class Text implements HandoverAware<String> {
+	static class Text implements HandoverAware<String> {
 
-		private String value = "";
+		String value = "";
+
+		Handler onReminder;
+
+		boolean reminded;
 
 		@OnMessage
 		@Nullable Object handle(Handler handler, ProcessContext context) {
+			this.reminded = false;
 			return handler.handle(this, context);
 		}
 
 		@OnMessage
-		void wake(String reminder) {
+		void wake(String reminder, ProcessContext context) {
+			this.reminded = true;
+			this.onReminder.handle(this, context);
 		}
 
 		@Override
@@ -303,6 +411,26 @@ class HandlerTransactionTests {
 
 	}
 
+	static final class ManagedText extends Text implements ProcessLifecycle {
+
+		private final List<String> events;
+
+		ManagedText(List<String> events) {
+			this.events = events;
+		}
+
+		@Override
+		public void started(ProcessContext context) {
+			this.events.add("started " + this.value);
+		}
+
+		@Override
+		public void stopping(StopReason reason) {
+			this.events.add("stopping " + reason);
+		}
+
+	}
+
 	private final class Transaction implements StateTransaction {
 
 		@Override
@@ -312,6 +440,7 @@ class HandlerTransactionTests {
 
 		@Override
 		public CompletionStage<Boolean> end() {
+			Assert.state(HandlerTransactionTests.this.joinable, "No connection is available");
 			HandlerTransactionTests.this.end = new CompletableFuture<>();
 			return HandlerTransactionTests.this.end;
 		}

@@ -23,6 +23,8 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
@@ -41,7 +43,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @ProcessHubTest
 @ContextConfiguration(classes = SliceApplication.class)
-@Import({ TransactionsInTestsTests.Till.class, TransactionsInTestsTests.Transactions.class })
+@Import({ TransactionsInTestsTests.Till.class, TransactionsInTestsTests.Tally.class,
+		TransactionsInTestsTests.Transactions.class })
 @TestPropertySource(properties = "processhub.store.type=jdbc")
 class TransactionsInTestsTests {
 
@@ -70,6 +73,42 @@ class TransactionsInTestsTests {
 		assertThat(this.hub.<Long>call("till", 1L).join()).isEqualTo(6);
 		this.tester.awaitQuiet();
 		assertThat(this.hub.<Integer>call("drawer", "receipts").join()).isEqualTo(2);
+	}
+
+	@Test
+	void transactionOnTheClassIncludesTheStateAndIsNotOpenedToReadIt() {
+		this.hub.start(ProcessSpec.of("tally", "tally")).join().orThrow();
+		assertThat(this.hub.<Long>call("tally", 5L).join()).isEqualTo(5);
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> this.hub.call("tally", -7L).join())
+			.withMessageContaining("negative");
+		assertThat(this.hub.<Long>call("tally", 1L).join()).isEqualTo(6);
+	}
+
+	@Transactional
+	@HubProcess(value = "tally", durable = Durability.STORE)
+	static class Tally implements HandoverAware<Long> {
+
+		private long sum;
+
+		@OnMessage
+		public long add(Long amount) {
+			this.sum += amount;
+			Assert.state(this.sum >= 0, "The sum is negative");
+			return this.sum;
+		}
+
+		@Override
+		public Long handoverState() {
+			String transaction = TransactionSynchronizationManager.getCurrentTransactionName();
+			assertThat(String.valueOf(transaction)).doesNotEndWith("handoverState");
+			return this.sum;
+		}
+
+		@Override
+		public void restoreState(Long state) {
+			this.sum = state;
+		}
+
 	}
 
 	@HubProcess(value = "till", durable = Durability.STORE)

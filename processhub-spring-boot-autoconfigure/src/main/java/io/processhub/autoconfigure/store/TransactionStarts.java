@@ -15,6 +15,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
@@ -33,7 +34,7 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 
 	private final ObjectProvider<ManagedProcessHubs> hubs;
 
-	private volatile @Nullable ManagedProcessHubs told;
+	private volatile @Nullable ManagedProcessHubs listening;
 
 	TransactionStarts(ObjectProvider<ProcessStore> store, ObjectProvider<ManagedProcessHubs> hubs) {
 		this.store = store;
@@ -59,32 +60,43 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.told = (this.store.getIfAvailable() != null) ? this.hubs.getIfAvailable() : null;
+		this.listening = (this.store.getIfAvailable() != null) ? this.hubs.getIfAvailable() : null;
 	}
 
 	@Override
 	public void beforeBegin(TransactionExecution transaction) {
-		tell(transaction, TransactionListener::beforeBegin);
+		publish(transaction, TransactionListener::beforeBegin);
 	}
 
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 		if (beginFailure == null) {
-			tell(transaction, TransactionListener::afterBegin);
+			publish(transaction, TransactionListener::afterBegin);
 		}
 	}
 
 	/**
-	 * Unlike a synchronization, this comes after all listeners, which may still send
-	 * messages.
+	 * Unlike a synchronization, this callback follows all other {@code beforeCommit}
+	 * callbacks, which may still change the state or send messages.
 	 */
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
-		tell(transaction, TransactionListener::beforeCommit);
+		try {
+			publish(transaction, TransactionListener::beforeCommit);
+		}
+		catch (TransactionException ex) {
+			// The manager would take this type for a failed commit, and not roll back
+			throw new IllegalStateException("The state cannot be written in the transaction: " + ex.getMessage(), ex);
+		}
 	}
 
-	private void tell(TransactionExecution transaction, BiConsumer<TransactionListener, String> event) {
-		ManagedProcessHubs current = this.told;
+	@Override
+	public void afterRollback(TransactionExecution transaction, @Nullable Throwable rollbackFailure) {
+		publish(transaction, TransactionListener::afterRollback);
+	}
+
+	private void publish(TransactionExecution transaction, BiConsumer<TransactionListener, String> event) {
+		ManagedProcessHubs current = this.listening;
 		if (current != null && !transaction.isReadOnly() && !transaction.isNested()) {
 			current.onTransaction((listener) -> event.accept(listener, transaction.getTransactionName()));
 		}

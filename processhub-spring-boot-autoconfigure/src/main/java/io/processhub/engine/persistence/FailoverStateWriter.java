@@ -382,7 +382,7 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * A transaction that no state is saved in as long as an earlier one counts.
+	 * Rejects writes while the directory has a newer snapshot than the store.
 	 */
 	private final class Cautious implements StateTransaction {
 

@@ -295,7 +295,7 @@ public final class StoreStateWriter implements StateWriter {
 					new StateSave(id, assignment.epoch(), nextRevision(), SnapshotFormat.toColumns(state)), state)) {
 				StoreStateWriter.this.context.background().execute(() -> fence(id));
 				throw new ProcessUnavailableException(hub, id,
-						"The state of process '%s' of hub '%s' cannot be saved: another node has taken the process"
+						"The state of process '%s' of hub '%s' cannot be saved: the process has been stopped, or another node has taken it"
 							.formatted(id, hub));
 			}
 		}

@@ -20,7 +20,7 @@ import io.processhub.state.Snapshot;
  * reminders to what they were when the transaction began, which keeps the changes of
  * earlier messages even if those have not been persisted yet.
  * <p>
- * All methods are called on the thread of the transaction.
+ * Methods are called by the thread that has the turn, except for {@link #onPersisted}.
  */
 final class HandlerTransaction {
 
@@ -50,6 +50,8 @@ final class HandlerTransaction {
 	private @Nullable ExplicitCheckpoint checkpoint;
 
 	private volatile boolean ended;
+
+	private volatile boolean committed;
 
 	private volatile boolean rolledBack;
 
@@ -91,7 +93,6 @@ final class HandlerTransaction {
 	 */
 	void write() {
 		if (this.failure != null) {
-			onRollback();
 			throw this.failure;
 		}
 		StateTransaction open = this.transaction;
@@ -125,6 +126,7 @@ final class HandlerTransaction {
 		if (committed) {
 			if (written != null) {
 				written.onCommit();
+				this.committed = true;
 			}
 		}
 		else if (unknown != null && written != null) {
@@ -135,6 +137,32 @@ final class HandlerTransaction {
 			// commit
 			onRollback();
 		}
+	}
+
+	/**
+	 * Revert the state for a transaction that could not be joined, and whose end is
+	 * therefore not reported by the store.
+	 */
+	void afterRollback() {
+		if (this.failure != null && !this.ended) {
+			end(false, null);
+		}
+	}
+
+	/**
+	 * Return the result once the handler and its advice have ended. Changes that follow a
+	 * rollback are undone as well if a redelivery would repeat them, or if they were made
+	 * to an instance that is being replaced.
+	 */
+	TransactionResult finish(boolean redelivered) {
+		if (!this.rolledBack) {
+			return this.committed ? TransactionResult.COMMITTED : TransactionResult.NONE;
+		}
+		if (!redelivered && !this.instance.hasAbandonedChanges()) {
+			return TransactionResult.ROLLED_BACK;
+		}
+		onRollback();
+		return TransactionResult.DISCARDED;
 	}
 
 	private void onRollback() {

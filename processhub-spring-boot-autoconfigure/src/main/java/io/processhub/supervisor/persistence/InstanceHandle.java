@@ -47,6 +47,13 @@ public interface InstanceHandle {
 	void revertTo(@Nullable EncodedState state);
 
 	/**
+	 * Return whether the state has been changed after {@link #revertTo} decided to
+	 * replace the instance, so that the change cannot be persisted. Must not be called
+	 * under the monitor of the cell.
+	 */
+	boolean hasAbandonedChanges();
+
+	/**
 	 * Return whether the instance is a background process.
 	 */
 	boolean isRunnable();

@@ -82,9 +82,10 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	/**
 	 * Return what the transactions of the handler that has just ended mean for its
 	 * changes.
+	 * @param redelivered whether the message is delivered again after a rollback
 	 */
-	public TransactionResult takeTransactionResult() {
-		return TransactionResult.KEPT;
+	public TransactionResult takeTransactionResult(boolean redelivered) {
+		return TransactionResult.NONE;
 	}
 
 	/**

@@ -131,6 +131,16 @@ public final class StoreCommits {
 	}
 
 	/**
+	 * Note that the transaction around the handler has been rolled back.
+	 */
+	public void afterHandlerRollback() {
+		HandlerTransaction current = this.transaction;
+		if (current != null) {
+			current.afterRollback();
+		}
+	}
+
+	/**
 	 * Return whether the current handler has a transaction of its own around it, even if
 	 * the handler runs on the thread of its caller.
 	 */
@@ -161,12 +171,15 @@ public final class StoreCommits {
 	/**
 	 * Return the result for the handler that has ended, and forget its transaction.
 	 */
-	TransactionResult takeResult() {
-		TransactionResult result = this.outcomeUnknown ? TransactionResult.UNKNOWN
-				: isRolledBack() ? TransactionResult.ROLLED_BACK : TransactionResult.KEPT;
+	TransactionResult takeResult(boolean redelivered) {
+		HandlerTransaction current = this.transaction;
+		boolean unknown = this.outcomeUnknown;
 		this.transaction = null;
 		this.outcomeUnknown = false;
-		return result;
+		if (unknown) {
+			return TransactionResult.UNKNOWN;
+		}
+		return (current != null) ? current.finish(redelivered) : TransactionResult.NONE;
 	}
 
 }

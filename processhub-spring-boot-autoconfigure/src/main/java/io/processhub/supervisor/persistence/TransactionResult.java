@@ -13,14 +13,26 @@ package io.processhub.supervisor.persistence;
 public enum TransactionResult {
 
 	/**
-	 * The changes stay: they have been committed, or were not part of a transaction.
+	 * No transaction around the handler has included the state.
 	 */
-	KEPT,
+	NONE,
+
+	/**
+	 * The transaction around the handler has committed, so the message counts as handled
+	 * even if an exception has followed.
+	 */
+	COMMITTED,
 
 	/**
 	 * The transaction around the handler has rolled back, and the changes with it.
 	 */
 	ROLLED_BACK,
+
+	/**
+	 * The transaction has rolled back, and so have changes that an advice or a listener
+	 * made afterwards. The message must fail, even if the handler has returned.
+	 */
+	DISCARDED,
 
 	/**
 	 * A transaction with the state may or may not have committed. The instance has been

@@ -54,6 +54,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 */
 	private volatile boolean ownershipConfirmed;
 
+	/**
+	 * Whether the transaction around the current handler has committed.
+	 */
+	private boolean committed;
+
 	WriteThroughPersistence(CellHandle cell, boolean stored) {
 		super(cell);
 		this.stored = stored;
@@ -106,6 +111,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	@Override
 	public boolean beforeMessage() {
 		this.ownershipConfirmed = false;
+		this.committed = false;
 		return isAvailable();
 	}
 
@@ -126,7 +132,9 @@ final class WriteThroughPersistence extends DurablePersistence {
 		synchronized (this.cell) {
 			InstanceHandle instance = this.cell.instance();
 			if (instance == null || instance.crash() != null) {
-				output.discardSentMessages();
+				if (!this.committed) {
+					output.discardSentMessages();
+				}
 				// A handler that has returned does not know that its changes are lost
 				boolean lost = instance != null && output.error() == null && !instance.isRunnable();
 				if (lost) {
@@ -362,9 +370,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 	// Durable messages and transactions
 
 	@Override
-	public TransactionResult takeTransactionResult() {
+	public TransactionResult takeTransactionResult(boolean redelivered) {
 		StoreCommits current = this.commits;
-		return (current != null) ? current.takeResult() : TransactionResult.KEPT;
+		TransactionResult result = (current != null) ? current.takeResult(redelivered) : TransactionResult.NONE;
+		this.committed = result == TransactionResult.COMMITTED;
+		return result;
 	}
 
 	@Override

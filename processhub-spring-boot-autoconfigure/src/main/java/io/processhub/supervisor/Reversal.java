@@ -1,0 +1,87 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.process.HandoverAware;
+import io.processhub.process.ProcessLifecycle;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
+import io.processhub.state.StateAccess;
+
+/**
+ * The attempt to bring a running instance back to an earlier state after a rollback.
+ * {@link HandoverAware} allows a restore only before the start of an instance, so only
+ * {@code @ProcessState} fields can be restored in place.
+ *
+ * @param state the earlier state
+ * @param isComplete whether the target has the earlier state now
+ * @param requiresNewInstance whether the instance has to be replaced after the message
+ * @param abandoned the state that the target has instead, or {@code null} if the reversal
+ * is complete or that state cannot be serialized
+ */
+record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requiresNewInstance,
+		@Nullable Snapshot abandoned) {
+
+	/**
+	 * Revert the target of an instance, if its state has changed.
+	 */
+	static Reversal apply(Instance instance, @Nullable EncodedState state) {
+		Snapshot current = capture(instance);
+		if (current != null && Objects.equals(current.state(), state)) {
+			return new Reversal(state, true, false, null);
+		}
+		if (state != null && restoreFields(instance, state)) {
+			// Whatever started() has derived from the state still refers to the old
+			// objects
+			return new Reversal(state, true, instance.target() instanceof ProcessLifecycle, null);
+		}
+		return new Reversal(state, false, true, current);
+	}
+
+	private static boolean restoreFields(Instance instance, EncodedState state) {
+		ProcessType type = instance.cell().type();
+		StateAccess fields = type.states().access();
+		try {
+			return fields != null && Callbacks.restore(fields.of(instance.requiredTarget()), type,
+					instance.cell().supervision.codec, state);
+		}
+		catch (RuntimeException ex) {
+			Callbacks.warn(instance, "its state could not be restored after a rollback, so the instance is replaced",
+					ex);
+			return false;
+		}
+	}
+
+	Reversal withState(@Nullable EncodedState state) {
+		return new Reversal(state, this.isComplete, this.requiresNewInstance, this.abandoned);
+	}
+
+	/**
+	 * Return whether the target may have been changed since an incomplete reversal.
+	 */
+	boolean isOutdated(Instance instance) {
+		return this.abandoned == null || !this.abandoned.equals(capture(instance));
+	}
+
+	/**
+	 * Return the state of the target, or {@code null} if it cannot be serialized.
+	 */
+	private static @Nullable Snapshot capture(Instance instance) {
+		try {
+			return Snapshot.of(Callbacks.serializeTarget(instance), Reminders.NONE);
+		}
+		catch (Throwable ex) {
+			Callbacks.keepInterrupt(ex);
+			return null;
+		}
+	}
+
+}
