@@ -7,6 +7,7 @@ package io.processhub.autoconfigure.store;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 
 import javax.sql.DataSource;
 
@@ -47,7 +48,7 @@ final class PrimaryDataSource extends DelegatingDataSource {
 	 * Perform a lookup while the calling thread appears to be in a read-write
 	 * transaction.
 	 */
-	static <T extends @Nullable Object, E extends Exception> T inReadWriteTransaction(Lookup<T, E> lookup) throws E {
+	static <T, E extends Exception> @Nullable T inReadWriteTransaction(Lookup<T, E> lookup) throws E {
 		boolean active = TransactionSynchronizationManager.isActualTransactionActive();
 		boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 		TransactionSynchronizationManager.setActualTransactionActive(true);
@@ -63,21 +64,23 @@ final class PrimaryDataSource extends DelegatingDataSource {
 
 	@Override
 	public Connection getConnection() throws SQLException {
-		return inReadWriteTransaction(() -> {
-			Connection connection = super.getConnection();
-			try {
-				// A lazy proxy would otherwise be routed at its first statement
-				DataSourceUtils.getTargetConnection(connection);
-				return connection;
+		return Objects.requireNonNull(inReadWriteTransaction(this::connect));
+	}
+
+	private Connection connect() throws SQLException {
+		Connection connection = super.getConnection();
+		try {
+			// A lazy proxy would otherwise be routed at its first statement
+			DataSourceUtils.getTargetConnection(connection);
+			return connection;
+		}
+		catch (RuntimeException ex) {
+			JdbcUtils.closeConnection(connection);
+			if (ex.getCause() instanceof SQLException cause) {
+				throw cause;
 			}
-			catch (RuntimeException ex) {
-				JdbcUtils.closeConnection(connection);
-				if (ex.getCause() instanceof SQLException cause) {
-					throw cause;
-				}
-				throw ex;
-			}
-		});
+			throw ex;
+		}
 	}
 
 	/**
@@ -87,9 +90,9 @@ final class PrimaryDataSource extends DelegatingDataSource {
 	 * @param <E> the type of the exception
 	 */
 	@FunctionalInterface
-	interface Lookup<T extends @Nullable Object, E extends Exception> {
+	interface Lookup<T, E extends Exception> {
 
-		T get() throws E;
+		@Nullable T get() throws E;
 
 	}
 

@@ -129,9 +129,8 @@ final class StoreConnections implements Closeable {
 		}
 
 		static @Nullable HikariDataSource like(DataSource application, Duration silence) {
-			HikariDataSource current = PrimaryDataSource
-				.<@Nullable HikariDataSource, RuntimeException>inReadWriteTransaction(() -> DataSourceUnwrapper
-					.unwrap(application, HikariConfigMXBean.class, HikariDataSource.class));
+			HikariDataSource current = PrimaryDataSource.inReadWriteTransaction(
+					() -> DataSourceUnwrapper.unwrap(application, HikariConfigMXBean.class, HikariDataSource.class));
 			if (current == null || current.getClass() != HikariDataSource.class) {
 				return null;
 			}
