@@ -11,33 +11,46 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.util.Assert;
 
+import io.processhub.MessageInfo;
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.process.HandoverAware;
+import io.processhub.process.ProcessContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Every form in which processes have ever been stored has a file, which this version must
@@ -52,31 +65,72 @@ class StoredFormatTests {
 	@ParameterizedTest
 	@CsvSource({ "first, false", "tombstones, false", "first, true", "tombstones, true" })
 	void processesRunAgainAsTheyWere(String file, boolean asFields) {
+		application(file, asFields ? FieldAccount.class : Account.class).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> hub.size() == 2);
+			ProcessInfo alice = hub.lookup("alice").orElseThrow();
+			assertThat(alice.tag()).isEqualTo("vip");
+			assertThat(alice.metadata()).isEqualTo(Map.of("plan", "gold"));
+			assertThat(hub.<Object>call("alice", new Question()).join()).isEqualTo(new Balance(new BigDecimal("10.25"),
+					Instant.parse("2026-12-23T15:00:00Z"), List.of("salary", "tea ☕"))
+				.toString());
+			assertThat(hub.<Object>call("bob", new Question()).join()).asString().contains("euros=0");
+			hub.start(ProcessSpec.of("closed", "account")).join();
+			assertThat(hub.<Object>call("closed", new Question()).join()).asString().contains("euros=0");
+		});
+	}
+
+	@Test
+	void messagesAndRemindersAreDeliveredToTheFieldsAsTheyWere() {
+		application("messages", SaverProcess.class).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			ConditionFactory await = Awaitility.await().atMost(Duration.ofSeconds(60));
+			// A reminder activates this process
+			await.until(() -> hub.storedState("saver-erin").join().orElseThrow().contains("bonus"));
+			assertThat(hub.client(Saver.class, "saver-erin").entries()).isEqualTo(amounts("savings=3 bonus=1"));
+
+			Saver carol = hub.client(Saver.class, "saver-carol");
+			String booked = "salary=10.25 gift=1 refund=5 dividend=7.50 interest=0.10 fee=-2";
+			await.untilAsserted(() -> assertThat(carol.entries()).isEqualTo(amounts(booked)));
+			assertThat(carol.reminders()).containsOnlyKeys("renewal", "fee")
+				.containsEntry("renewal", Instant.parse("2124-01-01T00:00:00Z"));
+			assertThat(hub.messages(MessageQuery.of(MessageStatus.DELAYED)).join().items())
+				.extracting(MessageInfo::key, MessageInfo::dueAt)
+				.containsExactly(tuple("pension", Instant.parse("2124-01-01T00:00:00Z")));
+
+			// The key of a handled message is still known, and a failed message can be
+			// redriven
+			hub.send("saver-carol", new Booking("gift", BigDecimal.TEN), SendOptions.durable().key("gift")).join();
+			List<MessageInfo> failed = hub.messages(MessageQuery.of(MessageStatus.FAILED)).join().items();
+			assertThat(failed).singleElement().extracting(MessageInfo::error).asString().contains("Not covered");
+			hub.repeatMessage(failed.get(0).id()).join();
+			await.untilAsserted(() -> assertThat(carol.entries()).isEqualTo(amounts(booked + " rent=-20")));
+
+			// A message waits for this process
+			hub.start(ProcessSpec.of("dave", "saver")).join().orThrow();
+			await.untilAsserted(
+					() -> assertThat(hub.client(Saver.class, "dave").entries()).isEqualTo(amounts("welcome=2")));
+		});
+	}
+
+	private static Map<String, BigDecimal> amounts(String entries) {
+		return Stream.of(entries.split(" "))
+			.map((entry) -> entry.split("="))
+			.collect(Collectors.toMap((entry) -> entry[0], (entry) -> new BigDecimal(entry[1])));
+	}
+
+	private ApplicationContextRunner application(String file, Class<?> process) {
 		String url = "jdbc:h2:file:" + this.directory.resolve(file);
 		DatabasePopulatorUtils.execute(
 				new ResourceDatabasePopulator(false, false, "UTF-8",
 						new ClassPathResource("io/processhub/store/" + file + ".sql")),
 				new DriverManagerDataSource(url));
-		new LoopbackCluster().application(0)
+		return new LoopbackCluster().application(0)
 			.withConfiguration(
 					AutoConfigurations.of(ProcessStoreAutoConfiguration.class, DataSourceAutoConfiguration.class))
-			.withUserConfiguration(asFields ? FieldAccount.class : Account.class)
+			.withUserConfiguration(process)
 			.withPropertyValues("spring.application.name=bank", "processhub.store.type=jdbc",
-					"spring.datasource.url=" + url)
-			.run((context) -> {
-				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-				Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> hub.size() == 2);
-				ProcessInfo alice = hub.lookup("alice").orElseThrow();
-				assertThat(alice.tag()).isEqualTo("vip");
-				assertThat(alice.metadata()).isEqualTo(Map.of("plan", "gold"));
-				assertThat(hub.<Object>call("alice", new Question()).join())
-					.isEqualTo(new Balance(new BigDecimal("10.25"), Instant.parse("2026-12-23T15:00:00Z"),
-							List.of("salary", "tea ☕"))
-						.toString());
-				assertThat(hub.<Object>call("bob", new Question()).join()).asString().contains("euros=0");
-				hub.start(ProcessSpec.of("closed", "account")).join();
-				assertThat(hub.<Object>call("closed", new Question()).join()).asString().contains("euros=0");
-			});
+					"spring.datasource.url=" + url);
 	}
 
 	@HubProcess(value = "account", durable = Durability.STORE)
@@ -118,6 +172,58 @@ class StoredFormatTests {
 			return new Balance(this.euros, this.changed, this.notes).toString();
 		}
 
+	}
+
+	interface Saver {
+
+		void book(String reason, BigDecimal euros);
+
+		Map<String, BigDecimal> entries();
+
+		Map<String, Instant> reminders();
+
+	}
+
+	@HubProcess(value = "saver", onDemand = "saver-*", idle = "1h", durable = Durability.STORE)
+	static class SaverProcess implements Saver {
+
+		@ProcessState
+		private BigDecimal euros = BigDecimal.ZERO;
+
+		@ProcessState
+		private final Map<String, BigDecimal> entries = new LinkedHashMap<>();
+
+		private final ProcessContext context;
+
+		SaverProcess(ProcessContext context) {
+			this.context = context;
+		}
+
+		@OnMessage
+		void on(Booking booking) {
+			book(booking.reason(), booking.euros());
+		}
+
+		@Override
+		public void book(String reason, BigDecimal euros) {
+			Assert.state(this.euros.add(euros).signum() >= 0, "Not covered");
+			this.euros = this.euros.add(euros);
+			this.entries.merge(reason, euros, BigDecimal::add);
+		}
+
+		@Override
+		public Map<String, BigDecimal> entries() {
+			return new LinkedHashMap<>(this.entries);
+		}
+
+		@Override
+		public Map<String, Instant> reminders() {
+			return new LinkedHashMap<>(this.context.reminders());
+		}
+
+	}
+
+	record Booking(String reason, BigDecimal euros) {
 	}
 
 	record Balance(BigDecimal euros, @Nullable Instant changed, List<String> notes) {
