@@ -68,8 +68,8 @@ final class SilentRollback implements TransactionSynchronization {
 			return;
 		}
 		if (this.commitRequested) {
-			logger.warn(("Transaction '%s' cannot commit because the database has already ended it, typically after an "
-					+ "error or a deadlock that the application has caught. Retry the whole transaction instead of "
+			logger.warn(("Transaction '%s' cannot commit because the database has already ended it: the connection was "
+					+ "lost, or the application has caught an error or a deadlock. Retry the whole transaction instead of "
 					+ "the statement. The check failed with: %s")
 				.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), this.cause));
 		}

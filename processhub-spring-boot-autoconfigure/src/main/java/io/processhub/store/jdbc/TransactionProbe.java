@@ -55,9 +55,27 @@ interface TransactionProbe {
 	}
 
 	/**
-	 * Start to probe the transaction of a connection.
+	 * Start to probe the transaction of a connection. A failure is reported by
+	 * {@link #verify()}, so that the transaction still gets an outcome, which is a
+	 * rollback.
 	 */
-	static TransactionProbe start(ConnectionHolder holder) throws SQLException {
+	static TransactionProbe start(ConnectionHolder holder) {
+		try {
+			return forDatabase(holder);
+		}
+		catch (SQLException ex) {
+			return new TransactionProbe() {
+
+				@Override
+				public void verify() throws SQLException {
+					throw ex;
+				}
+
+			};
+		}
+	}
+
+	private static TransactionProbe forDatabase(ConnectionHolder holder) throws SQLException {
 		Connection connection = holder.getConnection();
 		return switch (connection.getMetaData().getDatabaseProductName()) {
 			case "PostgreSQL" -> new PostgresqlTransactionProbe(connection);

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -21,7 +22,6 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
-import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -60,13 +60,21 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private TransactionOutcome outcome = TransactionOutcome.UNKNOWN;
 
-	private TransactionWatch(Key key) throws SQLException {
+	private TransactionWatch(Key key) {
 		this.key = key;
 		this.connection = key.holder().getConnection();
-		this.driverConnection = this.connection.isWrapperFor(Connection.class)
-				? this.connection.unwrap(Connection.class) : this.connection;
+		this.driverConnection = unwrap(this.connection);
 		this.probe = TransactionProbe.start(key.holder());
 		this.silentRollback = new SilentRollback(key.holder(), this.probe);
+	}
+
+	private static Connection unwrap(Connection connection) {
+		try {
+			return Objects.requireNonNullElse(connection.unwrap(Connection.class), connection);
+		}
+		catch (SQLException ex) {
+			return connection;
+		}
 	}
 
 	/**
@@ -82,16 +90,11 @@ final class TransactionWatch implements TransactionSynchronization {
 	}
 
 	private static TransactionWatch start(Key key) {
-		try {
-			TransactionWatch watch = new TransactionWatch(key);
-			TransactionSynchronizationManager.registerSynchronization(watch);
-			TransactionSynchronizationManager.registerSynchronization(watch.silentRollback);
-			TransactionSynchronizationManager.bindResource(key, watch);
-			return watch;
-		}
-		catch (SQLException ex) {
-			throw new UncategorizedSQLException("Joining the transaction", null, ex);
-		}
+		TransactionWatch watch = new TransactionWatch(key);
+		TransactionSynchronizationManager.registerSynchronization(watch);
+		TransactionSynchronizationManager.registerSynchronization(watch.silentRollback);
+		TransactionSynchronizationManager.bindResource(key, watch);
+		return watch;
 	}
 
 	/**
