@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
@@ -48,6 +49,7 @@ class WaitingSenderTests {
 
 	@Nested
 	@ServerSetups
+	@Tag("extended")
 	class OnServers extends Cases {
 
 	}

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 
@@ -51,6 +52,7 @@ class InboxTests {
 
 	@Nested
 	@ServerSetups
+	@Tag("extended")
 	class OnServers extends Cases {
 
 	}

@@ -1,0 +1,106 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.transaction;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import io.processhub.ProcessHubOperations;
+import io.processhub.SendOptions;
+import io.processhub.process.ProcessContext;
+import io.processhub.testing.transaction.Ledger;
+import io.processhub.transaction.Account.Objection;
+
+/**
+ * The actions that a test has prepared for the entries of an {@link Account}. Recipients
+ * only collect entries.
+ */
+final class Script {
+
+	private final Map<String, Action> actions = new ConcurrentHashMap<>();
+
+	/**
+	 * Prepare the action that follows the addition of an entry to the state.
+	 */
+	void on(String entry, Action action) {
+		this.actions.put(entry, action);
+	}
+
+	void clear() {
+		this.actions.clear();
+	}
+
+	void run(String entry, Handler handler) throws Objection {
+		Action action = this.actions.get(entry);
+		if (action != null && !Bank.isRecipient(handler.context().id())) {
+			action.run(handler);
+		}
+	}
+
+	/**
+	 * A part of a handler.
+	 */
+	interface Action {
+
+		void run(Handler handler) throws Objection;
+
+	}
+
+	/**
+	 * The process and the beans of the node on which a handler runs.
+	 */
+	record Handler(ProcessContext context, BeanFactory beans) {
+
+		Ledger ledger() {
+			return this.beans.getBean(Ledger.class);
+		}
+
+		JdbcTemplate jdbc() {
+			return this.beans.getBean(JdbcTemplate.class);
+		}
+
+		TransactionTemplate transaction() {
+			return this.beans.getBean(TransactionTemplate.class);
+		}
+
+		/**
+		 * Add a row to the ledger, and set a reminder that is not due during the test.
+		 */
+		void write(String entry) {
+			ledger().add(this.context.id(), entry);
+			this.context.remind(entry, Duration.ofDays(1), new Account.Note("reminded"));
+		}
+
+		/**
+		 * Send an entry durably to the recipient of this account.
+		 */
+		CompletableFuture<Void> send(String entry) {
+			return this.beans.getBean(ProcessHubOperations.class)
+				.send(Bank.recipientOf(this.context.id()), new Account.Note(entry), SendOptions.durable());
+		}
+
+		void afterCommit(Runnable action) {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void afterCommit() {
+					action.run();
+				}
+
+			});
+		}
+
+	}
+
+}

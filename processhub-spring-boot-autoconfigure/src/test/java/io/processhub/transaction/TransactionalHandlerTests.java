@@ -1,0 +1,406 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.transaction;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import io.processhub.SendOptions;
+import io.processhub.testing.transaction.DatabaseRelay;
+import io.processhub.testing.transaction.DatabaseRelay.Moment;
+import io.processhub.testing.transaction.EmbeddedSetups;
+import io.processhub.testing.transaction.ExtendedSetups;
+import io.processhub.testing.transaction.ServerSetups;
+import io.processhub.testing.transaction.TransactionSetup;
+import io.processhub.transaction.Account.Book;
+import io.processhub.transaction.Account.Note;
+import io.processhub.transaction.Account.Objection;
+import io.processhub.transaction.Bank.Row;
+import io.processhub.transaction.Script.Handler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * A read-write transaction around a handler of a stored process includes the state. The
+ * caller and the process are on different nodes, and a second crash would make a process
+ * fail permanently.
+ */
+class TransactionalHandlerTests {
+
+	@Nested
+	@EmbeddedSetups
+	class Embedded extends Cases {
+
+	}
+
+	@Nested
+	@ServerSetups
+	class OnServers extends Cases {
+
+	}
+
+	@Nested
+	@ExtendedSetups
+	class Extended extends Cases {
+
+	}
+
+	/**
+	 * The reasons for which a transaction rolls back.
+	 */
+	enum Rollback {
+
+		EXCEPTION, ROLLBACK_ONLY, FAILED_STATEMENT_OR_FLUSH, DEFERRED_CONSTRAINT, SILENT
+
+	}
+
+	@Timeout(120)
+	@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+	@SuppressWarnings("NullAway.Init")
+	abstract static class Cases {
+
+		@Parameter
+		private TransactionSetup setup;
+
+		private Bank bank;
+
+		private Script script;
+
+		private String id;
+
+		private Account account;
+
+		@BeforeParameterizedClassInvocation
+		void start() throws IOException {
+			this.bank = new Bank(this.setup, 2, "processhub.hubs.default.supervisor.max-restarts=1",
+					"processhub.hubs.default.supervisor.restart-window=1h");
+			this.script = this.bank.script();
+		}
+
+		@AfterParameterizedClassInvocation
+		void stop() throws IOException {
+			if (this.bank != null) {
+				this.bank.close();
+			}
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "method", "class" })
+		void commitIncludesStateAndRemindersWithoutACheckpoint(String type) throws Objection {
+			open(type);
+			CompletableFuture<Row> committed = new CompletableFuture<>();
+			this.script.on("second", (handler) -> {
+				handler.write("second");
+				readAtCommit(handler, committed);
+			});
+			this.account.book("second");
+			assertThat(committed.join().entries()).containsExactly("first", "second");
+			assertThat(committed.join().reminders()).contains("second");
+			assertWrittenOnEitherNode("first", "second");
+		}
+
+		static Stream<Arguments> rollbacks() {
+			return Stream.of("method", "class")
+				.flatMap((type) -> Stream.of(Rollback.values()).map((rollback) -> Arguments.of(type, rollback)));
+		}
+
+		@ParameterizedTest
+		@MethodSource("rollbacks")
+		void rollbackRestoresFieldsAndRemindersAndIsNoCrash(String type, Rollback rollback) throws Objection {
+			assumeAvailable(rollback);
+			open(type);
+			List<CompletableFuture<Void>> sent = new CopyOnWriteArrayList<>();
+			for (int attempt = 0; attempt < 3; attempt++) {
+				boolean sends = attempt == 1;
+				this.script.on("undone", (handler) -> {
+					handler.context().cancelReminder("first");
+					handler.write("undone");
+					if (sends) {
+						sent.add(handler.send("undone"));
+					}
+					rollBack(handler, rollback);
+				});
+				assertCallerLearnsOf(rollback, catchThrowable(() -> this.account.book("undone")));
+				this.bank.assertWritten(this.id, "first");
+			}
+			assertThatException().isThrownBy(sent.get(0)::join).withMessageContaining("was not sent");
+			assertThat(this.bank.received(this.id)).isEmpty();
+			book("second");
+			assertWrittenOnEitherNode("first", "second");
+		}
+
+		private static void assertCallerLearnsOf(Rollback rollback, @Nullable Throwable failure) {
+			switch (rollback) {
+				case EXCEPTION -> assertThat(failure).isInstanceOf(IllegalStateException.class).hasMessage("Declined");
+				case ROLLBACK_ONLY -> assertThat(failure).isNull();
+				case SILENT -> assertThat(failure).hasMessageContaining("The database has rolled the transaction back");
+				default -> assertThat(failure).isNotNull().matches((thrown) -> !Bank.reportsUnknownOutcome(thrown));
+			}
+		}
+
+		@ParameterizedTest
+		@EnumSource
+		void rollbackDoesNotHarmEarlierCallsThatWereNotSavedYet(Rollback rollback) throws Objection {
+			assumeAvailable(rollback);
+			open("method");
+			// On the node of the caller, a call is in the mailbox when it has been made
+			this.bank.move(this.id, 0);
+			CompletableFuture<Void> enqueued = new CompletableFuture<>();
+			this.script.on("a", (handler) -> enqueued.join());
+			this.script.on("b", (handler) -> {
+				handler.send("b");
+				handler.context().remind("b", Duration.ofDays(1), new Note("reminded"));
+			});
+			this.script.on("undone", (handler) -> {
+				handler.write("undone");
+				rollBack(handler, rollback);
+			});
+			List<CompletableFuture<Object>> earlier = List.of(call(new Note("a")), call(new Note("b")));
+			call(new Book("undone"));
+			CompletableFuture<Object> later = call(new Note("c"));
+			enqueued.complete(null);
+			earlier.forEach(CompletableFuture::join);
+			later.join();
+			assertThat(this.account.view())
+				.isEqualTo(new Account.View(List.of("first", "a", "b", "c"), 4, Set.of("first", "b")));
+			assertThat(this.bank.row(this.id).entries()).containsExactly("first", "a", "b", "c");
+			assertThat(this.bank.received(this.id)).containsExactly("b");
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "method", "class" })
+		void checkedExceptionCommits(String type) throws Objection {
+			open(type);
+			this.script.on("second", (handler) -> {
+				handler.write("second");
+				handler.send("second");
+				throw new Objection("Noted");
+			});
+			assertThatException().isThrownBy(() -> this.account.book("second")).withMessageEndingWith("Noted");
+			assertWrittenOnEitherNode("first", "second");
+			assertThat(this.bank.received(this.id)).containsExactly("second");
+		}
+
+		@ParameterizedTest
+		@EnumSource
+		void unknownOutcomeIsReportedAndTheProcessContinuesFromItsRow(Moment moment) throws Objection {
+			assumeFalse(this.setup.isEmbedded(), "Needs a connection that can be cut");
+			open("method");
+			CompletableFuture<CompletableFuture<Void>> sent = new CompletableFuture<>();
+			this.script.on("second", (handler) -> {
+				handler.write("second");
+				sent.complete(handler.send("second"));
+				this.bank.relay().cut(handler.jdbc(), DatabaseRelay::isCommit, moment);
+			});
+			assertThatException().isThrownBy(() -> this.account.book("second")).matches(Bank::reportsUnknownOutcome);
+			assertThatException().isThrownBy(sent.join()::join).matches(Bank::reportsUnknownOutcome);
+			book("third");
+			if (moment == Moment.AFTER) {
+				assertWrittenOnEitherNode("first", "second", "third");
+				assertThat(this.bank.received(this.id)).containsExactly("second");
+			}
+			else {
+				assertWrittenOnEitherNode("first", "third");
+				assertThat(this.bank.received(this.id)).isEmpty();
+			}
+		}
+
+		@Test
+		void readOnlyTransactionHasNoState() throws Objection {
+			open("class");
+			CompletableFuture<Row> committed = new CompletableFuture<>();
+			this.script.on("second", (handler) -> readAtCommit(handler, committed));
+			this.script.on("kept", (handler) -> rollBack(handler, Rollback.EXCEPTION));
+			this.account.inspect("second");
+			assertThat(committed.join().entries()).containsExactly("first");
+			assertThatException().isThrownBy(() -> this.account.inspect("kept")).withMessage("Declined");
+			assertEntries("first", "second", "kept");
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void transactionWithinTheHandlerHasTheStateOnlyAfterACheckpoint(boolean checkpoint) throws Objection {
+			open("method");
+			CompletableFuture<Row> committed = new CompletableFuture<>();
+			this.script.on("second", (handler) -> handler.transaction().executeWithoutResult((status) -> {
+				handler.write("second");
+				if (checkpoint) {
+					handler.context().checkpoint();
+				}
+				readAtCommit(handler, committed);
+			}));
+			this.account.note("second");
+			assertThat(committed.join().entries())
+				.isEqualTo(checkpoint ? List.of("first", "second") : List.of("first"));
+			this.bank.assertWritten(this.id, "first", "second");
+		}
+
+		@Test
+		void rollbackWithinTheHandlerKeepsTheFields() throws Objection {
+			open("method");
+			this.script.on("kept", (handler) -> handler.transaction().executeWithoutResult((status) -> {
+				handler.ledger().add(this.id, "kept");
+				rollBack(handler, Rollback.EXCEPTION);
+			}));
+			assertThatException().isThrownBy(() -> this.account.note("kept")).withMessage("Declined");
+			assertEntries("first", "kept");
+			assertThat(this.bank.database().ledger(this.id)).containsExactly("first");
+		}
+
+		@Test
+		void newTransactionWithinTheOneAroundTheHandlerHasNoState() throws Objection {
+			open("method");
+			this.script.on("undone", (handler) -> {
+				TransactionTemplate inner = new TransactionTemplate(
+						handler.beans().getBean(PlatformTransactionManager.class));
+				inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+				inner.executeWithoutResult((status) -> handler.send("audited"));
+				rollBack(handler, Rollback.EXCEPTION);
+			});
+			assertThatException().isThrownBy(() -> this.account.book("undone")).withMessage("Declined");
+			this.bank.assertWritten(this.id, "first");
+			assertThat(this.bank.received(this.id)).containsExactly("audited");
+		}
+
+		@Test
+		void withoutATransactionChangesBeforeAnExceptionAreKept() throws Objection {
+			open("method");
+			this.script.on("kept", (handler) -> rollBack(handler, Rollback.EXCEPTION));
+			assertThatException().isThrownBy(() -> this.account.note("kept")).withMessage("Declined");
+			assertEntries("first", "kept");
+		}
+
+		@ParameterizedTest
+		@EnumSource
+		void durableMessageIsRedeliveredAfterARollbackAndDeletedInTheCommit(Rollback rollback) throws Objection {
+			assumeAvailable(rollback);
+			open("method");
+			CompletableFuture<Row> committed = commitAfterRollbacks(3, rollback);
+			this.bank.hub().send(this.id, new Book("second"), SendOptions.durable()).join();
+			assertThat(committed).succeedsWithin(Bank.TIMEOUT);
+			assertThat(committed.join().entries()).containsExactly("first", "second");
+			assertThat(committed.join().messages()).isZero();
+			this.bank.assertWritten(this.id, "first", "second");
+			assertThat(this.bank.received(this.id)).containsExactly("second");
+		}
+
+		@ParameterizedTest
+		@EnumSource(names = { "EXCEPTION", "ROLLBACK_ONLY" })
+		void reminderFiresAgainAfterARollbackAndIsDeletedInTheCommit(Rollback rollback) throws Objection {
+			open("method");
+			CompletableFuture<Row> committed = commitAfterRollbacks(1, rollback);
+			this.script.on("set", (handler) -> {
+				handler.write("set");
+				handler.context().remind("alarm", Duration.ZERO, new Book("second"));
+			});
+			this.account.book("set");
+			assertThat(committed).succeedsWithin(Bank.TIMEOUT);
+			assertThat(committed.join().entries()).containsExactly("first", "set", "second");
+			assertThat(committed.join().reminders()).contains("second").doesNotContain("alarm");
+			this.bank.assertWritten(this.id, "first", "set", "second");
+			assertThat(this.bank.received(this.id)).containsExactly("second");
+		}
+
+		private CompletableFuture<Row> commitAfterRollbacks(int times, Rollback rollback) {
+			CompletableFuture<Row> committed = new CompletableFuture<>();
+			AtomicInteger attempts = new AtomicInteger();
+			this.script.on("second", (handler) -> {
+				handler.write("second");
+				handler.send("second");
+				readAtCommit(handler, committed);
+				if (attempts.incrementAndGet() <= times) {
+					rollBack(handler, rollback);
+				}
+			});
+			return committed;
+		}
+
+		/**
+		 * Create an account on the second node, with the entry "first".
+		 */
+		private void open(String type) throws Objection {
+			this.script.clear();
+			this.id = type + "-" + UUID.randomUUID();
+			this.account = this.bank.account(this.id);
+			book("first");
+			this.bank.move(this.id, 1);
+		}
+
+		private void book(String entry) throws Objection {
+			this.script.on(entry, (handler) -> handler.write(entry));
+			this.account.book(entry);
+		}
+
+		private CompletableFuture<Object> call(Object message) {
+			return this.bank.hub().call(this.id, message);
+		}
+
+		private void readAtCommit(Handler handler, CompletableFuture<Row> row) {
+			handler.afterCommit(() -> row.complete(this.bank.row(this.id)));
+		}
+
+		private void assumeAvailable(Rollback rollback) {
+			assumeTrue(rollback != Rollback.DEFERRED_CONSTRAINT || this.setup.isPostgresql(),
+					"Only PostgreSQL defers constraints");
+			if (rollback == Rollback.SILENT) {
+				this.bank.database().assumeSilentRollbacks();
+			}
+		}
+
+		private void rollBack(Handler handler, Rollback rollback) {
+			switch (rollback) {
+				case EXCEPTION -> throw new IllegalStateException("Declined");
+				case ROLLBACK_ONLY -> TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+				case FAILED_STATEMENT_OR_FLUSH -> handler.ledger().addInvalid(this.id);
+				case DEFERRED_CONSTRAINT -> handler.ledger().add(this.id, "first");
+				case SILENT -> this.bank.database().rollBackSilently(handler.jdbc());
+			}
+		}
+
+		private void assertEntries(String... entries) {
+			assertThat(this.account.view().entries()).containsExactly(entries);
+			assertThat(this.bank.row(this.id).entries()).containsExactly(entries);
+		}
+
+		private void assertWrittenOnEitherNode(String... entries) {
+			this.bank.assertWritten(this.id, entries);
+			this.bank.move(this.id, 0);
+			this.bank.assertWritten(this.id, entries);
+		}
+
+	}
+
+}
