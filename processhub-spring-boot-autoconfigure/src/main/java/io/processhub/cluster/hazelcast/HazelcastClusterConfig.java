@@ -47,6 +47,8 @@ public final class HazelcastClusterConfig {
 	 */
 	private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
+	private static final Duration MIN_RETRY_TIME = Duration.ofSeconds(30);
+
 	/**
 	 * Hazelcast's default.
 	 */
@@ -255,7 +257,17 @@ public final class HazelcastClusterConfig {
 		// A change whose backup died with it must not wait for the backup
 		config.setProperty("hazelcast.operation.backup.timeout.millis", "1000");
 		config.setProperty("hazelcast.invocation.retry.pause.millis", String.valueOf(RETRY_PAUSE.toMillis()));
-		config.setProperty("hazelcast.invocation.max.retry.count", "5000");
+		config.setProperty("hazelcast.invocation.max.retry.count", String.valueOf(retries(detection.maxNoHeartbeat())));
+	}
+
+	/**
+	 * Return how often an operation is retried. The retries must outlast the failure
+	 * detection and the reassignment of partitions that follows it, but not by much: a
+	 * member does not begin a merge before the operations of its previous merge have
+	 * ended, and those cannot succeed if their target has left the frozen cluster.
+	 */
+	private static long retries(Duration maxNoHeartbeat) {
+		return Math.max(MIN_RETRY_TIME.toMillis(), 3 * maxNoHeartbeat.toMillis()) / RETRY_PAUSE.toMillis();
 	}
 
 	/**

@@ -117,6 +117,19 @@ class HazelcastClusterConfigTests {
 	}
 
 	@ParameterizedTest
+	@EnumSource(FailureDetection.class)
+	void retriesOutlastTheFailureDetectionButDoNotBlockTheNextMergeForLong(FailureDetection preset) {
+		Detection detection = Detection.of(preset);
+		Config config = HazelcastClusterConfig
+			.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, detection, null,
+					List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
+		long retries = Long.parseLong(config.getProperty("hazelcast.invocation.max.retry.count"));
+		long pause = Long.parseLong(config.getProperty("hazelcast.invocation.retry.pause.millis"));
+		Duration needed = detection.maxNoHeartbeat().multipliedBy(3);
+		assertThat(Duration.ofMillis(retries * pause)).isBetween(needed, needed.plusSeconds(30));
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "FAST, 5", "BALANCED, 5", "WAN, 12" })
 	void connectionAttemptsTimeOutButDoNotPreemptTheFailureDetection(FailureDetection preset, int seconds) {
 		Config config = HazelcastClusterConfig
