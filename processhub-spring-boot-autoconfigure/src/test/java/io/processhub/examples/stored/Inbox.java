@@ -16,7 +16,6 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
-import io.processhub.process.ProcessContext;
 
 @HubProcess(value = "inbox", durable = Durability.STORE)
 class Inbox implements HandoverAware<Long> {
@@ -31,10 +30,9 @@ class Inbox implements HandoverAware<Long> {
 
 	@OnMessage
 	@Transactional
-	long order(Order order, ProcessContext context) {
-		this.jdbc.update("INSERT INTO ORDERS (ITEM) VALUES (?)", order.item());
+	long order(Order order) {
 		this.orders++;
-		context.checkpoint();
+		this.jdbc.update("INSERT INTO ORDERS (ITEM) VALUES (?)", order.item());
 		return this.orders;
 	}
 
