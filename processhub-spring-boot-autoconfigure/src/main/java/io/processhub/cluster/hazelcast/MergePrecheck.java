@@ -123,6 +123,9 @@ final class MergePrecheck {
 			if (connection != null) {
 				pending.put(address, new Request(connection, send(node, request, address)));
 			}
+			else {
+				discardStalledHandshakes(node, connections, address);
+			}
 		}
 		long deadline = System.nanoTime() + REPLY_TIMEOUT.toNanos();
 		Map<Address, Optional<SplitBrainJoinMessage>> replies = new HashMap<>();
@@ -161,6 +164,21 @@ final class MergePrecheck {
 	private void discard(Node node, Address address, Connection connection) {
 		if (node.getClusterService().getMember(address) == null) {
 			connection.close("No reply to a merge validation request", null);
+		}
+	}
+
+	/**
+	 * Close connections whose handshake has not been answered. Hazelcast makes no other
+	 * attempt while one is open, and never notices that the other end has been reset,
+	 * because it sends nothing more.
+	 */
+	private void discardStalledHandshakes(Node node, ServerConnectionManager connections, Address address) {
+		long limit = System.currentTimeMillis() - REPLY_TIMEOUT.toMillis();
+		for (Connection connection : connections.getConnections()) {
+			if (address.equals(connection.getRemoteAddress()) && connection.getRemoteUuid() == null
+					&& connection.getStartTime() < limit) {
+				discard(node, address, connection);
+			}
 		}
 	}
 

@@ -7,10 +7,12 @@ package io.processhub.cluster.hazelcast;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +43,7 @@ import io.processhub.cluster.tls.TlsMode;
 import io.processhub.testing.TestCa;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
@@ -128,6 +131,29 @@ class JoinGuardTests {
 		assertThat(member.getLifecycleService().isRunning()).isTrue();
 		assertThat(member.getCluster().getLocalMember().getUuid()).isNotEqualTo(before);
 		assertThat(output).containsOnlyOnce("no longer waits for " + address(1));
+	}
+
+	/**
+	 * A suspended member accepts the connection, and a firewall may then reset only its
+	 * end. The open connection would prevent any merge with that member.
+	 */
+	@Test
+	void searchForOtherClustersClosesAnUnansweredHandshake() throws IOException {
+		HazelcastInstance first = start(config(List.of()));
+		OpenPortDiscovery.attach(first);
+		try (ServerSocket suspended = listen(1)) {
+			Socket handshake;
+			do {
+				handshake = suspended.accept();
+				this.resources.add(handshake);
+			}
+			while (handshake.getInputStream().read() < 0);
+			InputStream input = handshake.getInputStream();
+			handshake.setSoTimeout(60_000);
+			// Hazelcast closes with a reset, and a timeout is no SocketException
+			assertThatExceptionOfType(SocketException.class).isThrownBy(input::readAllBytes);
+		}
+		assertThat(first.getLifecycleService().isRunning()).isTrue();
 	}
 
 	private Config config(List<String> hosts) {
