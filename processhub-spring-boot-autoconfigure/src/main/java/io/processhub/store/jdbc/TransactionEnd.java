@@ -25,8 +25,8 @@ public final class TransactionEnd implements TransactionSynchronization {
 	private final CompletableFuture<Boolean> committed = new CompletableFuture<>();
 
 	/**
-	 * The savepoints that were set after this. A rollback to one of them leaves what was
-	 * written before it.
+	 * The savepoints that were set after the writes. A rollback to one of them does not
+	 * undo the writes.
 	 */
 	private final Set<Object> later = Collections.newSetFromMap(new IdentityHashMap<>());
 

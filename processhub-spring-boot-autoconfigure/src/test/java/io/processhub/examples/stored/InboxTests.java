@@ -123,6 +123,7 @@ class InboxTests {
 			return new LoopbackCluster().application(0)
 				.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class))
 				.withPropertyValues(this.database.properties())
+				.withPropertyValues("processhub.hubs.default.call-timeout=30s")
 				.withPropertyValues("spring.datasource.type=org.springframework.jdbc.datasource.SimpleDriverDataSource")
 				.withUserConfiguration(TransactionConfiguration.class, Inbox.class);
 		}

@@ -25,11 +25,17 @@ import io.processhub.testing.FreePorts;
 
 /**
  * A relay on loopback in front of a database server, which cuts a connection at a chosen
- * request. A request is what the client sends between two replies.
+ * request. A request is the data that the client sends between two replies. Pings do not
+ * count, because they depend on timing.
  */
 public final class DatabaseRelay implements AutoCloseable {
 
 	private static final String MARKER = "cut this connection";
+
+	/**
+	 * The length of the longest ping, with which a pool validates an idle connection.
+	 */
+	private static final int PING_LENGTH = 6;
 
 	private final ServerSocket server;
 
@@ -178,7 +184,7 @@ public final class DatabaseRelay implements AutoCloseable {
 		}
 
 		synchronized boolean onRequest(String data) {
-			boolean begins = this.replied;
+			boolean begins = this.replied && data.length() > PING_LENGTH;
 			this.replied = false;
 			Cut cut = this.cut;
 			if (data.contains(MARKER)) {
