@@ -65,7 +65,7 @@ public interface CellHandle {
 	boolean isEnding();
 
 	/**
-	 * Return whether the process has been stopped for good. Called under the monitor.
+	 * Return whether the process has been stopped permanently. Called under the monitor.
 	 */
 	boolean isStopped();
 

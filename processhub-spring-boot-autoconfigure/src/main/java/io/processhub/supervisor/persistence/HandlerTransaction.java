@@ -110,8 +110,8 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Return whether the process has been stopped for good, perhaps by this handler. The
-	 * tables can then commit alone, unless durable messages depend on the state.
+	 * Return whether the process has been stopped permanently, perhaps by this handler.
+	 * The tables can then commit alone, unless durable messages depend on the state.
 	 */
 	private boolean isStateObsolete() {
 		synchronized (this.cell) {

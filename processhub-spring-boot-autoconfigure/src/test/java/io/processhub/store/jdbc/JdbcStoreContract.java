@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -52,6 +53,11 @@ import static org.assertj.core.api.Assertions.tuple;
  * What {@link JdbcProcessStore} must do on every database.
  */
 abstract class JdbcStoreContract extends MessageStoreContract {
+
+	/**
+	 * Unique, because several test classes can share a database.
+	 */
+	private final String orderHub = "order-" + UUID.randomUUID();
 
 	static final String HUB = "shop";
 
@@ -124,21 +130,21 @@ abstract class JdbcStoreContract extends MessageStoreContract {
 	@Test
 	void messagesOfASuspendedTransactionComeAfterThoseCommittedMeanwhile() {
 		MessageStore messages = store().messages();
-		messages.add("order", List.of(named("earlier", "taken")));
+		messages.add(this.orderHub, List.of(named("earlier", "taken")));
 		long earlier = queue(messages).get(0).id();
 		transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult((outer) -> {
 			// With a savepoint, MySQL and MariaDB watch the row of the first message
 			outer.createSavepoint();
-			messages.transaction().add("order", named("first", "new"));
+			messages.transaction().add(this.orderHub, named("first", "new"));
 
 			transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
-				.executeWithoutResult((inner) -> messages.transaction().add("order", named("inner", null)));
+				.executeWithoutResult((inner) -> messages.transaction().add(this.orderHub, named("inner", null)));
 			transaction(TransactionDefinition.PROPAGATION_NESTED).executeWithoutResult((nested) -> {
-				messages.transaction().add("order", named("undone", null));
+				messages.transaction().add(this.orderHub, named("undone", null));
 				nested.setRollbackOnly();
 			});
-			messages.transaction().add("order", named("duplicate", "taken"));
-			messages.transaction().add("order", named("second", null));
+			messages.transaction().add(this.orderHub, named("duplicate", "taken"));
+			messages.transaction().add(this.orderHub, named("second", null));
 		});
 		assertThat(queue(messages))
 			.extracting((message) -> new String(message.body(), StandardCharsets.UTF_8), StoredMessage::key)
@@ -156,8 +162,8 @@ abstract class JdbcStoreContract extends MessageStoreContract {
 		return new NewMessage("journal", key, "Text", text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH, null);
 	}
 
-	private static List<StoredMessage> queue(MessageStore messages) {
-		return messages.read("order", List.of("journal"), 10).get("journal").items();
+	private List<StoredMessage> queue(MessageStore messages) {
+		return messages.read(this.orderHub, List.of("journal"), 10).get("journal").items();
 	}
 
 	void take(String... ids) {
