@@ -435,10 +435,10 @@ final class HubParts {
 				clearance, this.unopened, pins, this.mover, settings.migrationBaseTimeout());
 		this.nodeCommands = new NodeCommands(this.context, this.nodes, this.requests, this.reports, this.mover,
 				this.busy, this.reconciler, this.trigger, settings.migrationBaseTimeout());
-		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, clearance,
-				this.replicated, ports.workers());
 		Rejoin rejoin = new Rejoin(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, ports.membership());
+		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, clearance, rejoin,
+				this.replicated, ports.workers());
 		this.recovery = new Recovery(this.context, this.registry, this.synchronizer, rejoin, this.nodes,
 				this.supervisor, ports.membership(), clearance, this.trigger);
 		this.quorum = new QuorumGuard(this.context, this.nodes, this.supervisor, this.router, this.trigger,

@@ -24,6 +24,7 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.heal.Recovery;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.registry.RegistryChange;
+import io.processhub.strategy.partition.StaticQuorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -155,6 +156,44 @@ class RecoveryTests {
 		this.cluster.kill(second);
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(answer).isCompletedWithValue(1L);
+	}
+
+	@Test
+	void pausedNodeResumesWhenRestartedNodesGiveItAQuorum() {
+		TestCluster cluster = new TestCluster();
+		cluster.partitionTolerance = new StaticQuorum(2, true);
+		Member paused = cluster.join("m1");
+		List<Member> others = List.of(cluster.join("m2"), cluster.join("m3"));
+		String id = cluster.startOn(paused);
+		cluster.scheduler.skip(Duration.ofSeconds(2));
+		others.forEach((other) -> cluster.members.remove(other.name));
+		others.forEach((other) -> other.alone = true);
+		paused.tell();
+		cluster.advance(Duration.ofSeconds(1));
+		assertThat(paused.parts().recovery().isUnderWay()).isTrue();
+		cluster.join("m4");
+		cluster.advance(Duration.ofSeconds(3));
+		assertThat(paused.parts().recovery().isUnderWay()).isFalse();
+		assertThat(cluster.<Object>await(paused.hub.call(id, "add"))).isEqualTo(1L);
+	}
+
+	@Test
+	void stateOfANodeWithoutAQuorumSurvivesAMergeIntoASideThatLacksItsRecord() {
+		TestCluster cluster = new TestCluster();
+		cluster.partitionTolerance = new StaticQuorum(2, true);
+		Member other = cluster.join("m1");
+		Member isolated = cluster.join("m2");
+		String id = cluster.startOn(isolated);
+		cluster.<Object>await(isolated.hub.call(id, "add"));
+		cluster.kill(other);
+		cluster.advance(Duration.ofSeconds(2));
+		assertThat(isolated.parts().supervisor().contains(id)).isFalse();
+		cluster.cutOff(isolated);
+		cluster.slots.clear();
+		cluster.join("m3");
+		cluster.joinAgain(isolated, "m4");
+		cluster.advance(Duration.ofSeconds(10));
+		assertThat(cluster.<Object>await(isolated.hub.call(id, "get"))).isEqualTo(1L);
 	}
 
 	@Test

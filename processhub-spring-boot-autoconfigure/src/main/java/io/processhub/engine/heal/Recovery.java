@@ -262,7 +262,23 @@ public final class Recovery {
 		boolean joined = left.stream().anyMatch(this.missing::contains);
 		this.nodesBefore.stream().filter((node) -> !left.contains(node)).forEach(this.missing::add);
 		long waited = this.context.now() - this.stalledSince;
-		return joined || 2 * left.size() > this.nodesBefore.size() || waited > ALONE.toNanos();
+		return joined || 2 * left.size() > this.nodesBefore.size() || isQuorum(cluster, members)
+				|| waited > ALONE.toNanos();
+	}
+
+	/**
+	 * Return whether the present members are a quorum, so that no other side can be
+	 * working. They need not be the nodes from before the pause, which may have
+	 * restarted.
+	 */
+	private boolean isQuorum(Cluster cluster, Set<String> members) {
+		Set<String> present = cluster.view()
+			.nodes()
+			.stream()
+			.filter((node) -> cluster.isHere(node) || members.contains(cluster.member(node.id())))
+			.map(HubNode::id)
+			.collect(Collectors.toSet());
+		return present.size() > 1 && this.nodes.required() > 1 && this.nodes.isQuorum(present);
 	}
 
 	private void goOn(boolean startedOver, String as) {

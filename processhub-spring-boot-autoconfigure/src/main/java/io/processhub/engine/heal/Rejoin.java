@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.HubNode;
 import io.processhub.cluster.Membership;
 import io.processhub.directory.ProcessRecord;
@@ -140,6 +142,16 @@ public final class Rejoin {
 			}
 		}
 		records.forEach((record) -> this.leftBehind.remove(record.id()));
+	}
+
+	/**
+	 * Return a record that this node knew before the merge, and that it has yet to add to
+	 * the directory.
+	 * @return the record, or {@code null} if there is none or its process was stopped
+	 */
+	@Nullable ProcessRecord missingRecord(String id) {
+		ProcessRecord record = this.leftBehind.get(id);
+		return (record != null && !this.registry.isBuried(record)) ? record : null;
 	}
 
 	/**

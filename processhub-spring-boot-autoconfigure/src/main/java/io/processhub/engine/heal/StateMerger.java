@@ -59,6 +59,8 @@ public final class StateMerger {
 
 	private final Clearance clearance;
 
+	private final Rejoin rejoin;
+
 	private final ReplicatedStates replicated;
 
 	private final Executor workers;
@@ -70,12 +72,13 @@ public final class StateMerger {
 	private int underWay;
 
 	public StateMerger(HubContext context, Registry registry, ProcessSupervisor supervisor, MessageSender sender,
-			Clearance clearance, ReplicatedStates replicated, Executor workers) {
+			Clearance clearance, Rejoin rejoin, ReplicatedStates replicated, Executor workers) {
 		this.context = context;
 		this.registry = registry;
 		this.supervisor = supervisor;
 		this.sender = sender;
 		this.clearance = clearance;
+		this.rejoin = rejoin;
 		this.replicated = replicated;
 		this.workers = workers;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
@@ -109,8 +112,10 @@ public final class StateMerger {
 	}
 
 	private void review(String id, UnmergedState left) {
-		ProcessRecord record = this.registry.get(ReplicaId.of(id, left.assignment().replica()));
-		if (record != null && InstanceCheck.isContinued(left.assignment(), record)) {
+		String instance = ReplicaId.of(id, left.assignment().replica());
+		ProcessRecord record = this.registry.get(instance);
+		ProcessRecord assigned = (record != null) ? record : this.rejoin.missingRecord(instance);
+		if (assigned != null && InstanceCheck.isContinued(left.assignment(), assigned)) {
 			// It goes on with that state, here, as soon as it is started
 			return;
 		}
