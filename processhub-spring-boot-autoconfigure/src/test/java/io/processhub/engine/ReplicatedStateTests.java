@@ -124,6 +124,22 @@ class ReplicatedStateTests {
 	}
 
 	@Test
+	void nodeThatJoinedDuringAPartitionDoesNotGiveTheOtherSideASecondQuorum() {
+		Member[] nodes = join(5);
+		cutOff(nodes[0], nodes[1]);
+		Member late = this.cluster.join("m6");
+		this.cluster.advance(MOMENT);
+		String id = startWithCount(late, 3);
+		cutOff(nodes[2], nodes[3], nodes[4]);
+		this.cluster.joinAgain(nodes[0], "m1 again");
+		this.cluster.joinAgain(nodes[1], "m2 again");
+		assertThat(late.hub.isPartitioned()).as("three of five are a majority on both sides").isFalse();
+		assertThatThrownBy(() -> call(late, id, "get")).hasCauseInstanceOf(ProcessUnavailableException.class);
+		this.cluster.joinAgain(nodes[2], "m3 again");
+		assertThat(call(late, id, "get")).isEqualTo(3L);
+	}
+
+	@Test
 	void processContinuesWhenItsHoldersAreDeclaredGone() {
 		Member[] nodes = join(5);
 		String id = startWithCount(nodes[0], 3);

@@ -30,7 +30,8 @@ record Responders(Map<String, RosterReport> reports) {
 	 * has accepted. A quorum is not enough, because its only overlap with the earlier
 	 * quorum may be a node that has restarted since. One of the following must hold, too:
 	 * <ul>
-	 * <li>the informed responders are a quorum by themselves</li>
+	 * <li>the informed responders are a quorum by themselves, and the nodes that they
+	 * have just lost are not</li>
 	 * <li>one responder has been in contact with all others since it was synchronized, so
 	 * no quorum can have worked without it</li>
 	 * <li>all other nodes together are too few to have been a quorum</li>
@@ -54,8 +55,21 @@ record Responders(Map<String, RosterReport> reports) {
 		if (nodes.cluster().complete() && missing().isEmpty() && unresponsive().isEmpty()) {
 			return true;
 		}
-		return !informed.isEmpty()
-				&& (nodes.isQuorum(informed) || !nodes.isQuorumOf(others(nodes, informed), informed.size()));
+		return !informed.isEmpty() && ((nodes.isQuorum(informed) && !haveLostAQuorum(nodes))
+				|| !nodes.isQuorumOf(others(nodes, informed), informed.size()));
+	}
+
+	/**
+	 * Return whether the nodes that the responders have lost since their last
+	 * synchronization may be working as a second quorum. A node that joins during a
+	 * partition makes that possible, because neither side has counted all nodes.
+	 */
+	private boolean haveLostAQuorum(Nodes nodes) {
+		Set<String> recent = new HashSet<>();
+		this.reports.values().forEach((report) -> recent.addAll(report.lostSinceSync()));
+		List<HubNode> lost = missing().stream().filter((node) -> recent.contains(node.id())).toList();
+		// With a quorum of one node, every crash would otherwise block the failover
+		return lost.size() > 1 && nodes.isQuorumOf(lost, ids().size());
 	}
 
 	/**

@@ -37,6 +37,8 @@ final class Roster {
 
 	};
 
+	private final Set<String> lostSinceSync = new LinkedHashSet<>();
+
 	private List<HubNode> present = List.of();
 
 	private int resets;
@@ -53,7 +55,7 @@ final class Roster {
 
 	private boolean accompanied;
 
-	private volatile RosterReport report = new RosterReport(false, false, Set.of(), List.of());
+	private volatile RosterReport report = new RosterReport(false, false, Set.of(), List.of(), List.of());
 
 	Roster(Nodes nodes) {
 		this.nodes = nodes;
@@ -91,6 +93,7 @@ final class Roster {
 		for (HubNode node : this.present) {
 			if (this.informed && cluster.member(node.id()) == null && !this.nodes.hasStopped(node.id())) {
 				this.missing.put(node.id(), node);
+				this.lostSinceSync.add(node.id());
 				this.uninterrupted = false;
 			}
 		}
@@ -122,6 +125,7 @@ final class Roster {
 		}
 		this.informed = true;
 		this.uninterrupted = true;
+		this.lostSinceSync.clear();
 		this.synchronizedVersion = began;
 		publish();
 	}
@@ -145,7 +149,9 @@ final class Roster {
 		Set<String> ids = new LinkedHashSet<>();
 		this.present.forEach((node) -> ids.add(node.id()));
 		this.missing.values().removeIf((node) -> ids.contains(node.id()) || hasRestarted(node));
-		this.report = new RosterReport(this.informed, this.uninterrupted, ids, List.copyOf(this.missing.values()));
+		this.lostSinceSync.retainAll(this.missing.keySet());
+		this.report = new RosterReport(this.informed, this.uninterrupted, ids, List.copyOf(this.missing.values()),
+				List.copyOf(this.lostSinceSync));
 	}
 
 	/**

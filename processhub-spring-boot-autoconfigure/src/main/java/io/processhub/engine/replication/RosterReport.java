@@ -22,19 +22,24 @@ import io.processhub.wire.WireWriter;
  * @param uninterrupted whether, in addition, it has lost no node since it last did so
  * @param present the ids of the nodes in its view
  * @param missing the nodes that it has lost, and that may still be running
+ * @param lostSinceSync the ids of those missing nodes that it has lost since it last
+ * copied the holder sets
  */
-record RosterReport(boolean informed, boolean uninterrupted, Set<String> present, List<HubNode> missing) {
+record RosterReport(boolean informed, boolean uninterrupted, Set<String> present, List<HubNode> missing,
+		List<String> lostSinceSync) {
 
 	void writeTo(WireWriter writer) {
 		writer.writeBoolean(this.informed).writeBoolean(this.uninterrupted);
 		writer.writeAll(this.present, WireWriter::writeString);
 		writer.writeAll(this.missing, (to, node) -> to.writeString(node.id()).writeString(node.name()));
+		writer.writeAll(this.lostSinceSync, WireWriter::writeString);
 	}
 
 	static RosterReport readFrom(WireReader reader) {
 		return new RosterReport(reader.readBoolean(), reader.readBoolean(),
 				new LinkedHashSet<>(reader.readAll(WireFields::readName)),
-				reader.readAll((from) -> new HubNode(WireFields.readName(from), WireFields.readName(from))));
+				reader.readAll((from) -> new HubNode(WireFields.readName(from), WireFields.readName(from))),
+				reader.readAll(WireFields::readName));
 	}
 
 }

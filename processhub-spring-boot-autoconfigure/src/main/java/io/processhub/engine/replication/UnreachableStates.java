@@ -24,7 +24,10 @@ public final class UnreachableStates {
 
 	private final Roster roster;
 
-	UnreachableStates(RegisterTable table, Roster roster) {
+	private final StateLeases leases;
+
+	UnreachableStates(RegisterTable table, Roster roster, StateLeases leases) {
+		this.leases = leases;
 		this.table = table;
 		this.roster = roster;
 	}
@@ -42,7 +45,9 @@ public final class UnreachableStates {
 			return null;
 		}
 		if (this.roster.isBlocked()) {
-			return report.present().contains(holders.holders().get(0)) ? null : describe(report.missing());
+			// An instance whose node is present keeps its lease, unless it was stopped
+			boolean running = report.present().contains(holders.holders().get(0)) && !this.leases.isWaiting(id);
+			return running ? null : describe(report.missing());
 		}
 		List<HubNode> missing = report.missing()
 			.stream()
