@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
@@ -255,14 +256,13 @@ public final class Recovery {
 		// The view may lag behind the members who were asked
 		Cluster cluster = this.nodes.cluster();
 		Set<String> members = new HashSet<>(this.membership.members());
-		Set<HubNode> left = this.nodesBefore.stream()
-			.filter((node) -> cluster.isHere(node) || members.contains(cluster.member(node.id())))
-			.collect(Collectors.toSet());
+		Predicate<HubNode> isPresent = (node) -> cluster.isHere(node) || members.contains(cluster.member(node.id()));
+		Set<HubNode> left = this.nodesBefore.stream().filter(isPresent).collect(Collectors.toSet());
 		// If one comes back, the side that it was on has joined this one
 		boolean joined = left.stream().anyMatch(this.missing::contains);
 		this.nodesBefore.stream().filter((node) -> !left.contains(node)).forEach(this.missing::add);
 		long waited = this.context.now() - this.stalledSince;
-		return joined || 2 * left.size() > this.nodesBefore.size() || isQuorum(cluster, members)
+		return joined || 2 * left.size() > this.nodesBefore.size() || isQuorum(cluster, isPresent)
 				|| waited > ALONE.toNanos();
 	}
 
@@ -271,11 +271,11 @@ public final class Recovery {
 	 * working. They need not be the nodes from before the pause, which may have
 	 * restarted.
 	 */
-	private boolean isQuorum(Cluster cluster, Set<String> members) {
+	private boolean isQuorum(Cluster cluster, Predicate<HubNode> isPresent) {
 		Set<String> present = cluster.view()
 			.nodes()
 			.stream()
-			.filter((node) -> cluster.isHere(node) || members.contains(cluster.member(node.id())))
+			.filter(isPresent)
 			.map(HubNode::id)
 			.collect(Collectors.toSet());
 		return present.size() > 1 && this.nodes.required() > 1 && this.nodes.isQuorum(present);
