@@ -16,8 +16,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Converts snapshots to and from bytes. No other class knows the markers that tell the
- * layouts apart. All layouts are persistence formats that later releases must read.
+ * Converts snapshots to and from bytes. No other class knows the markers that identify
+ * the layouts. All layouts are persistence formats that later releases must read.
  *
  * <pre>
  * snapshot    = state                                  without calls and reminders

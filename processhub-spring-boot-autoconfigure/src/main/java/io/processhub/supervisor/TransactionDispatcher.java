@@ -13,8 +13,8 @@ import org.springframework.util.Assert;
 import io.processhub.supervisor.persistence.StoreCommits;
 
 /**
- * Passes the events of a transaction to the {@code STORE} process that the calling thread
- * works on, if there is one.
+ * Passes the events of a transaction to the {@code STORE} process whose code the calling
+ * thread is running, if any.
  */
 final class TransactionDispatcher implements TransactionListener {
 

@@ -60,7 +60,7 @@ public interface CellHandle {
 	boolean isOnCallersThread();
 
 	/**
-	 * Return whether the process has been told to stop. Called under the monitor.
+	 * Return whether a stop has been requested. Called under the monitor.
 	 */
 	boolean isEnding();
 

@@ -126,7 +126,7 @@ final class ExplicitCheckpoint {
 	}
 
 	/**
-	 * Give up the instance, because only the store knows which state is valid. The writer
+	 * Discard the instance, because its state may differ from the stored one. The writer
 	 * has fenced the process.
 	 */
 	void onUnknownOutcome(Throwable cause) {

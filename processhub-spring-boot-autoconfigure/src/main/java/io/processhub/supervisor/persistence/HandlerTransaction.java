@@ -17,7 +17,7 @@ import io.processhub.state.Snapshot;
 /**
  * A read-write transaction around the handler of a {@code STORE} process, which includes
  * the state. The snapshot is written just before the commit. A rollback reverts state and
- * reminders to what they were when the transaction began, which keeps the changes of
+ * reminders to their values at the start of the transaction, which keeps the changes of
  * earlier messages even if those have not been persisted yet.
  * <p>
  * Methods are called by the thread that has the turn, except for {@link #onPersisted}.

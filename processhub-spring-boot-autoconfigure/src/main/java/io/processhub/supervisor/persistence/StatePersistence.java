@@ -80,8 +80,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return what the transactions of the handler that has just ended mean for its
-	 * changes.
+	 * Return the outcome of the transactions of the handler that has just ended.
 	 * @param redelivered whether the message is delivered again after a rollback
 	 */
 	public TransactionResult takeTransactionResult(boolean redelivered) {

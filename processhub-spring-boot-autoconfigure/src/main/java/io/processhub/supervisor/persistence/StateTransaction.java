@@ -29,7 +29,7 @@ public interface StateTransaction {
 	void write(String id, @Nullable Assignment assignment, Snapshot snapshot);
 
 	/**
-	 * Return the outcome of the transaction for what is written from now on.
+	 * Return the outcome of the transaction for the writes that follow.
 	 * @return completes when the transaction has ended, with whether it has committed;
 	 * completes exceptionally if the outcome is unknown
 	 */

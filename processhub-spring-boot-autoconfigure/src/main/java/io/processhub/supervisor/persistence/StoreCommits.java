@@ -73,7 +73,7 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Forget messages, and notify whoever waits for their commit.
+	 * Remove messages from the pending ones, and complete their commit futures.
 	 */
 	void settle(List<PendingMessage> settled, boolean committed) {
 		synchronized (this.cell) {

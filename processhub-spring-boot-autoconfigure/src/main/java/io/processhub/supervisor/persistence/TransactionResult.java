@@ -6,7 +6,7 @@
 package io.processhub.supervisor.persistence;
 
 /**
- * What the transactions of a handler mean for its changes to the state.
+ * The effect of a handler's transactions on its changes to the state.
  *
  * @since 0.1.0
  */

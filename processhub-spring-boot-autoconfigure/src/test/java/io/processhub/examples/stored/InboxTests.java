@@ -112,7 +112,7 @@ class InboxTests {
 		}
 
 		/**
-		 * Nobody gets an answer that rests on a state which is gone.
+		 * No caller receives a reply that depends on a discarded state.
 		 */
 		private static void assertUndone(ProcessHubOperations hub, String decision) {
 			assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> hub.call("poll", decision).join())
