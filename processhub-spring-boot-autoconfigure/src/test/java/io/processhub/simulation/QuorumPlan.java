@@ -60,6 +60,12 @@ class QuorumPlan extends StrategiesPlan {
 	}
 
 	@Override
+	boolean needsMajority(SimulatedMember member) {
+		return !(strategies().partitionTolerance() instanceof DynamicQuorum dynamic)
+				|| !member.mayCountFewerNodes(dynamic.thresholdTime());
+	}
+
+	@Override
 	boolean hasFixedNodes() {
 		return true;
 	}

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import io.processhub.annotation.Durability;
 import io.processhub.simulation.Coverage.Check;
 import io.processhub.strategy.PartitionToleranceStrategy;
+import io.processhub.strategy.partition.DynamicQuorum;
 import io.processhub.strategy.partition.MajorityQuorum;
 import io.processhub.strategy.partition.StaticQuorum;
 
@@ -63,6 +64,12 @@ class QuorumSimulationTests {
 	void acknowledgedChangesSurviveUnderADynamicQuorum() {
 		QuorumPlan plan = QuorumPlan.dynamic(Durability.CLUSTER, 5);
 		assertStrictly(plan.toString(), plan, seeds());
+	}
+
+	@Test
+	void minorityWithADynamicQuorumIsFound() {
+		PlantedBugTests.assertFound("I6",
+				new QuorumPlan(Durability.STORE, 5, new DynamicQuorum(20, QuorumPlan.DYNAMIC_QUORUM.thresholdTime())));
 	}
 
 	static Stream<PartitionToleranceStrategy> acknowledgedChangesSurviveWhileNodesComeAndGo() {

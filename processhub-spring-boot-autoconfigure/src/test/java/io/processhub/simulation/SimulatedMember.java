@@ -132,6 +132,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	private long minoritySince = -1;
 
+	private final Shrinkage shrinkage = new Shrinkage();
+
 	/**
 	 * When this member has last heard others, and itself.
 	 */
@@ -263,6 +265,14 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	}
 
 	/**
+	 * Return whether a dynamic quorum may count fewer nodes on this member than the
+	 * cluster has had.
+	 */
+	boolean mayCountFewerNodes(Duration thresholdTime) {
+		return this.shrinkage.isPossible(thresholdTime, this.world.millis());
+	}
+
+	/**
 	 * Return whether this member has heard no more members, of late, than half of the
 	 * nodes that it has seen at a time.
 	 * @param millis how long a member that is not heard may still count
@@ -358,6 +368,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 		else if (this.minoritySince < 0) {
 			this.minoritySince = this.world.millis();
 		}
+		trackShrinkage(members);
 		// News of a member is a sign of life. Here it even gets through a split that
 		// nobody has noticed yet
 		members.stream()
@@ -367,6 +378,23 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 			.forEach((other) -> this.heard.put(other, this.world.millis()));
 		this.seen = members;
 		this.seenNames = Set.copyOf(members);
+	}
+
+	private void trackShrinkage(List<String> members) {
+		long now = this.world.millis();
+		for (String uuid : this.seenNames) {
+			SimulatedMember other = this.cluster.member(uuid);
+			if (other != null && !members.contains(uuid) && other.leaving) {
+				this.shrinkage.shrink();
+			}
+		}
+		members.stream().map(this.cluster::member).filter(Objects::nonNull).forEach((other) -> {
+			this.shrinkage.meet(other.shrinkage, now);
+			if (other.mostSeen < this.mostSeen) {
+				this.shrinkage.shrink();
+			}
+		});
+		this.shrinkage.see(members.size(), this.mostSeen, now);
 	}
 
 	// What happens to it

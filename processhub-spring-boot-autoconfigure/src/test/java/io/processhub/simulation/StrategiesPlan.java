@@ -94,8 +94,15 @@ class StrategiesPlan extends SimulationPlan {
 		});
 	}
 
+	/**
+	 * Return whether a member is to do nothing now, if it is in a minority.
+	 */
+	boolean needsMajority(SimulatedMember member) {
+		return this.majority;
+	}
+
 	private void check(SimulatedMember member, String id) {
-		boolean minority = this.majority
+		boolean minority = needsMajority(member)
 				&& (member.minorityMillis() > MINORITY_MILLIS || member.hearsTooFew(SILENCE_MILLIS));
 		if (minority || member.partitionedMillis() > GRACE_MILLIS) {
 			member.cluster()
