@@ -12,6 +12,8 @@ import java.util.UUID;
 import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.spi.impl.NodeEngine;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -83,12 +85,31 @@ final class MemberRejoin {
 		try {
 			// Without a target, the member finds the cluster by its discovery
 			cluster.merge(null);
+			refreshQueryPartitions(cluster.getNodeEngine());
 		}
 		catch (RuntimeException | LinkageError ex) {
 			logger.warn("This node could not rejoin the cluster", ex);
 		}
 		finally {
 			userContext.remove(IN_PROGRESS);
+		}
+	}
+
+	/**
+	 * Make queries of maps read the partitions that the member owns now. Hazelcast caches
+	 * that set and refreshes it only after a migration. If all members rejoin at once,
+	 * the partitions can be assigned anew without any migration, and the queries of the
+	 * application would miss entries from then on.
+	 */
+	private static void refreshQueryPartitions(NodeEngine nodeEngine) {
+		try {
+			// Waits until each partition has an owner
+			nodeEngine.getPartitionService().getMemberPartitionsMap();
+			MapService maps = nodeEngine.getService(MapService.SERVICE_NAME);
+			maps.getMapServiceContext().refreshCachedOwnedPartitions();
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Could not refresh the partitions that queries read", ex);
 		}
 	}
 
