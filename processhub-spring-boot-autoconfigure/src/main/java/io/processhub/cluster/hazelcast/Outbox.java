@@ -74,10 +74,6 @@ final class Outbox {
 
 	private boolean closed;
 
-	Outbox(Limits limits, Transport transport, ScheduledExecutorService timer) {
-		this(limits, transport, timer, System::nanoTime, false);
-	}
-
 	Outbox(Limits limits, Transport transport, ScheduledExecutorService timer, LongSupplier clock, boolean probing) {
 		this.clock = clock;
 		this.probing = probing;

@@ -44,7 +44,7 @@ class OutboxTests {
 
 	@Test
 	void firstMessageGoesAtOnceAndTheOthersTogether() {
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer);
+		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
 		for (int i = 0; i < 10; i++) {
 			assertThat(outbox.send(7, new byte[] { (byte) i })).isTrue();
 		}
@@ -116,7 +116,7 @@ class OutboxTests {
 
 	@Test
 	void overdueBatchHoldsItsOwnKeysOnly() {
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer);
+		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
 		outbox.send(1, new byte[] { 0 });
 		outbox.send(1, new byte[] { 1 });
 		outbox.send(2, new byte[] { 2 });
@@ -131,7 +131,7 @@ class OutboxTests {
 
 	@Test
 	void batchesInFlightAreBounded() {
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer);
+		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
 		for (int i = 0; i < 40; i++) {
 			int sent = contents().size();
 			outbox.send(i, new byte[] { (byte) i });
@@ -147,7 +147,7 @@ class OutboxTests {
 
 	@Test
 	void batchesAreBoundedByMessagesAndBytes() {
-		Outbox outbox = new Outbox(new Limits(100_000, 100L << 20), this::ship, this.timer);
+		Outbox outbox = outbox(new Limits(100_000, 100L << 20), this::ship);
 		for (int i = 0; i < 1500; i++) {
 			outbox.send(0, new byte[1]);
 		}
@@ -164,10 +164,10 @@ class OutboxTests {
 
 	@Test
 	void messagePastTheBoundIsRefused() {
-		Outbox outbox = new Outbox(new Limits(3, 1000), this::ship, this.timer);
+		Outbox outbox = outbox(new Limits(3, 1000), this::ship);
 		assertThat(IntStream.range(0, 4).allMatch((i) -> outbox.send(0, new byte[1]))).isTrue();
 		assertThat(outbox.send(0, new byte[1])).isFalse();
-		Outbox bytes = new Outbox(new Limits(1000, 10), this::ship, this.timer);
+		Outbox bytes = outbox(new Limits(1000, 10), this::ship);
 		assertThat(bytes.send(0, new byte[100])).isTrue();
 		assertThat(bytes.send(0, new byte[10])).isTrue();
 		assertThat(bytes.send(0, new byte[1])).isFalse();
@@ -176,12 +176,12 @@ class OutboxTests {
 	@Test
 	void failedBatchIsFollowedByTheNext() {
 		List<Integer> sizes = new ArrayList<>();
-		Outbox outbox = new Outbox(new Limits(100, 1000), (messages, returned) -> {
+		Outbox outbox = outbox(new Limits(100, 1000), (messages, returned) -> {
 			synchronized (sizes) {
 				sizes.add(messages.size());
 			}
 			return false;
-		}, this.timer);
+		});
 		outbox.send(0, new byte[1]);
 		outbox.send(0, new byte[1]);
 		assertThat(sizes).containsExactly(1, 1);
@@ -189,7 +189,7 @@ class OutboxTests {
 
 	@Test
 	void closedOutboxSendsNothing() {
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer);
+		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
 		outbox.send(0, new byte[1]);
 		outbox.send(0, new byte[1]);
 		outbox.close();
@@ -208,7 +208,7 @@ class OutboxTests {
 			.<List<Integer>>mapToObj((i) -> new ArrayList<>())
 			.toList();
 		CountDownLatch all = new CountDownLatch(senders * messages);
-		Outbox outbox = new Outbox(new Limits(100_000, 1 << 20), (batch, returned) -> {
+		Outbox outbox = outbox(new Limits(100_000, 1 << 20), (batch, returned) -> {
 			handlers.execute(() -> {
 				for (Message message : batch) {
 					if (batch.size() == 1 && message.bytes()[1] == 0) {
@@ -223,7 +223,7 @@ class OutboxTests {
 				returned.run();
 			});
 			return true;
-		}, this.timer);
+		});
 		List<Thread> threads = IntStream.range(0, senders).mapToObj((key) -> new Thread(() -> {
 			for (int i = 0; i < messages; i++) {
 				outbox.send(key, new byte[] { (byte) (i >> 8), (byte) i });
@@ -234,6 +234,10 @@ class OutboxTests {
 		handlers.shutdownNow();
 		assertThat(received)
 			.allSatisfy((ofKey) -> assertThat(ofKey).isEqualTo(IntStream.range(0, messages).boxed().toList()));
+	}
+
+	private Outbox outbox(Limits limits, Outbox.Transport transport) {
+		return new Outbox(limits, transport, this.timer, System::nanoTime, false);
 	}
 
 	private static void pause() {
