@@ -261,43 +261,47 @@ class OpenTransactionTests {
 		@ParameterizedTest
 		@CsvSource({ "false,false", "false,true", "true,false", "true,true" })
 		void rollbackToAnUnmanagedSavepointLeavesTheTransactionIntact(boolean firstStatement, boolean failedStatement) {
-			inTransaction(() -> {
-				if (!firstStatement) {
-					insertEntry();
-				}
-				undoWithSavepoint(() -> {
-					save();
-					send();
-					if (failedStatement) {
-						failStatement();
+			withoutSnapshotIsolation(() -> {
+				inTransaction(() -> {
+					if (!firstStatement) {
+						insertEntry();
+					}
+					undoWithSavepoint(() -> {
+						save();
+						send();
+						if (failedStatement) {
+							failStatement();
+						}
+					});
+					if (firstStatement) {
+						insertEntry();
 					}
 				});
-				if (firstStatement) {
-					insertEntry();
-				}
+				assertThat(List.of(states(), messages())).containsOnly(0);
+				assertThat(this.database.ledger(this.id)).hasSize(1);
 			});
-			assertThat(List.of(states(), messages())).containsOnly(0);
-			assertThat(this.database.ledger(this.id)).hasSize(1);
 		}
 
 		@ParameterizedTest
 		@ValueSource(booleans = { false, true })
 		void writesBetweenRollbacksToUnmanagedSavepointsAreCommitted(boolean joinedAtBegin) {
-			Runnable failing = () -> undoWithSavepoint(() -> {
-				send();
-				failStatement();
+			withoutSnapshotIsolation(() -> {
+				Runnable failing = () -> undoWithSavepoint(() -> {
+					send();
+					failStatement();
+				});
+				inTransaction(() -> {
+					if (joinedAtBegin) {
+						begin();
+					}
+					failing.run();
+					failing.run();
+					writeAll();
+					failing.run();
+					failing.run();
+				});
+				assertRows(1);
 			});
-			inTransaction(() -> {
-				if (joinedAtBegin) {
-					begin();
-				}
-				failing.run();
-				failing.run();
-				writeAll();
-				failing.run();
-				failing.run();
-			});
-			assertRows(1);
 		}
 
 		@Test
@@ -347,6 +351,77 @@ class OpenTransactionTests {
 				undoWithSavepoint(this::send);
 				rollBackSilently();
 			});
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void rollbackToASavepointAfterADeadlockDoesNotHideIt(boolean savepointLost) {
+			assumeFalse(this.setup.isPostgresql(), "A deadlock keeps the savepoints of PostgreSQL");
+			withoutSnapshotIsolation(
+					() -> assertCommitFailsUnexpectedly(() -> sendAndRecover(this::rollBackSilently, savepointLost)));
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void rollbackToASavepointAfterAWriteConflictDoesNotHideIt(boolean savepointLost) {
+			assumeTrue(isMariadb(), "Needs snapshot isolation");
+			String update = "UPDATE STOCK SET AMOUNT = AMOUNT + 1 WHERE ID = 2";
+			assertCommitFailsUnexpectedly(() -> sendAndRecover(() -> {
+				this.jdbc.queryForList("SELECT AMOUNT FROM STOCK");
+				this.database.jdbc().update(update);
+				assertThatException().isThrownBy(() -> this.jdbc.update(update))
+					.withStackTraceContaining("Record has changed");
+			}, savepointLost));
+		}
+
+		/**
+		 * Send a message, lose the transaction, and roll back to a savepoint.
+		 * @param savepointLost whether the savepoint precedes the conflict
+		 */
+		private void sendAndRecover(Runnable conflict, boolean savepointLost) {
+			insertEntry();
+			send();
+			if (savepointLost) {
+				assertThatException().isThrownBy(() -> undoWithSavepoint(conflict))
+					.withStackTraceContaining("does not exist");
+			}
+			else {
+				conflict.run();
+				undoWithSavepoint(() -> this.jdbc.execute("DO 1"));
+			}
+		}
+
+		@Test
+		void failedStatementAfterALaterSavepointIsNoWriteConflict() {
+			inTransaction(() -> {
+				insertEntry();
+				undoWithSavepoint(() -> {
+					send();
+					failStatement();
+				});
+			});
+			assertThat(messages()).isZero();
+			assertThat(this.database.ledger(this.id)).hasSize(1);
+		}
+
+		/**
+		 * With the snapshot isolation of MariaDB, a failed statement cannot be
+		 * distinguished from a write conflict if its savepoint begins the transaction.
+		 */
+		private void withoutSnapshotIsolation(Runnable test) {
+			if (!isMariadb()) {
+				test.run();
+				return;
+			}
+			try (ConfigurableApplicationContext application = application(UnaryOperator.identity(),
+					"spring.datasource.hikari.connection-init-sql=SET SESSION innodb_snapshot_isolation = OFF")) {
+				use(application);
+				test.run();
+			}
+		}
+
+		private boolean isMariadb() {
+			return this.url.startsWith("jdbc:mariadb:");
 		}
 
 		@Test
@@ -614,7 +689,7 @@ class OpenTransactionTests {
 
 		@Test
 		void lostReplyIsAnUnknownOutcomeIfTheDriverReconnects() {
-			assumeTrue(this.url.startsWith("jdbc:mariadb:"), "Needs a driver with failover");
+			assumeTrue(isMariadb(), "Needs a driver with failover");
 			try (ConfigurableApplicationContext reconnecting = application(UnaryOperator.identity(),
 					"spring.datasource.url=" + this.url.replace("jdbc:mariadb:", "jdbc:mariadb:sequential:"))) {
 				use(reconnecting);
