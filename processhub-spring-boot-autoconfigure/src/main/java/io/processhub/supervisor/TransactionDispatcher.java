@@ -5,8 +5,11 @@
 
 package io.processhub.supervisor;
 
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -67,13 +70,35 @@ final class TransactionDispatcher implements TransactionListener {
 	}
 
 	@Override
+	public void afterReturn(String name, Object bean, @Nullable Object value) {
+		dispatch((turn, commits) -> {
+			if (turn.isAroundHandler(name) && isRecordedReply(turn.current(), value)
+					&& turn.cell().requiredInstance().requiredTarget() == bean) {
+				commits.onHandlerReturn(value);
+			}
+		});
+	}
+
+	/**
+	 * Return whether a return value is the reply to a call that can be retried.
+	 */
+	private static boolean isRecordedReply(@Nullable Envelope envelope, @Nullable Object value) {
+		return envelope != null && envelope.callId() != 0 && !(envelope.message() instanceof StreamCall)
+				&& !(value instanceof CompletionStage);
+	}
+
+	@Override
 	public void beforeCommit(String name) {
 		dispatchAroundHandler(name, StoreCommits::writeInHandlerTransaction);
 	}
 
 	@Override
 	public void afterRollback(String name) {
-		dispatchAroundHandler(name, StoreCommits::afterHandlerRollback);
+		dispatch((turn, commits) -> {
+			if (turn.isAroundHandler(name)) {
+				commits.afterHandlerRollback(Handling.isRedelivered(turn.current()), turn.isHandlerAsynchronous());
+			}
+		});
 	}
 
 	private void dispatchAroundHandler(String name, Consumer<StoreCommits> event) {

@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Receives the events of the application's read-write transactions, on the thread of each
  * transaction. The name of a declarative transaction is the qualified name of its method.
@@ -31,6 +33,16 @@ public interface TransactionListener {
 	 * @param name the name of the transaction, which may be empty
 	 */
 	default void afterBegin(String name) {
+	}
+
+	/**
+	 * The method that has begun a transaction has returned, and its caller receives the
+	 * same value after the commit. Not called if the commit may change the value.
+	 * @param name the qualified name of the method
+	 * @param bean the proxy on which the method was called
+	 * @param value the return value
+	 */
+	default void afterReturn(String name, Object bean, @Nullable Object value) {
 	}
 
 	/**

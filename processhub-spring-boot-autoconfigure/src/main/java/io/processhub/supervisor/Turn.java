@@ -159,6 +159,10 @@ final class Turn implements Runnable {
 		return this.handler != null && this.handler.isMethod(name);
 	}
 
+	boolean isHandlerAsynchronous() {
+		return this.handler != null && this.handler.isAsynchronous();
+	}
+
 	boolean isHandlerReadOnly() {
 		return this.handler != null && this.handler.isReadOnly();
 	}

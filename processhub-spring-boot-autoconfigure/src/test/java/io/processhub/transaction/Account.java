@@ -45,6 +45,15 @@ interface Account {
 	}
 
 	/**
+	 * Adds an entry in a read-write transaction, and replies with a receipt.
+	 *
+	 * @param entry the entry
+	 * @param mutable whether the receipt is wrapped in a list
+	 */
+	record BookWithReceipt(String entry, boolean mutable) {
+	}
+
+	/**
 	 * The message for {@link #note(String)}.
 	 */
 	record Note(String entry) {

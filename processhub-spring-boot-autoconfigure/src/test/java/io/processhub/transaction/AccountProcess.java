@@ -75,6 +75,14 @@ abstract class AccountProcess implements Account {
 		});
 	}
 
+	@OnMessage
+	@Transactional
+	Object on(BookWithReceipt message) throws Objection {
+		add(message.entry());
+		String receipt = "receipt for " + message.entry();
+		return message.mutable() ? new ArrayList<>(List.of(receipt)) : receipt;
+	}
+
 	@OnMessage(readOnly = true)
 	@Transactional
 	void on(Audit message) throws Objection {

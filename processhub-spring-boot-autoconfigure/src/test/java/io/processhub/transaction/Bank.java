@@ -191,7 +191,7 @@ final class Bank implements AutoCloseable {
 	 * The committed data of an account.
 	 *
 	 * @param state the state as JSON
-	 * @param reminders the column that has the names of the reminders
+	 * @param reminders the column that has the names of the reminders, and the replies
 	 * @param messages the number of durable messages to the account
 	 */
 	record Row(String state, String reminders, int messages) {

@@ -43,6 +43,7 @@ import io.processhub.testing.transaction.TransactionSetup;
 import io.processhub.transaction.Account.Audit;
 import io.processhub.transaction.Account.Book;
 import io.processhub.transaction.Account.BookLater;
+import io.processhub.transaction.Account.BookWithReceipt;
 import io.processhub.transaction.Account.Note;
 import io.processhub.transaction.Account.Objection;
 import io.processhub.transaction.Bank.Row;
@@ -132,6 +133,56 @@ class TransactionalHandlerTests {
 			assertThat(committed.join().entries()).containsExactly("first", "second");
 			assertThat(committed.join().reminders()).contains("second");
 			assertWrittenOnEitherNode("first", "second");
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void replyIsPartOfTheOnlyCommitOfACall(boolean checkpoint) throws Objection {
+			open("method");
+			CompletableFuture<Row> committed = new CompletableFuture<>();
+			CompletableFuture<Long> revision = new CompletableFuture<>();
+			this.script.on("second", (handler) -> {
+				handler.write("second");
+				if (checkpoint) {
+					handler.context().checkpoint();
+				}
+				readAtCommit(handler, committed);
+				handler.afterCommit(() -> revision.complete(this.bank.revision(this.id)));
+			});
+			assertThat(call(new BookWithReceipt("second", false)).join()).isEqualTo("receipt for second");
+			assertThat(committed.join().reminders()).contains("receipt for second");
+			assertThat(this.bank.revision(this.id)).isEqualTo(revision.join());
+			assertWrittenOnEitherNode("first", "second");
+		}
+
+		@Test
+		void mutableReplyIsWrittenAfterTheCommitIfJpaMayChangeIt() throws Objection {
+			open("method");
+			CompletableFuture<Row> committed = new CompletableFuture<>();
+			this.script.on("second", (handler) -> readAtCommit(handler, committed));
+			call(new BookWithReceipt("second", true)).join();
+			assertThat(committed.join().reminders().contains("receipt for second")).as("part of the commit")
+				.isEqualTo(!this.setup.isJpa());
+			assertThat(this.bank.row(this.id).reminders()).contains("receipt for second");
+		}
+
+		@Test
+		void exceptionAfterTheCommitReplacesTheRecordedReply() throws Objection {
+			open("method");
+			this.script.on("second", (handler) -> handler.afterCommit(() -> {
+				throw new IllegalStateException("Too late");
+			}));
+			assertThatException().isThrownBy(call(new BookWithReceipt("second", false))::join);
+			assertThat(this.bank.row(this.id).reminders()).contains("Too late").doesNotContain("receipt for second");
+		}
+
+		@Test
+		void changeAfterTheCommitIsWrittenBeforeTheReply() throws Objection {
+			open("method");
+			this.script.on("second", (handler) -> handler
+				.afterCommit(() -> handler.context().remind("follow-up", Duration.ofDays(1), new Note("reminded"))));
+			call(new BookWithReceipt("second", false)).join();
+			assertThat(this.bank.row(this.id).reminders()).contains("follow-up", "receipt for second");
 		}
 
 		static Stream<Arguments> rollbacks() {

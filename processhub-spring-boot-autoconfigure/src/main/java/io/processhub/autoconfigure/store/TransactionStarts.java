@@ -8,17 +8,23 @@ package io.processhub.autoconfigure.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
 import io.processhub.context.ManagedProcessHubs;
 import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.TransactionListener;
@@ -33,6 +39,8 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 	private final ObjectProvider<ProcessStore> store;
 
 	private final ObjectProvider<ManagedProcessHubs> hubs;
+
+	private final ReturnValueInterceptor returnValues = new ReturnValueInterceptor(this::publish);
 
 	private volatile @Nullable ManagedProcessHubs listening;
 
@@ -56,6 +64,19 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 			manager.setTransactionExecutionListeners(listeners);
 		}
 		return bean;
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (bean instanceof Advised proxy && isStoredProcess(AopUtils.getTargetClass(bean))) {
+			this.returnValues.addTo(proxy);
+		}
+		return bean;
+	}
+
+	private static boolean isStoredProcess(Class<?> type) {
+		HubProcess process = AnnotatedElementUtils.findMergedAnnotation(type, HubProcess.class);
+		return process != null && process.durable() == Durability.STORE;
 	}
 
 	@Override
@@ -96,9 +117,15 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 	}
 
 	private void publish(TransactionExecution transaction, BiConsumer<TransactionListener, String> event) {
+		if (!transaction.isReadOnly() && !transaction.isNested()) {
+			publish((listener) -> event.accept(listener, transaction.getTransactionName()));
+		}
+	}
+
+	private void publish(Consumer<TransactionListener> event) {
 		ManagedProcessHubs current = this.listening;
-		if (current != null && !transaction.isReadOnly() && !transaction.isNested()) {
-			current.onTransaction((listener) -> event.accept(listener, transaction.getTransactionName()));
+		if (current != null) {
+			current.onTransaction(event);
 		}
 	}
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
-import io.processhub.state.CallDeduplicationTable;
+import io.processhub.state.CallDeduplicationTable.Answer;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 
@@ -68,11 +68,11 @@ final class ExplicitCheckpoint {
 		result.joinTransaction();
 		// Registered first, because a rollback reverts the state even if the write fails
 		transaction.end().whenComplete((committed, failure) -> ended(Boolean.TRUE.equals(committed), failure, result));
-		writeIn(transaction);
+		writeIn(transaction, null);
 	}
 
 	private void writeAlone(CheckpointFuture result) {
-		Snapshot snapshot = capture();
+		Snapshot snapshot = capture(null);
 		synchronized (this.cell) {
 			this.gate.beginExplicitWrite();
 		}
@@ -89,10 +89,14 @@ final class ExplicitCheckpoint {
 		});
 	}
 
-	void writeIn(StateTransaction transaction) {
+	/**
+	 * Write a snapshot in a transaction.
+	 * @param reply the reply to the current call, or {@code null} if it is not known yet
+	 */
+	void writeIn(StateTransaction transaction, @Nullable Answer reply) {
 		Assert.state(this.persistence.awaitWrites(), () -> this.cell.persistenceContext()
 			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
-		Snapshot snapshot = capture();
+		Snapshot snapshot = capture(reply);
 		transaction.write(this.cell.id(), this.persistence.assignment(), snapshot);
 		this.written = snapshot;
 		this.persistence.onOwnershipConfirmed();
@@ -150,21 +154,13 @@ final class ExplicitCheckpoint {
 		}
 	}
 
-	/**
-	 * Take a snapshot in which the current message counts as handled. The reply is not
-	 * known yet, and is recorded by the next flush.
-	 */
-	private Snapshot capture() {
+	private Snapshot capture(@Nullable Answer reply) {
 		EncodedState state = DurablePersistence.captureVerified(this.instance);
 		synchronized (this.cell) {
-			long callId = this.cell.currentCallId();
-			if (callId != 0) {
-				this.gate.calls().add(callId, CallDeduplicationTable.Answer.notKept(), this.gate.size());
-				this.gate.requestWrite();
-			}
+			Snapshot snapshot = this.persistence.snapshotWithCurrentCall(state, reply);
 			this.sequence = this.gate.nextSequence();
 			this.lastOutput = this.gate.lastUnflushed();
-			return this.persistence.snapshot(state).withMessages(this.persistence.pendingMessages());
+			return snapshot.withMessages(this.persistence.pendingMessages());
 		}
 	}
 

@@ -10,6 +10,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.state.CallDeduplicationTable.Answer;
 import io.processhub.state.EncodedState;
 import io.processhub.state.PendingMessage;
 import io.processhub.state.Snapshot;
@@ -48,6 +49,13 @@ final class HandlerTransaction {
 	private @Nullable RuntimeException failure;
 
 	private @Nullable ExplicitCheckpoint checkpoint;
+
+	/**
+	 * Whether the reply to the call is known before the commit.
+	 */
+	private boolean returned;
+
+	private @Nullable Object returnValue;
 
 	/**
 	 * The snapshot that a rollback and its listeners have left. A restored state may be
@@ -98,6 +106,15 @@ final class HandlerTransaction {
 	}
 
 	/**
+	 * Note the value that the caller receives if the transaction commits. A snapshot that
+	 * includes the reply need not be written again after the commit.
+	 */
+	void onReturn(@Nullable Object value) {
+		this.returned = true;
+		this.returnValue = value;
+	}
+
+	/**
 	 * Write the current snapshot in the transaction.
 	 * @throws RuntimeException if the transaction must not commit
 	 */
@@ -115,8 +132,18 @@ final class HandlerTransaction {
 					"The process goes back to its last saved state, so its transaction cannot commit", crash);
 		}
 		ExplicitCheckpoint next = new ExplicitCheckpoint(this.persistence, this.instance);
-		next.writeIn(open);
+		next.writeIn(open, this.returned ? encodeReply() : null);
 		this.checkpoint = next;
+	}
+
+	private @Nullable Answer encodeReply() {
+		try {
+			return Answer.of(this.cell.persistenceContext().codec().encode(this.returnValue));
+		}
+		catch (RuntimeException | Error ex) {
+			// The caller gets this failure when the reply is sent
+			return null;
+		}
 	}
 
 	/**
@@ -153,12 +180,14 @@ final class HandlerTransaction {
 	 * Note that the rollback is complete, including its synchronizations and
 	 * transactional event listeners. The state is reverted here if the transaction could
 	 * not be joined, because the store does not report the end of such a transaction.
+	 * @param laterChangesMatter whether the result depends on changes after the rollback,
+	 * as it does for redelivered messages and asynchronous handlers
 	 */
-	void afterRollback() {
+	void afterRollback(boolean laterChangesMatter) {
 		if (this.failure != null && !this.ended) {
 			end(false, null);
 		}
-		if (this.rolledBack) {
+		if (this.rolledBack && laterChangesMatter) {
 			this.afterRollback = captureActual();
 		}
 	}

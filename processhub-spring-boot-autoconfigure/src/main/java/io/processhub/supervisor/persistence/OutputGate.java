@@ -95,6 +95,11 @@ final class OutputGate {
 	private boolean writeRequested;
 
 	/**
+	 * The sequence number of the last snapshot before that request.
+	 */
+	private long writeRequestSequence;
+
+	/**
 	 * The number of messages that may have changed the state since it was serialized. Two
 	 * changes may cancel each other out, and must be recorded as handled all the same.
 	 */
@@ -207,6 +212,18 @@ final class OutputGate {
 	}
 
 	/**
+	 * Buffer the output of a handler whose transaction has committed the state and the
+	 * reply. The commit has confirmed the ownership and covers all earlier messages, so
+	 * the next flush needs the store only for changes that have followed it.
+	 */
+	void holdCommitted(MessageOutput output) {
+		this.writeRequested &= this.writeRequestSequence >= this.persistedSequence;
+		this.changes = 0;
+		hold(output, false);
+		this.confirmationDue = false;
+	}
+
+	/**
 	 * Buffer an exception that has crashed the instance. The restart waits for
 	 * {@link #endExplicitWrite()}.
 	 */
@@ -265,7 +282,12 @@ final class OutputGate {
 	 */
 	void requestWrite() {
 		this.flushRequested = true;
+		requestWriteInNextFlush();
+	}
+
+	private void requestWriteInNextFlush() {
 		this.writeRequested = true;
+		this.writeRequestSequence = this.lastSequence;
 	}
 
 	boolean isFlushRequested() {
@@ -435,7 +457,7 @@ final class OutputGate {
 	 */
 	void replaceReminder(String name, @Nullable Reminder reminder) {
 		this.persistedReminders.replace(name, reminder, this.lastSequence);
-		this.writeRequested = true;
+		requestWriteInNextFlush();
 	}
 
 }

@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor.persistence;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,9 +30,10 @@ public final class StoreCommits {
 	private final CellHandle cell;
 
 	/**
-	 * Guarded by the monitor of the cell.
+	 * Guarded by the monitor of the cell. An empty set is shared, to keep idle processes
+	 * small.
 	 */
-	private final Set<PendingMessage> messages = new LinkedHashSet<>();
+	private Set<PendingMessage> messages = Collections.emptySet();
 
 	/**
 	 * The last transaction around the current handler. There can be several in turn if an
@@ -61,6 +63,9 @@ public final class StoreCommits {
 		PendingMessage message = new PendingMessage(change);
 		synchronized (this.cell) {
 			this.persistence.gate().requestFlush();
+			if (this.messages.isEmpty()) {
+				this.messages = new LinkedHashSet<>();
+			}
 			this.messages.add(message);
 		}
 		return message;
@@ -85,6 +90,9 @@ public final class StoreCommits {
 	void settle(List<PendingMessage> settled, boolean committed) {
 		synchronized (this.cell) {
 			settled.forEach(this.messages::remove);
+			if (this.messages.isEmpty()) {
+				this.messages = Collections.emptySet();
+			}
 		}
 		settled.forEach((message) -> message.committed().complete(committed));
 	}
@@ -149,6 +157,17 @@ public final class StoreCommits {
 	}
 
 	/**
+	 * Note the value that the caller receives if the transaction around the handler
+	 * commits.
+	 */
+	public void onHandlerReturn(@Nullable Object value) {
+		HandlerTransaction current = this.transaction;
+		if (current != null) {
+			current.onReturn(value);
+		}
+	}
+
+	/**
 	 * Write the snapshot in the transaction around the handler.
 	 * @throws RuntimeException if the transaction must not commit
 	 */
@@ -162,12 +181,14 @@ public final class StoreCommits {
 
 	/**
 	 * Note that the transaction around the handler has been rolled back.
+	 * @param redelivered whether the message is delivered again if its handler fails
+	 * @param asynchronous whether the handler returns a completion stage
 	 */
-	public void afterHandlerRollback() {
+	public void afterHandlerRollback(boolean redelivered, boolean asynchronous) {
 		this.unjoined = null;
 		HandlerTransaction current = this.transaction;
 		if (current != null) {
-			current.afterRollback();
+			current.afterRollback(redelivered || asynchronous);
 		}
 	}
 

@@ -6,6 +6,7 @@
 package io.processhub.supervisor.persistence;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +59,12 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 * Whether the transaction around the current handler has committed.
 	 */
 	private boolean committed;
+
+	/**
+	 * The reply to the current call in the last snapshot that was taken for a checkpoint
+	 * or a transaction. Guarded by the monitor of the cell.
+	 */
+	private @Nullable Answer recordedReply;
 
 	WriteThroughPersistence(CellHandle cell, boolean stored) {
 		super(cell);
@@ -130,6 +137,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 		}
 		Answer reply = (!readOnly && output.callId() != 0) ? encodeReply(output) : null;
 		synchronized (this.cell) {
+			boolean recorded = takeRecordedReply(reply);
 			InstanceHandle instance = this.cell.instance();
 			if (instance == null || instance.crash() != null) {
 				if (!this.committed) {
@@ -150,12 +158,27 @@ final class WriteThroughPersistence extends DurablePersistence {
 				this.gate.calls().settle(output.callId(), output.settledBelow());
 				this.gate.calls().add(output.callId(), reply, this.gate.size());
 			}
+			if (this.committed && !readOnly && (reply == null || recorded)) {
+				this.gate.holdCommitted(output);
+				return true;
+			}
 			boolean holding = this.gate.isHolding(readOnly);
 			if (holding) {
 				this.gate.hold(output, readOnly);
 			}
 			return holding;
 		}
+	}
+
+	/**
+	 * Forget the recorded reply.
+	 * @return whether it had the same value as the actual reply
+	 */
+	private boolean takeRecordedReply(@Nullable Answer actual) {
+		Answer recorded = this.recordedReply;
+		this.recordedReply = null;
+		return recorded != null && actual != null && actual.value() != null
+				&& Arrays.equals(actual.value(), recorded.value());
 	}
 
 	/**
@@ -305,6 +328,25 @@ final class WriteThroughPersistence extends DurablePersistence {
 		synchronized (this.cell) {
 			return Snapshot.of(state, this.gate.calls(), this.cell.reminders());
 		}
+	}
+
+	/**
+	 * Take a snapshot in which the current call counts as handled. Called under the
+	 * monitor of the cell.
+	 * @param reply the reply, or {@code null} if the next flush has to record it
+	 */
+	Snapshot snapshotWithCurrentCall(@Nullable EncodedState state, @Nullable Answer reply) {
+		long callId = this.cell.currentCallId();
+		if (callId == 0) {
+			return snapshot(state);
+		}
+		this.recordedReply = reply;
+		this.gate.requestWrite();
+		this.gate.calls().add(callId, (reply != null) ? reply : Answer.notKept(), this.gate.size());
+		Snapshot snapshot = snapshot(state);
+		// The reply is valid only if the snapshot is committed
+		this.gate.calls().add(callId, Answer.notKept(), this.gate.size());
+		return snapshot;
 	}
 
 	CompletionStage<Void> write(Snapshot snapshot) {

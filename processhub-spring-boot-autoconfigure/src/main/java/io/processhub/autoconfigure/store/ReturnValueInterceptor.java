@@ -1,0 +1,153 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.store;
+
+import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import javax.sql.DataSource;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.beans.BeanUtils;
+import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.support.ResourceHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+import io.processhub.supervisor.TransactionListener;
+
+/**
+ * Reports the return value of a transactional handler before its transaction commits, so
+ * that the reply is part of the commit and needs no second one.
+ * <p>
+ * A retried call receives the recorded reply, which must therefore be final. Nothing is
+ * reported if another advice surrounds the transaction, or if the value is mutable and
+ * the transaction has a persistence context, whose flush assigns ids and versions to
+ * entities.
+ */
+final class ReturnValueInterceptor implements MethodInterceptor {
+
+	private static final ClassValue<Boolean> IMMUTABLE = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return isImmutable(type, new HashSet<>());
+		}
+
+	};
+
+	private final Consumer<Consumer<TransactionListener>> publisher;
+
+	/**
+	 * The advisor that was added last, which the next proxy can usually share.
+	 */
+	private volatile @Nullable PointcutAdvisor advisor;
+
+	ReturnValueInterceptor(Consumer<Consumer<TransactionListener>> publisher) {
+		this.publisher = publisher;
+	}
+
+	/**
+	 * Add this interceptor to a proxy, directly within its transaction advice.
+	 */
+	void addTo(Advised proxy) {
+		Advisor[] advisors = proxy.getAdvisors();
+		int index = indexOfOutermostTransaction(advisors);
+		if (index >= 0 && !proxy.isFrozen() && advisors[index] instanceof PointcutAdvisor transaction) {
+			PointcutAdvisor shared = this.advisor;
+			if (shared == null || shared.getPointcut() != transaction.getPointcut()) {
+				shared = new DefaultPointcutAdvisor(transaction.getPointcut(), this);
+				this.advisor = shared;
+			}
+			proxy.addAdvisor(index + 1, shared);
+		}
+	}
+
+	/**
+	 * Return the position of the transaction advice, or -1 if there is none or if another
+	 * advice could replace its result.
+	 */
+	private static int indexOfOutermostTransaction(Advisor[] advisors) {
+		int index = (advisors.length > 0 && advisors[0].getAdvice() instanceof ExposeInvocationInterceptor) ? 1 : 0;
+		return (index < advisors.length && advisors[index].getAdvice() instanceof TransactionInterceptor) ? index : -1;
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		Object value = invocation.proceed();
+		if (invocation instanceof ProxyMethodInvocation call && call.getProxy() instanceof Advised proxy
+				&& isDirectlyWithinTransaction(proxy.getAdvisors())) {
+			String name = newTransactionName();
+			if (name != null && (value == null || IMMUTABLE.get(value.getClass()) || !hasPersistenceContext())) {
+				this.publisher.accept((listener) -> listener.afterReturn(name, proxy, value));
+			}
+		}
+		return value;
+	}
+
+	/**
+	 * Check the order again, because later post-processors may have added advice.
+	 */
+	private boolean isDirectlyWithinTransaction(Advisor[] advisors) {
+		int index = indexOfOutermostTransaction(advisors);
+		return index >= 0 && advisors[index + 1].getAdvice() == this;
+	}
+
+	/**
+	 * Return the name of the read-write transaction that the current method has begun, if
+	 * any.
+	 */
+	private static @Nullable String newTransactionName() {
+		try {
+			TransactionStatus status = TransactionAspectSupport.currentTransactionStatus();
+			return (status.isNewTransaction() && !status.isReadOnly()) ? status.getTransactionName() : null;
+		}
+		catch (NoTransactionException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Return whether the transaction has resources other than JDBC connections.
+	 */
+	private static boolean hasPersistenceContext() {
+		for (Map.Entry<Object, Object> resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {
+			if (resource.getValue() instanceof ResourceHolder && !(resource.getKey() instanceof DataSource)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static boolean isImmutable(Class<?> type, Set<Class<?>> visited) {
+		if (!type.isRecord()) {
+			return BeanUtils.isSimpleValueType(type);
+		}
+		if (visited.add(type)) {
+			for (RecordComponent component : type.getRecordComponents()) {
+				if (!isImmutable(component.getType(), visited)) {
+					return false;
+				}
+			}
+		}
+		return true;
+	}
+
+}

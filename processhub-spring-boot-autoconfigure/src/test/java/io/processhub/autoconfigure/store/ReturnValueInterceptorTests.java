@@ -1,0 +1,132 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.store;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAttributeSourceAdvisor;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.support.ResourceHolderSupport;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+import io.processhub.supervisor.TransactionListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ReturnValueInterceptor}.
+ */
+class ReturnValueInterceptorTests {
+
+	private final List<@Nullable Object> reported = new ArrayList<>();
+
+	private final ReturnValueInterceptor interceptor = new ReturnValueInterceptor(
+			(event) -> event.accept(new TransactionListener() {
+
+				@Override
+				public void afterReturn(String name, Object bean, @Nullable Object value) {
+					ReturnValueInterceptorTests.this.reported.add(value);
+				}
+
+			}));
+
+	private final Service service = transactionalService();
+
+	private final Advised proxy = (Advised) this.service;
+
+	@Test
+	void reportsOnlyImmutableValuesIfThereIsAPersistenceContext() {
+		this.interceptor.addTo(this.proxy);
+		Price price = new Price(BigDecimal.ONE, new Price(BigDecimal.TEN, null));
+		TransactionSynchronizationManager.bindResource("session", new ResourceHolderSupport() {
+		});
+		try {
+			this.service.echo(null);
+			this.service.echo(1L);
+			this.service.echo(price);
+			this.service.echo(new ArrayList<>());
+			this.service.echo(new Basket(new ArrayList<>()));
+		}
+		finally {
+			TransactionSynchronizationManager.unbindResource("session");
+		}
+		assertThat(this.reported).containsExactly(null, 1L, price);
+	}
+
+	@Test
+	void reportsMutableValuesOfAJdbcTransaction() {
+		this.interceptor.addTo(this.proxy);
+		Basket basket = new Basket(new ArrayList<>());
+		this.service.echo(basket);
+		assertThat(this.reported).containsExactly(basket);
+	}
+
+	@Test
+	void ignoresAMethodThatJoinsTheTransaction() {
+		this.interceptor.addTo(this.proxy);
+		this.service.delegate(this.service);
+		assertThat(this.reported).containsExactly("outer");
+	}
+
+	@Test
+	void reportsTheResultOfAdviceWithinTheTransaction() {
+		this.proxy.addAdvice((MethodInterceptor) (invocation) -> "filtered");
+		this.interceptor.addTo(this.proxy);
+		this.service.echo("secret");
+		assertThat(this.reported).containsExactly("filtered");
+	}
+
+	@Test
+	void reportsNothingIfAdviceIsAddedAroundTheTransaction() {
+		this.interceptor.addTo(this.proxy);
+		this.proxy.addAdvice(0, (MethodInterceptor) MethodInvocation::proceed);
+		this.service.echo("secret");
+		assertThat(this.reported).isEmpty();
+	}
+
+	private static Service transactionalService() {
+		TransactionManager manager = new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+		ProxyFactory factory = new ProxyFactory(new Service());
+		factory.addAdvisor(new TransactionAttributeSourceAdvisor(
+				new TransactionInterceptor(manager, new AnnotationTransactionAttributeSource())));
+		return (Service) factory.getProxy();
+	}
+
+	@Transactional
+	static class Service {
+
+		public @Nullable Object echo(@Nullable Object value) {
+			return value;
+		}
+
+		public String delegate(Service self) {
+			self.echo("inner");
+			return "outer";
+		}
+
+	}
+
+	record Price(BigDecimal amount, @Nullable Price previous) {
+	}
+
+	record Basket(List<Price> prices) {
+	}
+
+}
