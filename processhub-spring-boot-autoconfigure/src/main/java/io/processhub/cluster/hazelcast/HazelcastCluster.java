@@ -100,6 +100,7 @@ public final class HazelcastCluster implements AutoCloseable {
 
 	private HazelcastClusterPorts createPorts(String hubId) {
 		OpenPortDiscovery.attach(this.instance);
+		PromotionGuard.install(this.instance.getCluster());
 		CompletionThreads.reuse();
 		HubObjects.configure(this.instance.getConfig(), hubId);
 		InstanceMembership membership = new InstanceMembership(this.instance);
