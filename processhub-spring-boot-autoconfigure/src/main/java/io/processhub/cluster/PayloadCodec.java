@@ -5,7 +5,12 @@
 
 package io.processhub.cluster;
 
+import java.lang.reflect.Type;
+
 import org.jspecify.annotations.Nullable;
+
+import io.processhub.value.PeerVersions;
+import io.processhub.value.ValueRefusedException;
 
 /**
  * Turns what users send (arguments, messages, answers, states) into bytes and back.
@@ -36,5 +41,24 @@ public interface PayloadCodec {
 	 * @throws RuntimeException if the bytes are not those of a value that this node knows
 	 */
 	@Nullable Object decode(byte[] bytes);
+
+	/**
+	 * Find out whether values of a declared type can be serialized, before there are any.
+	 * Types that depend on the run-time class, such as interfaces, pass.
+	 * @param type the declared type
+	 * @throws ValueRefusedException if it is certain that they would be refused
+	 */
+	default void check(Type type) {
+	}
+
+	/**
+	 * Return the codec for one hub. While the hub has older nodes, that codec writes only
+	 * what they can read.
+	 * @param peers reports whether the hub has older nodes
+	 * @return the codec, which may be this one
+	 */
+	default PayloadCodec forHub(PeerVersions peers) {
+		return this;
+	}
 
 }

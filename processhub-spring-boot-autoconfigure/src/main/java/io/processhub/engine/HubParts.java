@@ -6,7 +6,9 @@
 package io.processhub.engine;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -86,6 +88,7 @@ import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.placement.UnopenedStates;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.PayloadSerializer;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.reconcile.Adoption;
 import io.processhub.engine.reconcile.Gathering;
@@ -138,6 +141,7 @@ import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
+import io.processhub.value.PeerVersions;
 
 /**
  * Creates the parts of a hub on this node from the bottom up, and gives each only the
@@ -287,7 +291,9 @@ final class HubParts {
 	final @Nullable DurableMessages durable;
 
 	HubParts(HubNode localNode, HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
-			Map<String, ProcessType> types, HookDispatcher hooks, Runnable whenQuorumIsBack) {
+			Map<String, ProcessType> declaredTypes, HookDispatcher hooks, Runnable whenQuorumIsBack) {
+		PeerVersions peers = this::hasOlderNodes;
+		Map<String, ProcessType> types = typesForHub(declaredTypes, peers);
 		this.settings = settings;
 		this.strategies = strategies;
 		this.ports = ports;
@@ -299,7 +305,7 @@ final class HubParts {
 		this.trigger = new ReconcileTrigger(this.context, this::reconcile, this::lookForOrphans);
 		this.busy = new BusyIds();
 		this.registry = new Registry(listener);
-		PayloadCodec codec = ports.codec();
+		PayloadCodec codec = ports.codec().forHub(peers);
 		PayloadSerializer payloads = new PayloadSerializer(settings.hubId(), codec);
 		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership());
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());
@@ -469,9 +475,20 @@ final class HubParts {
 				storeFailover::handOver);
 		this.catalog = new StoreCatalog(this.context, requests);
 		this.durable = (store != null && store.messages() != null && HubEngineStore.whyNoMessages(store) == null)
-				? durableMessages(new MessageTable(this.context, requests, store.store().messages(), store.messages()),
+				? durableMessages(
+						new MessageTable(this.context, requests, store.store().messages(), store.messages(), peers),
 						clearance, specs, observer)
 				: null;
+	}
+
+	private static Map<String, ProcessType> typesForHub(Map<String, ProcessType> declared, PeerVersions peers) {
+		Map<String, ProcessType> types = new LinkedHashMap<>(declared);
+		types.replaceAll((name, type) -> type.forHub(peers));
+		return Collections.unmodifiableMap(types);
+	}
+
+	private boolean hasOlderNodes() {
+		return this.nodes.cluster().protocol() < Protocol.EXACT_VALUES;
 	}
 
 	private DurableMessages durableMessages(MessageTable table, Clearance clearance, SpecReader specs,

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.process.EarlierState;
 import io.processhub.process.StateUpgrade;
 import io.processhub.store.StoreCodec;
+import io.processhub.value.PeerVersions;
 
 /**
  * How the states and arguments of a process type are stored.
@@ -41,6 +42,15 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	 */
 	public JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> argumentType) {
 		this(codec, stateType, argumentType, null);
+	}
+
+	/**
+	 * Return the serializer for one hub.
+	 * @param peers reports whether the hub has older nodes
+	 * @return a serializer that writes only what all nodes of the hub can read
+	 */
+	public JsonStateSerializer forHub(PeerVersions peers) {
+		return new JsonStateSerializer(this.codec.forHub(peers), this.stateType, this.argumentType, this.upgrade);
 	}
 
 	/**

@@ -9,6 +9,8 @@ import java.lang.reflect.Type;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.value.PeerVersions;
+
 /**
  * Turns values into JSON for the store, and back. Thread-safe.
  *
@@ -41,6 +43,16 @@ public interface StoreCodec {
 	 * @throws RuntimeException if it is certain that they cannot be; says why
 	 */
 	default void check(Type type) {
+	}
+
+	/**
+	 * Return the codec for one hub. While the hub has older nodes, that codec writes only
+	 * what they can read.
+	 * @param peers reports whether the hub has older nodes
+	 * @return the codec, which may be this one
+	 */
+	default StoreCodec forHub(PeerVersions peers) {
+		return this;
 	}
 
 }

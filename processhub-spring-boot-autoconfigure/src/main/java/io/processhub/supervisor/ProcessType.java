@@ -24,6 +24,7 @@ import io.processhub.state.ReminderMessage;
 import io.processhub.state.StateAccess;
 import io.processhub.state.StateSerializer;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.value.PeerVersions;
 
 /**
  * A process type that this node knows: how instances are made, and what they do unless
@@ -111,6 +112,16 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType storedAs(JsonStateSerializer form) {
 		return keeping(new PersistenceSettings(durability(), this.states.version(), form, this.states.access()));
+	}
+
+	/**
+	 * Return the same type for one hub.
+	 * @param peers reports whether the hub has older nodes
+	 * @return a type whose state is written so that all nodes of the hub can read it
+	 */
+	public ProcessType forHub(PeerVersions peers) {
+		JsonStateSerializer json = this.states.json();
+		return (json != null) ? storedAs(json.forHub(peers)) : this;
 	}
 
 	/**

@@ -52,28 +52,29 @@ final class ArchitectureRules {
 	 */
 	static final List<String> KNOWN_PACKAGES = List.of("", "annotation", "process", "hook", "strategy",
 			"strategy.distribution", "strategy.redundancy", "strategy.migration", "strategy.synchronization",
-			"strategy.partition", "time", "logging", "wire", "directory", "registry", "cluster", "cluster.direct",
-			"cluster.tls", "cluster.netty", "cluster.hazelcast", "observation", "propagation", "work", "store",
-			"store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler", "supervisor.persistence",
-			"state", "engine", "engine.support", "engine.protocol", "engine.view", "engine.records", "engine.store",
-			"engine.persistence", "engine.replication", "engine.placement", "engine.events", "engine.routing",
-			"engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal", "engine.control", "engine.durable",
-			"engine.streams", "core", "health", "metrics", "context", "actuate.endpoint", "dashboard", "web",
-			"autoconfigure", "autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health",
-			"autoconfigure.metrics", "autoconfigure.store", "autoconfigure.web", "test");
+			"strategy.partition", "time", "logging", "value", "wire", "directory", "registry", "cluster",
+			"cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast", "observation", "propagation", "work",
+			"store", "store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler",
+			"supervisor.persistence", "state", "engine", "engine.support", "engine.protocol", "engine.view",
+			"engine.records", "engine.store", "engine.persistence", "engine.replication", "engine.placement",
+			"engine.events", "engine.routing", "engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal",
+			"engine.control", "engine.durable", "engine.streams", "core", "health", "metrics", "context",
+			"actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
+			"autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics", "autoconfigure.store",
+			"autoconfigure.web", "test");
 
 	/**
 	 * The rooms that run without Spring Boot, from the root through {@code core}.
 	 */
 	private static final List<String> LOWER_ROOMS = List.of("", "annotation..", "process..", "hook..", "strategy..",
-			"time..", "logging..", "wire..", "directory..", "registry..", "cluster..", "observation..", "propagation..",
-			"work..", "store", "client..", "state..", "supervisor..", "engine..", "core..");
+			"time..", "logging..", "value..", "wire..", "directory..", "registry..", "cluster..", "observation..",
+			"propagation..", "work..", "store", "client..", "state..", "supervisor..", "engine..", "core..");
 
 	/**
 	 * The rooms whose public types applications and extensions see.
 	 */
 	private static final List<String> API_ROOMS = List.of("", "annotation..", "process..", "hook..", "strategy..",
-			"registry..", "cluster", "core..", "observation..", "store..");
+			"registry..", "cluster", "core..", "observation..", "store..", "value..");
 
 	/**
 	 * The rooms of the engine, from the bottom to the top. Above them is the engine's own

@@ -20,6 +20,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageTransaction;
+import io.processhub.value.PeerVersions;
 
 /**
  * The durable messages of one hub in the store, for threads that must not wait for it.
@@ -42,12 +43,13 @@ public final class MessageTable {
 
 	private final MessagePolicy policy;
 
-	public MessageTable(HubContext context, StoreRequests requests, MessageStore store, MessagePolicy policy) {
+	public MessageTable(HubContext context, StoreRequests requests, MessageStore store, MessagePolicy policy,
+			PeerVersions peers) {
 		this.context = context;
 		this.requests = requests;
 		this.store = store;
 		this.policy = policy;
-		this.form = new MessageForm(policy.codec());
+		this.form = new MessageForm(policy.codec().forHub(peers));
 	}
 
 	MessagePolicy policy() {

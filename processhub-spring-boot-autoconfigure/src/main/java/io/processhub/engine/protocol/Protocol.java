@@ -24,7 +24,7 @@ public final class Protocol {
 	/**
 	 * The version that this node speaks.
 	 */
-	public static final int NEWEST = 5;
+	public static final int NEWEST = 6;
 
 	/**
 	 * The version from which nodes replicate the state of {@code CLUSTER} processes.
@@ -42,6 +42,12 @@ public final class Protocol {
 	 * does not exist.
 	 */
 	public static final int ABSENCE_CHECK = 5;
+
+	/**
+	 * The version from which nodes read the formats that keep the class, content and
+	 * ordering of every value.
+	 */
+	public static final int EXACT_VALUES = 6;
 
 	private Protocol() {
 	}
