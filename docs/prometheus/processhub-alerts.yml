@@ -90,6 +90,28 @@ groups:
             They go on there. The log of that node says why: most often a handler that takes long, or a state that cannot
             be serialized. If that is still so when the node stops, the state can be lost.
 
+      - alert: ProcessHubStateNotSerializable
+        expr: processhub_states_unserializable > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} processes of hub {{ $labels.hub }} on {{ $labels.instance }} cannot serialize their state"
+          description: >-
+            They keep running but cannot move, and their changes are lost when the node stops. The log and the route
+            state-problems of the actuator endpoint name the processes and the fields.
+
+      - alert: ProcessHubStateNotReadable
+        expr: processhub_states_unreadable > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The state of {{ $value }} processes of hub {{ $labels.hub }} on {{ $labels.instance }} cannot be restored
+          description: >-
+            A node has failed to read it, most often because a deployment has changed its class. The route
+            state-problems of the actuator endpoint has the reasons.
+
       - alert: ProcessHubMailboxesGrow
         expr: processhub_mailbox_depth > 1000 and deriv(processhub_mailbox_depth[10m]) > 0
         for: 10m

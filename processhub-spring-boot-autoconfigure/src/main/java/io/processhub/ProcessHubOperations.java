@@ -570,6 +570,16 @@ public interface ProcessHubOperations {
 	}
 
 	/**
+	 * Return the processes of this node whose state cannot be handed over to another
+	 * node, as far as that is known from the last copy or move. Answers from local
+	 * memory.
+	 * @return their numbers, and some of the reasons
+	 */
+	default StateProblems stateProblems() {
+		return StateProblems.NONE;
+	}
+
+	/**
 	 * Return for how long requests of this node have been waiting for the process store.
 	 * A successful read does not end the wait of a write.
 	 * @return the time since the last success or, if that is later, since a request began
@@ -633,7 +643,8 @@ public interface ProcessHubOperations {
 	 * again, and is not drained any longer.
 	 * @return completes when all processes have moved that can, which may take as long as
 	 * they want to stay; fails with {@link ProcessUnavailableException} if this node
-	 * takes processes again before
+	 * takes processes again before, or if processes stay because their state
+	 * {@linkplain #stateProblems() cannot be handed over}
 	 * @throws HubNotRunningException if the hub does not run on this node
 	 */
 	default CompletableFuture<Void> drain() {
@@ -720,7 +731,9 @@ public interface ProcessHubOperations {
 	/**
 	 * Move the processes of this hub, on all nodes, to where the distribution strategy
 	 * wants them.
-	 * @return completes once every node has moved what it had to
+	 * @return completes once every node has moved what it had to; fails then with
+	 * {@link ProcessUnavailableException} if processes have stayed because their state
+	 * {@linkplain #stateProblems() cannot be handed over}
 	 */
 	CompletableFuture<Void> rebalance();
 

@@ -17,6 +17,7 @@ import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.hazelcast.HazelcastCluster;
 import io.processhub.cluster.hazelcast.HazelcastClusterPorts;
 import io.processhub.context.SendableArguments;
+import io.processhub.context.SendableTypes;
 import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEnginePorts;
@@ -80,6 +81,7 @@ final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 		HazelcastClusterPorts ports = this.cluster.open(settings.hubId());
 		this.open.add(ports);
 		SendableArguments.check(settings.hubId(), settings.processes(), ports.codec());
+		SendableTypes.check(settings.hubId(), types.values(), ports.codec());
 		RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
 		return new HubEngine(settings, strategies,
 				new HubEnginePorts(ports.membership(), ports.directory(), ports.messaging(), ports.broadcast(),

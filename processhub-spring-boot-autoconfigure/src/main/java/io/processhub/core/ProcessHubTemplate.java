@@ -32,6 +32,7 @@ import io.processhub.SendOptions;
 import io.processhub.StartFuture;
 import io.processhub.StartOptions;
 import io.processhub.StateInfo;
+import io.processhub.StateProblems;
 import io.processhub.StopFuture;
 import io.processhub.StopOptions;
 import io.processhub.StoredPage;
@@ -384,6 +385,11 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	public CompletableFuture<Optional<StateInfo>> stateInfo(String id) {
 		Assert.notNull(id, "'id' must not be null");
 		return this.engine.stateInfo(id);
+	}
+
+	@Override
+	public StateProblems stateProblems() {
+		return this.engine.stateProblems();
 	}
 
 	@Override

@@ -22,6 +22,7 @@ import io.processhub.HubNode;
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessInstance;
 import io.processhub.StateInfo;
+import io.processhub.StateProblems;
 import io.processhub.core.ProcessHubs;
 
 /**
@@ -64,6 +65,11 @@ final class DashboardJson {
 		members.add("time", StateInfo::age).as((age) -> Instant.now().minus(age).getEpochSecond() * 1000);
 	});
 
+	private static final JsonWriter<StateProblems> STATE_PROBLEMS = JsonWriter.of((members) -> {
+		members.add("count", StateProblems::count);
+		members.add("reasons", StateProblems::reasons);
+	});
+
 	private static final JsonWriter<ProcessDetails> PROCESS = JsonWriter.of((members) -> {
 		members.add("id", ProcessDetails::process).as(ProcessInfo::id);
 		members.add("type", ProcessDetails::process).as(ProcessInfo::type);
@@ -100,6 +106,9 @@ final class DashboardJson {
 			members.add("time", System.currentTimeMillis());
 			members.add("local", HubPicture::local).whenNotNull().as(HubNode::id);
 			members.add("partitioned", HubPicture::partitioned);
+			members.add("stateProblems", HubPicture::problems)
+				.when((problems) -> problems.count() > 0)
+				.as(STATE_PROBLEMS::write);
 			members.add("nodes", (each) -> all(node, each.nodes().values()));
 			members.add("events", HubPicture::events)
 				.when((events) -> known == null || picture.hasNewEvents(known))

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.HubNode;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInstance;
+import io.processhub.StateProblems;
 import io.processhub.dashboard.DrawnInstance.News;
 
 /**
@@ -25,12 +26,13 @@ import io.processhub.dashboard.DrawnInstance.News;
  * @param local the node that has taken the picture, or {@code null} if the hub does not
  * run on it
  * @param partitioned whether it is without quorum
+ * @param problems the processes of this node whose state cannot be handed over
  * @param nodes the nodes by id, the oldest first, and those that are gone but have
  * processes
  * @param events the recent events, the latest first
  * @param takenAt when it was taken, by a monotonic clock
  */
-record HubPicture(@Nullable HubNode local, boolean partitioned, Map<String, NodePicture> nodes,
+record HubPicture(@Nullable HubNode local, boolean partitioned, StateProblems problems, Map<String, NodePicture> nodes,
 		List<EventSummary> events, long takenAt) {
 
 	private static final int MAX_EVENTS = 50;
@@ -58,7 +60,8 @@ record HubPicture(@Nullable HubNode local, boolean partitioned, Map<String, Node
 					NodePicture.take(named, there, there && !hub.takesProcesses(node), of, before, whenNew, now));
 		});
 		List<EventSummary> events = hub.history().stream().limit(MAX_EVENTS).map(EventSummary::of).toList();
-		return new HubPicture(hub.isAlive() ? hub.localNode() : null, hub.isPartitioned(), nodes, events, now);
+		return new HubPicture(hub.isAlive() ? hub.localNode() : null, hub.isPartitioned(), hub.stateProblems(), nodes,
+				events, now);
 	}
 
 	/**
@@ -68,8 +71,8 @@ record HubPicture(@Nullable HubNode local, boolean partitioned, Map<String, Node
 	 */
 	boolean differsFrom(HubPicture last) {
 		return !Objects.equals(this.local, last.local) || this.partitioned != last.partitioned
-				|| !this.nodes.keySet().equals(last.nodes.keySet()) || hasNewEvents(last)
-				|| this.nodes.values().stream().anyMatch(NodePicture::changed);
+				|| !this.problems.equals(last.problems) || !this.nodes.keySet().equals(last.nodes.keySet())
+				|| hasNewEvents(last) || this.nodes.values().stream().anyMatch(NodePicture::changed);
 	}
 
 	boolean hasNewEvents(HubPicture last) {

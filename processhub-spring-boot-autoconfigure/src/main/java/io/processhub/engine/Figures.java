@@ -8,6 +8,7 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.Arrays;
 
+import io.processhub.StateProblems;
 import io.processhub.engine.view.Cluster;
 import io.processhub.hook.HookKey;
 import io.processhub.observation.HubFigures;
@@ -47,6 +48,11 @@ record Figures(HubParts hub) implements HubFigures {
 	@Override
 	public int subscribers() {
 		return this.hub.outlets.size();
+	}
+
+	@Override
+	public StateProblems stateProblems() {
+		return this.hub.diagnosis.problems();
 	}
 
 	@Override

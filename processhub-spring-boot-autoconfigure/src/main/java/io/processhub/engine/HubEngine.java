@@ -34,6 +34,7 @@ import io.processhub.HubNode;
 import io.processhub.HubNotRunningException;
 import io.processhub.MessageInfo;
 import io.processhub.MessageQuery;
+import io.processhub.MessageSerializationException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
@@ -43,6 +44,7 @@ import io.processhub.SendOptions;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
 import io.processhub.StateInfo;
+import io.processhub.StateProblems;
 import io.processhub.StopOptions;
 import io.processhub.StopResult;
 import io.processhub.StoredPage;
@@ -76,6 +78,8 @@ public final class HubEngine {
 
 	private final HookDispatcher hooks;
 
+	private final @Nullable Consumer<MessageSerializationException> verifier;
+
 	private volatile @Nullable NodeSession running;
 
 	private @Nullable NodeSession last;
@@ -89,6 +93,22 @@ public final class HubEngine {
 	 */
 	public HubEngine(HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
 			Map<String, ProcessType> types) {
+		this(settings, strategies, ports, types, null);
+	}
+
+	/**
+	 * Create a hub that can verify serialization: it serializes local calls too, and
+	 * copies the state of a process after each message.
+	 * @param settings the settings
+	 * @param strategies the strategies
+	 * @param ports the ports
+	 * @param types the process types by name
+	 * @param verifier receives the failures of states and of messages without a caller,
+	 * or {@code null} to verify nothing
+	 */
+	public HubEngine(HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
+			Map<String, ProcessType> types, @Nullable Consumer<MessageSerializationException> verifier) {
+		this.verifier = verifier;
 		this.settings = settings;
 		this.strategies = strategies;
 		this.ports = ports;
@@ -121,7 +141,7 @@ public final class HubEngine {
 			if (this.last != null) {
 				this.last.silence();
 			}
-			hub = new NodeSession(this.settings, this.strategies, this.ports, this.types, this.hooks);
+			hub = new NodeSession(this.settings, this.strategies, this.ports, this.types, this.hooks, this.verifier);
 			this.last = hub;
 			this.running = hub;
 		}
@@ -543,6 +563,10 @@ public final class HubEngine {
 	public CompletableFuture<Optional<StateInfo>> stateInfo(String id) {
 		return read((hub) -> result(hub, hub.savedStates.find(id)),
 				CompletableFuture.completedFuture(Optional.empty()));
+	}
+
+	public StateProblems stateProblems() {
+		return read((hub) -> hub.diagnosis.problems(), StateProblems.NONE);
 	}
 
 	public Duration storeLag() {

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.MessageSerializationException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.routing.Parcel;
 import io.processhub.engine.view.Cluster;
@@ -33,8 +35,23 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 
 	private final HubParts hub;
 
-	HubListener(HubParts hub) {
+	private final @Nullable Consumer<MessageSerializationException> verifier;
+
+	HubListener(HubParts hub, @Nullable Consumer<MessageSerializationException> verifier) {
 		this.hub = hub;
+		this.verifier = verifier;
+	}
+
+	@Override
+	public boolean verifiesSerialization() {
+		return this.verifier != null;
+	}
+
+	@Override
+	public void serializationFailed(MessageSerializationException failure) {
+		if (this.verifier != null) {
+			this.verifier.accept(failure);
+		}
 	}
 
 	/**

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
+import io.processhub.MessageSerializationException;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
 import io.processhub.StopReason;
@@ -85,6 +87,7 @@ import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Pins;
 import io.processhub.engine.placement.ProcessLookup;
 import io.processhub.engine.placement.Replicas;
+import io.processhub.engine.placement.StateDiagnosis;
 import io.processhub.engine.placement.UnopenedStates;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.PayloadSerializer;
@@ -174,6 +177,8 @@ final class HubParts {
 	final ProcessSupervisor supervisor;
 
 	final UnopenedStates unopened;
+
+	final StateDiagnosis diagnosis;
 
 	final Replicas replicas;
 
@@ -291,7 +296,8 @@ final class HubParts {
 	final @Nullable DurableMessages durable;
 
 	HubParts(HubNode localNode, HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
-			Map<String, ProcessType> declaredTypes, HookDispatcher hooks, Runnable whenQuorumIsBack) {
+			Map<String, ProcessType> declaredTypes, HookDispatcher hooks,
+			@Nullable Consumer<MessageSerializationException> verifier, Runnable whenQuorumIsBack) {
 		PeerVersions peers = this::hasOlderNodes;
 		Map<String, ProcessType> types = typesForHub(declaredTypes, peers);
 		this.settings = settings;
@@ -301,7 +307,7 @@ final class HubParts {
 		this.context = new HubContext(settings.hubId(), localNode, types, settings.deadlockRecoveryTimeout(),
 				ports.scheduler(), ports.background(), ports.random());
 		Clearance clearance = new HubClearance();
-		HubListener listener = new HubListener(this);
+		HubListener listener = new HubListener(this, verifier);
 		this.trigger = new ReconcileTrigger(this.context, this::reconcile, this::lookForOrphans);
 		this.busy = new BusyIds();
 		this.registry = new Registry(listener);
@@ -326,6 +332,7 @@ final class HubParts {
 				this.busy, fence, ports.directory().backupCount());
 		UnreachableStates unreachable = this.replicated.unreachable();
 		this.unopened = new UnopenedStates(this.context, this.registry);
+		this.diagnosis = new StateDiagnosis(this.nodes, this.supervisor, this.unopened);
 		Pins pins = new Pins(this.context, this.registry);
 		this.replicas = new Replicas(this.context, this.registry, this.nodes, this.supervisor, this.unopened,
 				strategies.distribution(), strategies.redundancy(), pins);
@@ -368,7 +375,7 @@ final class HubParts {
 				this.replicas, ports.monitor(), this.courier, this.callTable, errors, this.lost, this.absence,
 				this::create);
 		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.courier, observer,
-				ports.propagation(), settings.callTimeout(), this::subscribe);
+				ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe);
 		StreamLine line = new StreamLine(this.context, payloads, ports.membership(), ports.messaging(), this::streamed);
 		this.outlets = new Outlets(line, ports.workers(), ports.monitor());
 		this.inlets = new Inlets(line, this.registry,
@@ -456,7 +463,7 @@ final class HubParts {
 		this.moves = new ManualMoves(this.context, this.registry, this.synchronizer, this.absence, this.nodes,
 				this.requests, clearance, this.unopened, pins, this.mover, settings.migrationBaseTimeout());
 		this.nodeCommands = new NodeCommands(this.context, this.nodes, this.requests, this.reports, this.mover,
-				this.busy, this.reconciler, this.trigger, settings.migrationBaseTimeout());
+				this.diagnosis, this.busy, this.reconciler, this.trigger, settings.migrationBaseTimeout());
 		Rejoin rejoin = new Rejoin(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, ports.membership());
 		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, clearance, rejoin,

@@ -167,8 +167,7 @@ final class MessageDispatcher implements MessageReceiver {
 				answer(member, frame, this.hub.stopper.requested(frame.body()).thenApply(MessageDispatcher::nothing));
 			case RUN -> answer(member, frame,
 					this.hub.incoming.requested(member, frame.body()).thenApply(MessageDispatcher::back));
-			case REBALANCE ->
-				answer(member, frame, this.hub.reconciler.rebalance().thenApply(MessageDispatcher::nothing));
+			case REBALANCE -> answer(member, frame, this.hub.nodeCommands.rebalanceRequested());
 			case PREPARE ->
 				answer(member, frame, this.hub.incoming.prepare(frame.body()).thenApply(MessageDispatcher::texts));
 			case HANDOVER ->

@@ -10,13 +10,16 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
 import io.processhub.HubNotRunningException;
+import io.processhub.MessageSerializationException;
 import io.processhub.StopReason;
 import io.processhub.cluster.Registration;
 import io.processhub.engine.events.HookEvents;
@@ -73,11 +76,13 @@ final class NodeSession {
 	private volatile long movedBefore = -1;
 
 	NodeSession(HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
-			Map<String, ProcessType> types, HookDispatcher hooks) {
+			Map<String, ProcessType> types, HookDispatcher hooks,
+			@Nullable Consumer<MessageSerializationException> verifier) {
 		String id = HexFormat.of().toHexDigits(ports.random().nextLong());
 		String name = (settings.nodeName() != null) ? settings.nodeName()
 				: ports.membership().address(ports.membership().local());
-		this.hub = new HubParts(new HubNode(id, name), settings, strategies, ports, types, hooks, this::startMissing);
+		this.hub = new HubParts(new HubNode(id, name), settings, strategies, ports, types, hooks, verifier,
+				this::startMissing);
 		this.configured = new ConfiguredProcesses(this.hub, this::isUp);
 		this.startup = new StartupSteps(this.hub.context);
 		MessageDispatcher receiver = new MessageDispatcher(this.hub);

@@ -5,6 +5,8 @@
 
 package io.processhub.health;
 
+import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -13,6 +15,7 @@ import org.springframework.boot.health.contributor.Status;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessHubOperations;
+import io.processhub.StateProblems;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
@@ -65,6 +68,12 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("failed", this.hub.failed())
 			.withDetail("locked", this.hub.isLocked())
 			.withDetail("partitioned", partitioned);
+		// No other status: restarting the node would lose exactly these states
+		StateProblems problems = this.hub.stateProblems();
+		if (problems.count() > 0) {
+			builder.withDetail("stateProblems", Map.of("unserializable", problems.unserializable(), "unreadable",
+					problems.unreadable(), "reasons", problems.reasons()));
+		}
 		if (this.tls != null) {
 			builder.withDetail("tls", this.tls.mode().toString())
 				.withDetail("plainConnections", this.tls.plainConnections())

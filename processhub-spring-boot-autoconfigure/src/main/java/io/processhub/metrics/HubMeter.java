@@ -174,6 +174,18 @@ public enum HubMeter implements MeterDocumentation {
 			"Answers on this node that wait until the states that they rest on are saved"),
 
 	/**
+	 * Processes whose state cannot be serialized.
+	 */
+	UNSERIALIZABLE_STATES("processhub.states.unserializable", Meter.Type.GAUGE, null,
+			"Processes on this node whose state cannot be serialized and read back. Their changes are lost when the node stops"),
+
+	/**
+	 * Processes whose state a node cannot read.
+	 */
+	UNREADABLE_STATES("processhub.states.unreadable", Meter.Type.GAUGE, null,
+			"Processes on this node whose state a node of the hub has failed to restore"),
+
+	/**
 	 * Instances whose states were refused.
 	 */
 	FENCED("processhub.fenced", Meter.Type.COUNTER, null,

@@ -113,6 +113,8 @@ final class HubMeters implements HubMonitor {
 		this.meters.gauge(HubMeter.REGISTRY_LAG, () -> figures.registryLag().toNanos() / 1e9);
 		this.meters.gauge(HubMeter.MAILBOX_DEPTH, figures::waitingMessages);
 		this.meters.gauge(HubMeter.HELD_ANSWERS, figures::heldAnswers);
+		this.meters.gauge(HubMeter.UNSERIALIZABLE_STATES, () -> figures.stateProblems().unserializable());
+		this.meters.gauge(HubMeter.UNREADABLE_STATES, () -> figures.stateProblems().unreadable());
 		this.meters.gauge(HubMeter.SUBSCRIBERS, figures::subscribers);
 		this.meters.gauge(HubMeter.STORE_LAG, () -> figures.storeLag().toNanos() / 1e9);
 		this.meters.counter(HubMeter.HOOK_ERRORS, figures::hookErrors);

@@ -9,6 +9,7 @@ import java.time.Duration;
 
 import io.processhub.ProcessRole;
 import io.processhub.ProcessState;
+import io.processhub.StateProblems;
 
 /**
  * What can be read of a hub that runs on this node, from local memory. Thread-safe.
@@ -64,6 +65,14 @@ public interface HubFigures {
 	 */
 	default Duration storeLag() {
 		return Duration.ZERO;
+	}
+
+	/**
+	 * Return the processes of this node whose state cannot be handed over.
+	 * @return their numbers, and some of the reasons
+	 */
+	default StateProblems stateProblems() {
+		return StateProblems.NONE;
 	}
 
 	/**

@@ -5,10 +5,6 @@
 
 package io.processhub.supervisor;
 
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -24,7 +20,6 @@ import io.processhub.process.MoveAware;
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.process.RoleAware;
 import io.processhub.state.EncodedState;
-import io.processhub.state.Snapshot;
 import io.processhub.state.StateAccess;
 import io.processhub.state.StateSerializer;
 import io.processhub.state.UnopenedStateException;
@@ -35,20 +30,18 @@ import io.processhub.state.UnopenedStateException;
  */
 final class Callbacks {
 
-	private static final String LOST = "its state could not be handed over, and it goes on with the last copy, if there "
-			+ "is one";
-
 	private Callbacks() {
 	}
 
 	/**
 	 * Make an instance and start it.
 	 * @param state the serialized state that it begins with, or {@code null}
+	 * @param retained the state that it begins with instead, or {@code null}
 	 * @param role the role that it is told of, or {@code null}
 	 * @return what went wrong, or {@code null}
 	 */
 	static @Nullable Throwable start(Instance instance, ProcessType type, @Nullable EncodedState state,
-			@Nullable ProcessRole role) {
+			@Nullable RetainedState retained, @Nullable ProcessRole role) {
 		try {
 			Object prepared = instance.cell().supervision.preparation.take(instance.id(), type);
 			Object target = (prepared != null) ? prepared : type.factory().create(instance);
@@ -59,7 +52,14 @@ final class Callbacks {
 				access.check(target);
 			}
 			HandoverAware<?> handoverAware = type.stateOf(target);
-			if (handoverAware != null) {
+			if (retained == null) {
+				instance.cell().supervision.stateWatch.forget(instance.id());
+			}
+			if (handoverAware != null && retained != null) {
+				retained.restore(handoverAware);
+				instance.restored();
+			}
+			else if (handoverAware != null) {
 				if (state != null && restore(handoverAware, type, instance.cell().supervision.codec, state)) {
 					instance.restored();
 				}
@@ -84,18 +84,24 @@ final class Callbacks {
 	}
 
 	/**
-	 * Find out with the first instance of a type whether its state can be written and
-	 * read back, for at the first move it would be too late.
+	 * Check with the first instance of a type that its state can be written and read
+	 * back. Only a process whose replies depend on a save fails to start otherwise.
 	 */
 	private static void checkFirst(Instance instance, ProcessType type) {
-		Set<String> checked = instance.cell().supervision.checkedTypes;
-		if (!checked.contains(type.name())) {
+		Supervision supervision = instance.cell().supervision;
+		if (supervision.checkedTypes.contains(type.name())) {
+			return;
+		}
+		if (instance.cell().persistence().gatesOutput()) {
 			EncodedState state = serialize(instance);
 			if (state != null) {
 				check(instance, state);
 			}
-			checked.add(type.name());
 		}
+		else if (supervision.stateWatch.capture(instance, true).snapshot() == null) {
+			return;
+		}
+		supervision.checkedTypes.add(type.name());
 	}
 
 	/**
@@ -145,76 +151,7 @@ final class Callbacks {
 		}
 	}
 
-	/**
-	 * Take the state of an instance.
-	 * @param otherwise what it means if that fails, for the log
-	 * @return the state, or {@code null} if it could not be taken
-	 */
-	static @Nullable Snapshot take(Instance instance, String otherwise) {
-		return take(instance, false, (failure) -> warn(instance, otherwise, failure));
-	}
-
-	/**
-	 * Take the state of an instance that ends.
-	 */
-	static @Nullable Snapshot takeLast(Instance instance) {
-		return take(instance, LOST);
-	}
-
-	/**
-	 * Take a copy of the state of an instance that goes on.
-	 */
-	static @Nullable Snapshot copy(Instance instance) {
-		Supervision supervision = instance.cell().supervision;
-		return take(instance, true,
-				(failure) -> supervision.uncopied.warn(() -> supervision.text(instance.id(),
-						"its state cannot be copied; if this node is lost, it goes on with the copy before, if any: "
-								+ ErrorText.of(failure))));
-	}
-
-	private static @Nullable Snapshot take(Instance instance, boolean checked, Consumer<Throwable> failed) {
-		try {
-			EncodedState state = serialize(instance);
-			if (checked && state != null && serializer(instance).isVerifying() && instance.isToBeCheckedClosely()) {
-				check(instance, state);
-			}
-			return instance.cell().persistence().snapshot(state);
-		}
-		catch (Throwable ex) {
-			keepInterrupt(ex);
-			failed.accept(ex);
-			return null;
-		}
-	}
-
-	/**
-	 * Return the state of an instance, to be serialized later.
-	 * @return what serializes it, or {@code null} if there is none
-	 */
-	static @Nullable Supplier<@Nullable EncodedState> exportLater(Instance instance) {
-		try {
-			Object state = state(instance);
-			return (state != null) ? () -> encodeOrNull(instance, state) : null;
-		}
-		catch (Throwable ex) {
-			keepInterrupt(ex);
-			warn(instance, LOST, ex);
-		}
-		return null;
-	}
-
-	private static @Nullable EncodedState encodeOrNull(Instance instance, Object state) {
-		try {
-			return serializer(instance).encode(state);
-		}
-		catch (Throwable ex) {
-			keepInterrupt(ex);
-			warn(instance, LOST, ex);
-		}
-		return null;
-	}
-
-	private static @Nullable Object state(Instance instance) {
+	static @Nullable Object state(Instance instance) {
 		ProcessType type = instance.cell().type();
 		Object target = instance.target();
 		// Bypass proxies, or @Transactional on the class would open a transaction for

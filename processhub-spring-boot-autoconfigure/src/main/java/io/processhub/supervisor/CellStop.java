@@ -37,6 +37,8 @@ final class CellStop {
 			batch.expect();
 			if (batch.keep() == Keep.STATE || cell.isRunnable()) {
 				batch.watch(cell);
+			}
+			if (batch.closesAtOnce() || cell.isRunnable()) {
 				cell.closeInstance();
 			}
 			return true;
@@ -193,6 +195,7 @@ final class CellStop {
 				.filter(Objects::nonNull)
 				.forEach(threads::add);
 			if (!cell.isEnding()) {
+				cell.closeInstance();
 				successor = cell.replaceStuck();
 			}
 			cell.gone();

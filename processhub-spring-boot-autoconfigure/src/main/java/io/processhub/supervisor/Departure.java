@@ -5,13 +5,13 @@
 
 package io.processhub.supervisor;
 
-import java.util.function.Supplier;
+import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
+import io.processhub.logging.SafeLog;
 import io.processhub.process.ConflictAware;
-import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.StopBatch.Keep;
@@ -40,27 +40,33 @@ final class Departure {
 	 */
 	void suspend() {
 		StopBatch batch;
-		boolean ending;
+		boolean closed;
 		synchronized (this.cell) {
 			batch = this.cell.suspending();
 			if (batch == null) {
 				// It was told to go on just now
 				return;
 			}
-			ending = batch.keep() == Keep.STATE || this.instance == null || this.instance.isClosed();
-			if (!ending && this.instance != null && this.instance.isRunnable()) {
-				// It has come up after it was told to be suspended
+			closed = this.instance == null || this.instance.isClosed();
+			if (this.instance != null && this.instance.isRunnable()) {
+				// It may have come up after it was told to be suspended
 				this.instance.close();
 			}
 		}
-		if (this.instance == null || ending) {
-			release(batch);
+		if (this.instance == null) {
+			releasePending(batch);
 		}
-		else if (!this.instance.isRunnable()) {
-			pause(this.instance, batch);
+		else if (closed) {
+			releaseClosed(this.instance, batch);
+		}
+		else if (this.instance.isRunnable()) {
+			batch.watchNow(this.cell);
+		}
+		else if (batch.keep() == Keep.STATE) {
+			releaseRunning(this.instance, batch);
 		}
 		else {
-			batch.watchNow(this.cell);
+			pause(this.instance, batch);
 		}
 	}
 
@@ -68,38 +74,111 @@ final class Departure {
 	 * Keep the instance as it is.
 	 */
 	private void pause(Instance running, StopBatch batch) {
-		boolean withState = batch.keep() != Keep.INSTANCE;
-		Snapshot taken = withState ? Callbacks.take(running, "its state could not be handed over, so it stays here")
-				: Snapshot.EMPTY;
-		if (taken != null) {
-			suspended(batch, taken, false);
-		}
-		else if (this.cell.endSuspending(batch, false, false)) {
-			batch.gone();
+		Snapshot snapshot = (batch.keep() != Keep.INSTANCE) ? captureOrRefuse(running, batch, false) : Snapshot.EMPTY;
+		if (snapshot != null) {
+			suspended(batch, snapshot, false);
 		}
 	}
 
-	private void release(StopBatch batch) {
-		Snapshot snapshot;
-		if (this.instance != null) {
-			this.instance.endStreams(false);
-			snapshot = Callbacks.takeLast(this.instance);
-			if (snapshot == null) {
-				// An empty handover leaves the checkpoint and its reminders in place
-				snapshot = this.persistence.canFallBackToCheckpoint() ? Snapshot.EMPTY
-						: this.persistence.snapshot(null);
-			}
-			Callbacks.stopping(this.instance, batch.reason());
-			Callbacks.destroy(this.instance, this.cell.type());
+	/**
+	 * Release an instance only once its state is known to survive that.
+	 */
+	private void releaseRunning(Instance running, StopBatch batch) {
+		Snapshot snapshot = captureOrRefuse(running, batch, true);
+		if (snapshot == null) {
+			return;
+		}
+		boolean streaming;
+		synchronized (this.cell) {
+			streaming = running.hasSubscribers();
+			running.close();
+		}
+		running.endStreams(false);
+		// Cancelling a subscription runs application code, which may change the state
+		Snapshot latest = streaming ? StateCapture.of(running, false).snapshot() : null;
+		release(running, batch, (latest != null) ? latest : snapshot);
+	}
+
+	private @Nullable Snapshot captureOrRefuse(Instance running, StopBatch batch, boolean readBack) {
+		StateCapture capture = this.cell.supervision.stateWatch.capture(running, readBack);
+		if (capture.snapshot() == null) {
+			refuse(batch, capture.reason());
+		}
+		return capture.snapshot();
+	}
+
+	/**
+	 * Release an instance that cannot continue. If the move can wait, a state that cannot
+	 * be serialized is passed to a new instance on this node.
+	 */
+	private void releaseClosed(Instance closed, StopBatch batch) {
+		closed.endStreams(false);
+		StateCapture capture = StateCapture.of(closed, batch.canWait());
+		Snapshot snapshot = capture.snapshot();
+		if (snapshot != null) {
+			release(closed, batch, snapshot);
+			return;
+		}
+		RetainedState retained = batch.canWait() ? RetainedState.of(closed, capture.reason()) : null;
+		if (retained == null) {
+			release(closed, batch, withoutState(capture.reason(), capture.failure()));
+			return;
+		}
+		this.cell.supervision.stateWatch.failed(this.cell, retained.reason(), capture.failure());
+		this.cell.startNext(NextStart.after(retained, this.persistence.snapshot(null)));
+		Callbacks.stopping(closed, batch.reason());
+		Callbacks.destroy(closed, this.cell.type());
+		this.cell.restartAfter(this.cell.restartsSoFar(), Duration.ZERO);
+		refuse(batch, retained.reason());
+	}
+
+	/**
+	 * Release a process that waits for its restart.
+	 */
+	private void releasePending(StopBatch batch) {
+		NextStart next = this.cell.nextStart();
+		RetainedState retained = (next != null) ? next.retained() : null;
+		if (retained == null) {
+			suspended(batch,
+					this.persistence.stateForHandover(SnapshotFormat.read((next != null) ? next.state() : null)), true);
+		}
+		else if (batch.canWait()) {
+			refuse(batch, retained.reason());
 		}
 		else {
-			NextStart next = this.cell.nextStart();
-			snapshot = this.persistence.stateForHandover(SnapshotFormat.read((next != null) ? next.state() : null));
+			suspended(batch, withoutState(retained.reason(), null), true);
 		}
+	}
+
+	private void release(Instance ended, StopBatch batch, Snapshot snapshot) {
+		Callbacks.stopping(ended, batch.reason());
+		Callbacks.destroy(ended, this.cell.type());
 		suspended(batch, snapshot, true);
 	}
 
+	private void refuse(StopBatch batch, String reason) {
+		if (this.cell.endSuspending(batch, false, false)) {
+			batch.refused(this.cell.id, reason);
+		}
+	}
+
+	private Snapshot withoutState(String reason, @Nullable Throwable cause) {
+		reportLoss(reason, cause);
+		// An empty handover leaves the checkpoint and its reminders in place
+		return this.persistence.canFallBackToCheckpoint() ? Snapshot.EMPTY : this.persistence.snapshot(null);
+	}
+
+	private void reportLoss(String reason, @Nullable Throwable cause) {
+		SafeLog.error(Supervision.logger, this.cell.supervision.text(this.cell.id,
+				"its state could not be handed over and is lost. The process continues from its last copy, if there is one: "
+						+ reason),
+				cause);
+	}
+
 	private void suspended(StopBatch batch, Snapshot snapshot, boolean released) {
+		if (released) {
+			this.cell.supervision.stateWatch.forget(this.cell.id);
+		}
 		// From then on it may be resumed under another epoch
 		Suspended left = new Suspended(this.cell.epoch(), SnapshotFormat.write(snapshot));
 		if (this.cell.endSuspending(batch, true, released)) {
@@ -141,22 +220,31 @@ final class Departure {
 		if (reason != StopReason.PARTITIONED && !(reason == StopReason.FENCED && mergeable)) {
 			return;
 		}
-		Supplier<byte @Nullable []> state = null;
-		if (up != null) {
-			Supplier<@Nullable EncodedState> exported = Callbacks.exportLater(up);
-			state = (exported != null) ? () -> SnapshotFormat.write(this.persistence.snapshot(exported.get())) : null;
-		}
-		else {
-			NextStart next = this.cell.nextStart();
-			byte[] last = (next != null) ? next.state() : null;
-			state = (last != null) ? () -> last : null;
-		}
+		byte[] state = (up != null) ? export(up) : pendingState();
 		if (state != null) {
 			this.cell.supervision.left.put(this.cell.id, new UnmergedState(this.cell.assignment(), state, mergeable));
 			if (reason == StopReason.FENCED) {
 				this.cell.supervision.tell(this.cell.id, (listener) -> listener.leftState(this.cell.id));
 			}
 		}
+	}
+
+	private byte @Nullable [] export(Instance up) {
+		StateCapture capture = StateCapture.of(up, false);
+		Snapshot snapshot = capture.snapshot();
+		if (snapshot == null) {
+			reportLoss(capture.reason(), capture.failure());
+		}
+		return (snapshot != null && snapshot.state() != null) ? SnapshotFormat.write(snapshot) : null;
+	}
+
+	private byte @Nullable [] pendingState() {
+		NextStart next = this.cell.nextStart();
+		RetainedState retained = (next != null) ? next.retained() : null;
+		if (retained != null) {
+			reportLoss(retained.reason(), null);
+		}
+		return (next != null && retained == null) ? next.state() : null;
 	}
 
 }

@@ -97,6 +97,18 @@ public interface Envelope {
 	}
 
 	/**
+	 * Serialize the reply to a call now, to be sent later. Called before the process
+	 * handles another message, which could change the objects that the reply refers to.
+	 * @param value the return value of the handler
+	 * @param error the exception of the handler, or {@code null} if it has returned
+	 * @return the reply to send instead of calling {@link #reply} or {@link #fail}, or
+	 * {@code null} if the caller gets the objects themselves
+	 */
+	default @Nullable PreparedReply prepareReply(@Nullable Object value, @Nullable Throwable error) {
+		return null;
+	}
+
+	/**
 	 * Give the answer; not called unless it is a call. Called once at most, with
 	 * {@link #fail} as the other possibility.
 	 * @param answer the answer of the handler

@@ -76,6 +76,12 @@ final class HandlerOutput implements MessageOutput {
 	}
 
 	@Override
+	public byte @Nullable [] serializedValue() {
+		PreparedReply reply = this.outcome.reply();
+		return (reply != null) ? reply.value() : null;
+	}
+
+	@Override
 	public @Nullable Throwable error() {
 		return this.outcome.error();
 	}

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.MessageSerializationException;
 import io.processhub.ProcessCallException;
 import io.processhub.annotation.ErrorPolicy;
 import io.processhub.logging.ErrorText;
@@ -309,12 +310,36 @@ final class Handling {
 	 * Let the output of the handler wait for the state, if the durability requires that.
 	 * @return the outcome to reply with now
 	 */
-	private Outcome persist(Outcome outcome) {
+	private Outcome persist(Outcome handled) {
+		Outcome outcome = (this.supervision.listener.verifiesSerialization() ? verify(handled) : handled)
+			.withPreparedReply();
 		if (!this.readOnly) {
 			this.persistence.onStateChanged();
+			this.supervision.stateWatch.afterChange(this.instance);
 		}
 		HandlerOutput output = new HandlerOutput(this.cell, outcome, this.turn.takeSent());
 		return output.proceed(outcome.isFromHandler() && this.persistence.afterMessage(output, this.readOnly));
+	}
+
+	/**
+	 * Copy the state after a message, and report values that cannot be serialized.
+	 * @return the outcome for the caller
+	 */
+	private Outcome verify(Outcome outcome) {
+		if (!outcome.isFromHandler()) {
+			if (!this.envelope.isCall() && outcome.error() instanceof MessageSerializationException failure) {
+				this.supervision.listener.serializationFailed(failure);
+			}
+			return outcome;
+		}
+		StateCapture copy = (this.readOnly || this.instance.isRunnable()) ? null : StateCapture.of(this.instance, true);
+		if (copy == null || copy.snapshot() != null) {
+			return outcome;
+		}
+		MessageSerializationException failure = new MessageSerializationException(this.supervision.hub, this.cell.id,
+				this.supervision.text(this.cell.id, "its state cannot be copied: " + copy.reason()), copy.failure());
+		this.supervision.listener.serializationFailed(failure);
+		return this.envelope.isCall() ? Outcome.failed(this.envelope, failure) : outcome;
 	}
 
 	/**

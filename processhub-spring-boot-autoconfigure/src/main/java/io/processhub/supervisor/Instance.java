@@ -177,7 +177,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public @Nullable Snapshot copyState() {
-		return Callbacks.copy(this);
+		return this.cell.supervision.stateWatch.copy(this);
 	}
 
 	@Override

@@ -114,8 +114,15 @@ final class InstanceEnd {
 		}
 		catch (Throwable ex) {
 			Callbacks.keepInterrupt(ex);
-			warnOfLoss("it cannot be taken from the instance that has ended", ex);
-			this.cell.startNext(NextStart.afterLoss(persistence.snapshot(null)));
+			RetainedState retained = RetainedState.of(this.instance, StateCapture.reason(ex));
+			if (retained != null) {
+				this.supervision.stateWatch.failed(this.cell, retained.reason(), ex);
+				this.cell.startNext(NextStart.after(retained, persistence.snapshot(null)));
+			}
+			else {
+				warnOfLoss("it cannot be taken from the instance that has ended", ex);
+				this.cell.startNext(NextStart.afterLoss(persistence.snapshot(null)));
+			}
 		}
 	}
 

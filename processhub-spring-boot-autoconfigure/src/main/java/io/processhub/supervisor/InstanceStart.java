@@ -13,7 +13,6 @@ import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnopenedStateException;
 import io.processhub.supervisor.CellPhase.Phase;
-import io.processhub.supervisor.StopBatch.Keep;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
@@ -35,6 +34,7 @@ final class InstanceStart {
 		byte[] leftState = (left != null) ? left.state() : null;
 		Instance instance;
 		Snapshot saved;
+		RetainedState retained;
 		Replica replica;
 		synchronized (this.cell) {
 			NextStart next = this.cell.nextStart();
@@ -43,14 +43,15 @@ final class InstanceStart {
 				next.replaceState(leftState);
 			}
 			saved = SnapshotFormat.read(next.state());
+			retained = next.retained();
 			instance = this.cell.beginInstance(next.cause(), saved);
 			replica = this.cell.replica();
 			StopBatch suspending = this.cell.suspending();
-			if (this.cell.isEnding() || (suspending != null && suspending.keep() == Keep.STATE)) {
+			if (this.cell.isEnding() || (suspending != null && suspending.closesAtOnce())) {
 				instance.close();
 			}
 		}
-		Throwable error = Callbacks.start(instance, this.cell.type(), saved.state(),
+		Throwable error = Callbacks.start(instance, this.cell.type(), saved.state(), retained,
 				replica.told() ? replica.role() : null);
 		StartBatch batch = null;
 		boolean lost;

@@ -28,6 +28,8 @@ final class NextStart {
 
 	private byte @Nullable [] state;
 
+	private @Nullable RetainedState retained;
+
 	private Origin origin;
 
 	private int misreadings;
@@ -56,6 +58,17 @@ final class NextStart {
 	 */
 	static NextStart after(Snapshot snapshot) {
 		return new NextStart(ProcessStart.RESTARTED, SnapshotFormat.write(snapshot), Origin.ENDED, null);
+	}
+
+	/**
+	 * Begin with the state of an instance that has just ended, although it cannot be
+	 * serialized.
+	 * @param reminders a snapshot with its reminders
+	 */
+	static NextStart after(RetainedState state, Snapshot reminders) {
+		NextStart next = after(reminders);
+		next.retained = state;
+		return next;
 	}
 
 	/**
@@ -88,11 +101,16 @@ final class NextStart {
 		return this.state;
 	}
 
+	@Nullable RetainedState retained() {
+		return this.retained;
+	}
+
 	/**
 	 * Begin with another state.
 	 */
 	void replaceState(byte @Nullable [] other) {
 		this.state = other;
+		this.retained = null;
 	}
 
 	/**
@@ -136,7 +154,8 @@ final class NextStart {
 			return false;
 		}
 		if (read) {
-			this.origin = Origin.SAVED;
+			// A snapshot without the retained state must not replace the last copy
+			this.origin = (this.retained != null) ? Origin.ENDED : Origin.SAVED;
 		}
 		else if (error instanceof UnopenedStateException && ++this.misreadings >= MAX_READINGS) {
 			this.origin = Origin.LOST;

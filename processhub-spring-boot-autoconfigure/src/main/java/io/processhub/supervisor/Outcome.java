@@ -26,8 +26,14 @@ import io.processhub.supervisor.Outcome.Kind;
  * @param envelope the message
  * @param value the answer, or the {@link CompletionStage} that will have it
  * @param error what the handler threw, or why there was none to handle the message
+ * @param reply the reply as it is sent, or {@code null} if it has not been serialized
  */
-record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable Throwable error) {
+record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable Throwable error,
+		@Nullable PreparedReply reply) {
+
+	private Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable Throwable error) {
+		this(kind, envelope, value, error, null);
+	}
 
 	static Outcome handled(Envelope envelope, @Nullable Object value) {
 		if (!(value instanceof CompletionStage<?>)) {
@@ -92,6 +98,25 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 	}
 
 	/**
+	 * Return this outcome with a reply that later messages cannot change. Called by the
+	 * thread that has the turn.
+	 */
+	Outcome withPreparedReply() {
+		if (!isFromHandler() || !this.envelope.isCall()) {
+			return this;
+		}
+		PreparedReply prepared;
+		try {
+			prepared = this.envelope.prepareReply(this.value, this.error);
+		}
+		catch (Throwable ex) {
+			// Sending the reply fails in the same way, and reports the failure
+			return this;
+		}
+		return (prepared != null) ? new Outcome(this.kind, this.envelope, this.value, this.error, prepared) : this;
+	}
+
+	/**
 	 * Tell the caller, or for a message that nobody waits for the log, if need be.
 	 */
 	void answer(Supervision supervision, String processId) {
@@ -101,6 +126,9 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 		try {
 			if (this.envelope instanceof DurableDelivery delivery) {
 				delivery.handled(this.error);
+			}
+			else if (this.reply != null) {
+				this.reply.sending().run();
 			}
 			else if (this.envelope.isCall()) {
 				if (this.error != null) {

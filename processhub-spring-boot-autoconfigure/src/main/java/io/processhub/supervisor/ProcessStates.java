@@ -62,6 +62,14 @@ public final class ProcessStates {
 	}
 
 	/**
+	 * Return the processes whose state could not be serialized at the last attempt.
+	 * @return a live view of the reasons by process id
+	 */
+	public Map<String, String> unserializable() {
+		return this.supervision.stateWatch.reasons();
+	}
+
+	/**
 	 * Note that the copies of states are safe.
 	 * @param copies the copies by process id
 	 */

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -305,8 +306,23 @@ public final class ProcessSupervisor {
 	 * @return completes as with {@link #suspend(Collection)}
 	 */
 	public CompletionStage<Map<String, Suspended>> suspend(Collection<String> ids, StopReason reason) {
+		return suspend(ids, new StopBatch(this.supervision, reason));
+	}
+
+	/**
+	 * Suspend processes as {@link #suspend(Collection)} does, except for those whose
+	 * state cannot be serialized and read back. These keep running.
+	 * @param ids the processes
+	 * @param refusals receives the id and the reason of each of those, on any thread
+	 * @return completes as with {@link #suspend(Collection)}
+	 */
+	public CompletionStage<Map<String, Suspended>> suspendWithState(Collection<String> ids,
+			BiConsumer<String, String> refusals) {
+		return suspend(ids, new StopBatch(this.supervision, Keep.STATE, refusals));
+	}
+
+	private CompletionStage<Map<String, Suspended>> suspend(Collection<String> ids, StopBatch batch) {
 		Assert.notNull(ids, "'ids' must not be null");
-		StopBatch batch = new StopBatch(this.supervision, reason);
 		for (String id : ids) {
 			Cell cell = this.supervision.cells.get(id);
 			if (cell != null) {
@@ -328,8 +344,23 @@ public final class ProcessSupervisor {
 	 * @return completes as with {@link #suspend}
 	 */
 	public CompletionStage<Map<String, Suspended>> pause(Collection<String> ids, boolean withState, Duration limit) {
+		return pause(ids, withState, limit, null);
+	}
+
+	/**
+	 * Pause processes as {@link #pause(Collection, boolean, Duration)} does.
+	 * @param ids the processes
+	 * @param withState whether a copy of the state is taken
+	 * @param limit how long that may take
+	 * @param refusals as for {@link #suspendWithState}, or {@code null} if loops are
+	 * suspended even without their state
+	 * @return completes as with {@link #suspend}
+	 */
+	public CompletionStage<Map<String, Suspended>> pause(Collection<String> ids, boolean withState, Duration limit,
+			@Nullable BiConsumer<String, String> refusals) {
 		Assert.notNull(ids, "'ids' must not be null");
-		StopBatch batch = new StopBatch(this.supervision, withState ? Keep.INSTANCE_AND_STATE : Keep.INSTANCE);
+		StopBatch batch = withState ? new StopBatch(this.supervision, Keep.INSTANCE_AND_STATE, refusals)
+				: new StopBatch(this.supervision, Keep.INSTANCE, null);
 		List<Cell> cells = new ArrayList<>(ids.size());
 		for (String id : ids) {
 			Cell cell = this.supervision.cells.get(id);

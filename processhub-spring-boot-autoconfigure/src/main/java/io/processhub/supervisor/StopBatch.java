@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -37,6 +40,8 @@ final class StopBatch {
 
 	private final StopReason reason;
 
+	private final @Nullable BiConsumer<String, String> refusals;
+
 	StopBatch(Supervision supervision) {
 		this(supervision, StopReason.MIGRATED);
 	}
@@ -46,14 +51,21 @@ final class StopBatch {
 	 * @param reason what the instances are told that it suspends
 	 */
 	StopBatch(Supervision supervision, StopReason reason) {
-		this(supervision, Keep.STATE, reason);
+		this(supervision, Keep.STATE, reason, null);
 	}
 
-	StopBatch(Supervision supervision, Keep keep) {
-		this(supervision, keep, StopReason.MIGRATED);
+	/**
+	 * Create a new {@code StopBatch} for a move.
+	 * @param refusals receives the id and the reason of each process that keeps running
+	 * because its state cannot be serialized, or {@code null} if the move cannot wait
+	 */
+	StopBatch(Supervision supervision, Keep keep, @Nullable BiConsumer<String, String> refusals) {
+		this(supervision, keep, StopReason.MIGRATED, refusals);
 	}
 
-	private StopBatch(Supervision supervision, Keep keep, StopReason reason) {
+	private StopBatch(Supervision supervision, Keep keep, StopReason reason,
+			@Nullable BiConsumer<String, String> refusals) {
+		this.refusals = refusals;
 		this.supervision = supervision;
 		this.keep = keep;
 		this.reason = reason;
@@ -68,6 +80,30 @@ final class StopBatch {
 	 */
 	Keep keep() {
 		return this.keep;
+	}
+
+	/**
+	 * Return whether a process is not suspended if that would lose its state.
+	 */
+	boolean canWait() {
+		return this.refusals != null;
+	}
+
+	/**
+	 * Return whether instances are closed even before their state has been serialized.
+	 */
+	boolean closesAtOnce() {
+		return this.keep == Keep.STATE && !canWait();
+	}
+
+	/**
+	 * Note that a process keeps running because its state cannot be serialized.
+	 */
+	void refused(String id, String reason) {
+		if (this.refusals != null) {
+			this.refusals.accept(id, reason);
+		}
+		gone();
 	}
 
 	/**

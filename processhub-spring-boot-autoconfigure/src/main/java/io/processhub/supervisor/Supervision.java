@@ -98,7 +98,7 @@ final class Supervision {
 
 	final RateLimitedLog dropped;
 
-	final RateLimitedLog uncopied;
+	final StateWatch stateWatch;
 
 	final RateLimitedLog unreverted;
 
@@ -137,7 +137,7 @@ final class Supervision {
 		this.observations = observations;
 		this.propagation = propagation;
 		this.dropped = new RateLimitedLog(logger, scheduler::nanoTime);
-		this.uncopied = new RateLimitedLog(logger, scheduler::nanoTime);
+		this.stateWatch = new StateWatch(this);
 		this.unreverted = new RateLimitedLog(logger, scheduler::nanoTime, 1);
 		this.rejected = new RateLimitedLog(logger, scheduler::nanoTime);
 		this.survived = new SurvivedErrors(logger, scheduler::nanoTime);
@@ -218,6 +218,7 @@ final class Supervision {
 			this.cells.remove(cell.id, cell);
 			if (!this.cells.containsKey(cell.id)) {
 				this.changed.remove(cell.id);
+				this.stateWatch.forget(cell.id);
 			}
 		}
 		this.stopping.remove(cell.id, cell);

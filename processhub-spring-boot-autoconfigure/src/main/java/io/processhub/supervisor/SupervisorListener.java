@@ -8,6 +8,7 @@ package io.processhub.supervisor;
 import java.time.Duration;
 import java.util.List;
 
+import io.processhub.MessageSerializationException;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
@@ -92,5 +93,20 @@ public interface SupervisorListener {
 	 * {@link ProcessSupervisor#recover} is called.
 	 */
 	void stalled();
+
+	/**
+	 * Return whether the state is serialized and read back after each message, as a test
+	 * can request.
+	 */
+	default boolean verifiesSerialization() {
+		return false;
+	}
+
+	/**
+	 * A state or a message could not be copied. Called only if serialization is
+	 * {@linkplain #verifiesSerialization() verified}.
+	 */
+	default void serializationFailed(MessageSerializationException failure) {
+	}
 
 }

@@ -5,19 +5,11 @@
 
 package io.processhub.supervisor;
 
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
-
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * The state of an instance that was stopped because this side of the cluster must not
  * work, or because another instance has taken its place. Thread-safe.
- * <p>
- * It is serialized only when it is asked for: where the cluster library has to tell all
- * members of a new type first, it waits for those that are cut off, and the instance
- * would go on meanwhile.
  *
  * @since 0.1.0
  */
@@ -27,13 +19,11 @@ public final class UnmergedState {
 
 	private final boolean mergeable;
 
-	private @Nullable Supplier<byte @Nullable []> serialization;
+	private final byte[] state;
 
-	private byte @Nullable [] state;
-
-	UnmergedState(Assignment assignment, Supplier<byte @Nullable []> serialization, boolean mergeable) {
+	UnmergedState(Assignment assignment, byte[] state, boolean mergeable) {
 		this.assignment = assignment;
-		this.serialization = serialization;
+		this.state = state;
 		this.mergeable = mergeable;
 	}
 
@@ -54,15 +44,10 @@ public final class UnmergedState {
 	}
 
 	/**
-	 * Return the state. May block, and runs user code.
-	 * @return the serialized state, or {@code null} if it cannot be serialized
+	 * Return the state as it was before the instance was told to stop.
+	 * @return the serialized snapshot
 	 */
-	public synchronized byte @Nullable [] state() {
-		Supplier<byte @Nullable []> current = this.serialization;
-		if (current != null) {
-			this.serialization = null;
-			this.state = current.get();
-		}
+	public byte[] state() {
 		return this.state;
 	}
 

@@ -49,4 +49,12 @@ public @interface AutoConfigureTestProcessHub {
 	 */
 	String startTime() default "";
 
+	/**
+	 * Whether values that would fail between nodes fail the test. Calls on the same node
+	 * then serialize their arguments, replies and exceptions, and the state of a process
+	 * is serialized and read back after each message.
+	 * @return whether serialization is verified
+	 */
+	boolean verifySerialization() default false;
+
 }

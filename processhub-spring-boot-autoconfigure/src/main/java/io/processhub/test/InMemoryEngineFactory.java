@@ -24,6 +24,7 @@ import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
 import io.processhub.context.SendableArguments;
+import io.processhub.context.SendableTypes;
 import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEnginePorts;
@@ -53,6 +54,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	private final ProcessStore store;
 
 	private final @Nullable MessagePolicy messages;
+
+	private final @Nullable SerializationFailures failures;
 
 	private final Work work;
 
@@ -85,7 +88,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 */
 	InMemoryEngineFactory(Work work, HubScheduler scheduler, HubObservations observations, Propagation propagation,
 			List<String> deserializationAllowed, @Nullable ClassLoader classLoader, boolean virtual, ProcessStore store,
-			@Nullable MessagePolicy messages) {
+			@Nullable MessagePolicy messages, @Nullable SerializationFailures failures) {
+		this.failures = failures;
 		this.messages = messages;
 		this.store = store;
 		this.work = work;
@@ -113,7 +117,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		PayloadCodec codec = HazelcastClusterCodec.create(settings.hubId(), this.deserializationAllowed,
 				this.classLoader);
 		SendableArguments.check(settings.hubId(), settings.processes(), codec);
-		InMemoryHub hub = new InMemoryHub(settings, strategies, onWorkers, this.executor,
+		SendableTypes.check(settings.hubId(), types.values(), codec);
+		InMemoryHub hub = new InMemoryHub(settings, strategies, onWorkers, this.executor, this.failures,
 				(member) -> ports(member, codec));
 		this.hubs.put(settings.hubId(), hub);
 		return hub.first().engine();

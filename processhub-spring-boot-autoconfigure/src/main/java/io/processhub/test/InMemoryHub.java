@@ -11,6 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 import io.processhub.ProcessInfo;
@@ -37,14 +39,18 @@ final class InMemoryHub {
 
 	private final Executor executor;
 
+	private final @Nullable SerializationFailures failures;
+
 	private final Function<InMemoryMember, HubEnginePorts> ports;
 
 	InMemoryHub(HubEngineSettings settings, HubEngineStrategies strategies, Map<String, ProcessType> types,
-			Executor executor, Function<InMemoryMember, HubEnginePorts> ports) {
+			Executor executor, @Nullable SerializationFailures failures,
+			Function<InMemoryMember, HubEnginePorts> ports) {
 		this.settings = settings;
 		this.strategies = strategies;
 		this.types = types;
 		this.executor = executor;
+		this.failures = failures;
 		this.ports = ports;
 		add(settings, "test-node");
 	}
@@ -52,7 +58,7 @@ final class InMemoryHub {
 	private InMemoryNode add(HubEngineSettings settings, String address) {
 		InMemoryMember member = new InMemoryMember(this.cluster, address, this.executor);
 		InMemoryNode node = new InMemoryNode(member,
-				new HubEngine(settings, this.strategies, this.ports.apply(member), this.types));
+				new HubEngine(settings, this.strategies, this.ports.apply(member), this.types, this.failures));
 		this.nodes.add(node);
 		return node;
 	}

@@ -72,6 +72,14 @@ public @interface ProcessHubTest {
 	String startTime() default "";
 
 	/**
+	 * Whether values that would fail between nodes fail the test.
+	 * @return whether serialization is verified
+	 * @see AutoConfigureTestProcessHub#verifySerialization()
+	 */
+	@AliasFor(annotation = AutoConfigureTestProcessHub.class)
+	boolean verifySerialization() default false;
+
+	/**
 	 * Whether the default filters are used: processes, hooks and strategies are scanned.
 	 * @return whether they are used
 	 * @see #includeFilters()

@@ -51,6 +51,12 @@ public final class ProcessHubTestAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnBooleanProperty("processhub-test.verify-serialization")
+	SerializationFailures processHubTestSerializationFailures(Work work) {
+		return new SerializationFailures(work);
+	}
+
+	@Bean
 	@ConditionalOnMissingBean(ProcessStore.class)
 	InMemoryProcessStore processHubTestStore() {
 		return new InMemoryProcessStore();
@@ -64,7 +70,8 @@ public final class ProcessHubTestAutoConfiguration {
 		return new InMemoryEngineFactory(work, scheduler, observations.getIfAvailable(() -> HubObservations.NONE),
 				propagation, deserializationAllowed(environment, beanFactory), resourceLoader.getClassLoader(),
 				Threading.VIRTUAL.isActive(environment), store,
-				beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable());
+				beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable(),
+				beanFactory.getBeanProvider(SerializationFailures.class).getIfAvailable());
 	}
 
 	private static List<String> deserializationAllowed(Environment environment, BeanFactory beanFactory) {

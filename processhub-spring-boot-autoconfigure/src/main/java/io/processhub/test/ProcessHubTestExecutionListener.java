@@ -12,7 +12,8 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /**
- * Watches each test method, and resets the hubs after it.
+ * Watches each test method, resets the hubs after it, and fails it if a value could not
+ * be serialized.
  */
 final class ProcessHubTestExecutionListener extends AbstractTestExecutionListener {
 
@@ -33,7 +34,9 @@ final class ProcessHubTestExecutionListener extends AbstractTestExecutionListene
 	@Override
 	public void afterTestMethod(TestContext testContext) {
 		with(testContext, TestWatch.class, TestWatch::end);
+		with(testContext, SerializationFailures.class, SerializationFailures::awaitMessages);
 		with(testContext, ProcessHubTester.class, ProcessHubTester::reset);
+		with(testContext, SerializationFailures.class, SerializationFailures::verify);
 	}
 
 	private static <T> void with(TestContext testContext, Class<T> type, Consumer<T> action) {

@@ -25,6 +25,7 @@ import io.processhub.ProcessRole;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.RestartPolicy;
+import io.processhub.StateProblems;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
 
@@ -60,6 +61,7 @@ final class FakeHub {
 		given(this.operations.hubId()).willReturn("orders");
 		given(this.operations.isAlive()).willReturn(true);
 		given(this.operations.localNode()).willReturn(ONE);
+		given(this.operations.stateProblems()).willReturn(StateProblems.NONE);
 		given(this.operations.nodes()).willReturn(this.nodes);
 		given(this.operations.takesProcesses(any())).willReturn(true);
 		willAnswer((invocation) -> {

@@ -7,6 +7,7 @@ package io.processhub.dashboard;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ import io.processhub.HubNotRunningException;
 import io.processhub.ProcessInstance;
 import io.processhub.ProcessRole;
 import io.processhub.ProcessState;
+import io.processhub.StateProblems;
 
 import static io.processhub.dashboard.FakeHub.ONE;
 import static io.processhub.dashboard.FakeHub.TWO;
@@ -46,6 +48,17 @@ class HubPictureTests {
 		HubPicture picture = take(null, 0);
 		assertThat(text(picture, "1")).isEqualTo("2rfw");
 		assertThat(text(picture, "2")).isEqualTo("p");
+	}
+
+	@Test
+	void stateProblemsAreAChange() {
+		HubPicture first = take(null, 0);
+		given(this.hub.operations.stateProblems()).willReturn(new StateProblems(1, 2, Map.of("a", "a cycle")));
+		HubPicture second = take(first, SECOND);
+		assertThat(second.differsFrom(first)).isTrue();
+		assertThat(DashboardJson.write(first, null)).doesNotContain("stateProblems");
+		assertThat(DashboardJson.write(second, first))
+			.contains("\"stateProblems\":{\"count\":3,\"reasons\":{\"a\":\"a cycle\"}}");
 	}
 
 	@Test

@@ -94,7 +94,7 @@ final class TestCluster {
 
 	final QueueingExecutor executor = new QueueingExecutor();
 
-	private final PayloadCodec codec = new ReferenceCodec();
+	PayloadCodec codec = new ReferenceCodec();
 
 	final Map<Integer, Slot> slots = new TreeMap<>();
 

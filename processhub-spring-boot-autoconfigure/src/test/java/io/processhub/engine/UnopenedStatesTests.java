@@ -8,6 +8,7 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -16,12 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StartOptions;
+import io.processhub.StateProblems;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.ReplicationModel;
 import io.processhub.strategy.distribution.LoadBalanced;
@@ -29,6 +32,7 @@ import io.processhub.strategy.migration.HotSwap;
 import io.processhub.strategy.redundancy.Replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for processes whose states not all nodes can open, as while a new version of an
@@ -113,6 +117,20 @@ class UnopenedStatesTests {
 	}
 
 	@Test
+	void drainFailsAndStatesAreReportedWhileTheNodeThatCannotReadThemIsThere() {
+		start();
+		Member second = joinUnable("m2");
+		assertThatExceptionOfType(CompletionException.class)
+			.isThrownBy(() -> this.cluster.await(this.first.hub.drain()))
+			.withMessageContaining("keeps 30 processes")
+			.withMessageContaining("No such state on m2");
+		assertThat(this.first.hub.stateProblems().unreadable()).isEqualTo(COUNT);
+		assertThat(this.first.hub.stateProblems().reasons()).hasSize(StateProblems.MAX_REASONS);
+		this.cluster.leave(second);
+		assertThat(this.first.hub.stateProblems()).isEqualTo(StateProblems.NONE);
+	}
+
+	@Test
 	void nodeThatLeavesFindsTheOneThatCanGoOn() {
 		start();
 		Member second = joinUnable("m2");
@@ -190,7 +208,9 @@ class UnopenedStatesTests {
 		this.cluster.distribution = () -> new LoadBalanced(Duration.ofSeconds(10), 3, 0.5);
 		start();
 		joinUnable("m2");
-		this.cluster.await(this.first.hub.rebalance());
+		assertThatExceptionOfType(CompletionException.class)
+			.isThrownBy(() -> this.cluster.await(this.first.hub.rebalance()))
+			.withMessageContaining("No such state on m2");
 		assertThat(this.first.parts().unopened().areNone()).isFalse();
 		IntStream.range(0, COUNT).forEach((i) -> this.cluster.await(this.first.hub.stop("p" + i)));
 		this.cluster.advance(Duration.ofSeconds(20));

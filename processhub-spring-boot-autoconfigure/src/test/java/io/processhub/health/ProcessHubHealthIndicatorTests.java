@@ -6,6 +6,7 @@
 package io.processhub.health;
 
 import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.springframework.boot.health.contributor.Status;
 import io.processhub.HubNode;
 import io.processhub.HubNotRunningException;
 import io.processhub.ProcessHubOperations;
+import io.processhub.StateProblems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -38,6 +40,7 @@ class ProcessHubHealthIndicatorTests {
 		given(this.hub.localNode()).willReturn(local);
 		given(this.hub.size(local)).willReturn(2);
 		given(this.hub.failed()).willReturn(1);
+		given(this.hub.stateProblems()).willReturn(StateProblems.NONE);
 		given(this.hub.requiredNodes()).willReturn(2);
 	}
 
@@ -55,6 +58,14 @@ class ProcessHubHealthIndicatorTests {
 		given(this.hub.isLocked()).willReturn(true);
 		assertThat(health().getStatus()).isEqualTo(Status.UP);
 		assertThat(health().getDetails()).contains(entry("locked", true));
+	}
+
+	@Test
+	void upWithDetailsWhileStatesCannotBeHandedOver() {
+		given(this.hub.stateProblems()).willReturn(new StateProblems(2, 1, Map.of("p", "a cycle")));
+		assertThat(health().getStatus()).isEqualTo(Status.UP);
+		assertThat(health().getDetails()).containsEntry("stateProblems",
+				Map.of("unserializable", 2, "unreadable", 1, "reasons", Map.of("p", "a cycle")));
 	}
 
 	@Test

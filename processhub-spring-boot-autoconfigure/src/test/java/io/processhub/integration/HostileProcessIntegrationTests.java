@@ -42,6 +42,7 @@ import io.processhub.MessageSerializationException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StartFuture;
@@ -263,11 +264,10 @@ class HostileProcessIntegrationTests {
 	}
 
 	/**
-	 * States that cannot be handed over are lost, and said to be; the processes move all
-	 * the same.
+	 * Processes whose state cannot be handed over stay on their nodes when another joins.
 	 */
 	@Test
-	void statesThatCannotBeHandedOverAreLostLoudly(CapturedOutput output) {
+	void statesThatCannotBeHandedOverBlockTheirMoves(CapturedOutput output) {
 		List<String> ids = IntStream.range(0, 20)
 			.mapToObj((i) -> startOn((i % 2 == 0) ? here : there, TestHubs.HOSTILE))
 			.toList();
@@ -278,9 +278,10 @@ class HostileProcessIntegrationTests {
 		try {
 			Awaitility.await()
 				.atMost(TestHubs.PATIENCE)
-				.until(() -> !third.hub().localProcesses().isEmpty() && !here.isLocked() && !there.isLocked());
+				.until(() -> output.getAll().contains("its state could not be exported") && !here.isLocked()
+						&& !there.isLocked());
 			ids.forEach(this::assertAnswers);
-			assertThat(output).contains("could not be handed over");
+			assertThat(third.hub().localProcesses()).extracting(ProcessInfo::id).doesNotContainAnyElementsOf(ids);
 		}
 		finally {
 			third.stop();

@@ -104,8 +104,7 @@ class SupervisorHostileTests {
 		});
 		Map<String, Suspended> suspended = this.fixture.run(this.supervisor.suspend(List.of("p")));
 		assertThat(suspended.get("p").state()).isNull();
-		assertThat(output).contains("could not be handed over, and it goes on with the last copy")
-			.contains(error.getClass().getSimpleName());
+		assertThat(output).contains("could not be handed over and is lost").contains(error.getClass().getSimpleName());
 	}
 
 	@Test

@@ -77,24 +77,12 @@ class SupervisorLeftStateTests {
 	}
 
 	@Test
-	void stateIsSerializedWhenItIsAskedForAndNotBeforeTheInstanceHasStopped() {
-		start(1, TOKEN, new Recorder(this.log), null).state = "s";
-		int before = this.fixture.codec.encoded();
-		forbid();
-		assertThat(this.fixture.codec.encoded()).as("members that are cut off could hold it up").isEqualTo(before);
-		UnmergedState left = this.supervisor.states().leftStates().get("p");
-		assertThat(this.fixture.codec.decode(left.state())).isEqualTo("s");
-		assertThat(left.state()).isSameAs(left.state());
-		assertThat(this.fixture.codec.encoded()).isEqualTo(before + 1);
-	}
-
-	@Test
 	void stateThatCannotBeSerializedIsLost() {
 		start(1, TOKEN, new Recorder(this.log), null).state = "s";
+		this.fixture.codec.padding = PayloadCodec.MAX_SIZE;
 		forbid();
 		this.supervisor.permit();
 		this.log.clear();
-		this.fixture.codec.padding = PayloadCodec.MAX_SIZE;
 		start(2, TOKEN, new Recorder(this.log), null);
 		assertThat(this.log).containsExactly("started");
 		assertThat(this.supervisor.states().leftStates()).isEmpty();

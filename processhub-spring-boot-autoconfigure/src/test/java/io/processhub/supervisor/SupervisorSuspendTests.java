@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -158,7 +159,7 @@ class SupervisorSuspendTests {
 		this.fixture.run();
 		assertThat(SupervisorFixture.now(suspending).get("p").state()).isNull();
 		assertThat(this.log).containsExactly("started", "export", "stopping MIGRATED");
-		assertThat(output).contains("WARN").contains("process 'p'").contains("no export for the test");
+		assertThat(output).contains("ERROR").contains("process 'p'").contains("no export for the test");
 	}
 
 	@Test

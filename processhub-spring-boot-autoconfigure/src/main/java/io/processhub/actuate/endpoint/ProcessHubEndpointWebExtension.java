@@ -91,6 +91,7 @@ public class ProcessHubEndpointWebExtension {
 			@Nullable String cursor) {
 		return on(hub, (operations) -> switch (part) {
 			case "nodes" -> new WebEndpointResponse<>(new NodesDescriptor(NodeDescriptor.allOf(operations)));
+			case "state-problems" -> new WebEndpointResponse<>(StateProblemsDescriptor.of(operations));
 			case "processes" -> new WebEndpointResponse<>((id != null) ? process(operations, id)
 					: ProcessPage.of(operations, new ProcessFilter(prefix, tag, type, node, state),
 							(page != null) ? page : 0, ProcessPage.sizeOf(size)));
@@ -185,7 +186,8 @@ public class ProcessHubEndpointWebExtension {
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
 		return Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
-				"A hub has 'nodes', 'processes', 'stored' and 'messages', but no '%s'".formatted(part));
+				"A hub has 'nodes', 'processes', 'stored', 'messages' and 'state-problems', but no '%s'"
+					.formatted(part));
 	}
 
 	/**
@@ -222,8 +224,9 @@ public class ProcessHubEndpointWebExtension {
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), HubDescriptor.class,
-					NodesDescriptor.class, ProcessPage.class, ProcessDescriptor.class, Answers.Refusal.class,
-					StoreAnswers.MessagesDescriptor.class, StoreAnswers.StoredProcessesDescriptor.class);
+					NodesDescriptor.class, StateProblemsDescriptor.class, ProcessPage.class, ProcessDescriptor.class,
+					Answers.Refusal.class, StoreAnswers.MessagesDescriptor.class,
+					StoreAnswers.StoredProcessesDescriptor.class);
 		}
 
 	}

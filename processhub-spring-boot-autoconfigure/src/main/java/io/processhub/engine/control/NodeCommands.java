@@ -8,6 +8,9 @@ package io.processhub.engine.control;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -18,6 +21,7 @@ import io.processhub.HubNode;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.engine.lifecycle.DirectoryReports;
 import io.processhub.engine.move.Mover;
+import io.processhub.engine.placement.StateDiagnosis;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.reconcile.Reconciler;
@@ -64,6 +68,8 @@ public final class NodeCommands {
 
 	private final Mover mover;
 
+	private final StateDiagnosis diagnosis;
+
 	private final BusyIds busy;
 
 	private final Reconciler reconciler;
@@ -79,12 +85,14 @@ public final class NodeCommands {
 	private int drains;
 
 	public NodeCommands(HubContext context, Nodes nodes, Requests requests, DirectoryReports reports, Mover mover,
-			BusyIds busy, Reconciler reconciler, ReconcileTrigger trigger, Duration rebalanceTimeout) {
+			StateDiagnosis diagnosis, BusyIds busy, Reconciler reconciler, ReconcileTrigger trigger,
+			Duration rebalanceTimeout) {
 		this.context = context;
 		this.nodes = nodes;
 		this.requests = requests;
 		this.reports = reports;
 		this.mover = mover;
+		this.diagnosis = diagnosis;
 		this.busy = busy;
 		this.reconciler = reconciler;
 		this.trigger = trigger;
@@ -97,7 +105,7 @@ public final class NodeCommands {
 	 * @param deadline after how long processes move although they want to stay, or
 	 * {@code null} for never
 	 * @return completes when none is left there; fails if the node takes processes again
-	 * before
+	 * before, or keeps processes because of their state
 	 */
 	public CompletionStage<Void> drain(@Nullable String node, @Nullable Duration deadline) {
 		return ask(find(node), Wish.DRAIN, deadline);
@@ -114,27 +122,66 @@ public final class NodeCommands {
 
 	/**
 	 * Move the processes on all nodes to where they belong.
-	 * @return completes when every node has done so, or has left
+	 * @return completes when every node has done so, or has left; fails then if processes
+	 * have stayed because of their state
 	 */
 	public CompletionStage<Void> rebalance() {
-		List<CompletableFuture<?>> rounds = new ArrayList<>();
-		rounds.add(this.reconciler.rebalance());
+		List<CompletableFuture<Optional<String>>> rounds = new ArrayList<>();
+		rounds.add(rebalanceHere());
 		this.nodes.cluster().others().forEach((node) -> rounds.add(rebalance(node)));
-		return CompletableFuture.allOf(rounds.toArray(CompletableFuture[]::new)).exceptionally((failure) -> null);
+		rounds.replaceAll((round) -> round.exceptionally((failure) -> Optional.empty()));
+		return CompletableFuture.allOf(rounds.toArray(CompletableFuture[]::new)).thenRun(() -> {
+			List<String> blocked = rounds.stream().flatMap((round) -> round.join().stream()).toList();
+			if (!blocked.isEmpty()) {
+				throw unavailable(String.join("\n", blocked));
+			}
+		});
+	}
+
+	/**
+	 * Move the processes of this node because another node asks for it.
+	 * @return writes why processes have stayed, which an older node ignores
+	 */
+	public CompletionStage<Consumer<WireWriter>> rebalanceRequested() {
+		return rebalanceHere().thenApply((blocked) -> (writer) -> blocked.ifPresent(writer::writeString));
+	}
+
+	private CompletableFuture<Optional<String>> rebalanceHere() {
+		this.mover.retryBlocked();
+		return this.reconciler.rebalance().thenApply((done) -> Optional.ofNullable(whyBlocked()));
 	}
 
 	/**
 	 * Ask a node to move its processes, again and again for as long as that takes.
 	 */
-	private CompletableFuture<Void> rebalance(HubNode node) {
+	private CompletableFuture<Optional<String>> rebalance(HubNode node) {
 		String member = this.nodes.cluster().member(node.id());
 		if (member == null || !this.reconciler.isRunning()) {
-			return CompletableFuture.completedFuture(null);
+			return CompletableFuture.completedFuture(Optional.empty());
 		}
 		return this.requests.ask(member, MessageKind.REBALANCE, 16, this.rebalanceTimeout, (writer) -> {
 		})
-			.<Void>thenApply((answer) -> null)
+			.thenApply((answer) -> Optional.ofNullable(readBlocked(answer)))
 			.exceptionallyCompose((failure) -> this.context.after(ASK_AGAIN, () -> rebalance(node)));
+	}
+
+	/**
+	 * Describe the processes that have stayed on this node because of their state.
+	 * @return the description, or {@code null} if there are none
+	 */
+	private @Nullable String whyBlocked() {
+		NavigableMap<String, String> reasons = new TreeMap<>(this.diagnosis.unreadableElsewhere());
+		reasons.putAll(this.mover.blocked());
+		if (reasons.isEmpty()) {
+			return null;
+		}
+		return "Node %s of hub '%s' keeps %d processes because their state cannot be handed over. The first is '%s': %s"
+			.formatted(this.context.node().name(), this.context.hubId(), reasons.size(), reasons.firstKey(),
+					reasons.firstEntry().getValue());
+	}
+
+	private static @Nullable String readBlocked(WireReader answer) {
+		return (answer.remaining() > 0) ? answer.readString() : null;
 	}
 
 	private HubNode find(@Nullable String node) {
@@ -150,7 +197,7 @@ public final class NodeCommands {
 	private CompletionStage<Void> ask(HubNode node, Wish wish, @Nullable Duration deadline) {
 		Cluster cluster = this.nodes.cluster();
 		if (cluster.isHere(node)) {
-			return fulfil(wish, deadline).thenCompose((progress) -> proceed(node, progress));
+			return fulfil(wish, deadline).thenCompose((report) -> proceed(node, report));
 		}
 		String member = cluster.member(node.id());
 		if (member == null) {
@@ -162,11 +209,14 @@ public final class NodeCommands {
 			if (deadline != null) {
 				writer.writeLong(Durations.bounded(deadline).toMillis());
 			}
-		}).thenCompose((answer) -> proceed(node, answer.readEnum(Progress.values())));
+		}).thenCompose((answer) -> proceed(node, new Report(answer.readEnum(Progress.values()), readBlocked(answer))));
 	}
 
-	private CompletionStage<Void> proceed(HubNode node, Progress progress) {
-		return switch (progress) {
+	private CompletionStage<Void> proceed(HubNode node, Report report) {
+		if (report.blocked() != null) {
+			return CompletableFuture.failedStage(unavailable(report.blocked()));
+		}
+		return switch (report.progress()) {
 			case DONE -> CompletableFuture.completedStage(null);
 			case MOVING -> this.context.after(INTERVAL, () -> ask(node, Wish.GO_ON, null));
 			case GIVEN_UP -> CompletableFuture.failedStage(unavailable(
@@ -188,19 +238,20 @@ public final class NodeCommands {
 	public CompletionStage<Consumer<WireWriter>> requested(WireReader request) {
 		Wish wish = request.readEnum(Wish.values());
 		return fulfil(wish, (request.remaining() > 0) ? Duration.ofMillis(request.readLong()) : null)
-			.thenApply((progress) -> (writer) -> writer.writeByte(progress.ordinal()));
+			.thenApply((report) -> report::writeTo);
 	}
 
-	private CompletionStage<Progress> fulfil(Wish wish, @Nullable Duration deadline) {
+	private CompletionStage<Report> fulfil(Wish wish, @Nullable Duration deadline) {
 		return switch (wish) {
 			case DRAIN -> drainHere(deadline).thenCompose((announced) -> this.reports.flush())
 				.thenCompose((flushed) -> continueHere());
 			case GO_ON -> continueHere();
-			case UNDRAIN -> undrain();
+			case UNDRAIN -> undrain().thenApply((progress) -> new Report(progress, null));
 		};
 	}
 
 	private CompletionStage<?> drainHere(@Nullable Duration deadline) {
+		this.mover.retryBlocked();
 		CompletionStage<?> announced = this.nodes.drain();
 		if (deadline != null) {
 			int drain = drains();
@@ -236,13 +287,17 @@ public final class NodeCommands {
 	/**
 	 * Move what can be moved now.
 	 */
-	private CompletionStage<Progress> continueHere() {
+	private CompletionStage<Report> continueHere() {
 		return TimeLimit.bound(this.context, this.trigger.wake(), PATIENCE, () -> null)
-			.thenApply((ended) -> this.nodes.isDrained() ? progress() : Progress.GIVEN_UP);
+			.thenApply((ended) -> this.nodes.isDrained() ? progress() : new Report(Progress.GIVEN_UP, null));
 	}
 
-	private Progress progress() {
-		return (this.mover.hasMisplaced() || !this.busy.isEmpty()) ? Progress.MOVING : Progress.DONE;
+	private Report progress() {
+		if (this.mover.hasMisplaced() || !this.busy.isEmpty()) {
+			return new Report(Progress.MOVING, null);
+		}
+		String blocked = whyBlocked();
+		return new Report((blocked != null) ? Progress.GIVEN_UP : Progress.DONE, blocked);
 	}
 
 	private CompletionStage<Progress> undrain() {
@@ -261,6 +316,24 @@ public final class NodeCommands {
 	private enum Wish {
 
 		DRAIN, GO_ON, UNDRAIN
+
+	}
+
+	/**
+	 * The reply of a node to a command.
+	 *
+	 * @param progress how far the node is
+	 * @param blocked why the node keeps processes, or {@code null}. An older node ignores
+	 * it, and fails the drain without a reason
+	 */
+	private record Report(Progress progress, @Nullable String blocked) {
+
+		void writeTo(WireWriter writer) {
+			writer.writeByte(this.progress.ordinal());
+			if (this.blocked != null) {
+				writer.writeString(this.blocked);
+			}
+		}
 
 	}
 

@@ -134,19 +134,11 @@ public final class StateMerger {
 			}
 			this.underWay++;
 		}
-		serialize(offer);
+		begin(offer);
 	}
 
-	private void serialize(Offer offer) {
-		this.workers.execute(() -> {
-			byte[] state = offer.left().state();
-			if (state != null) {
-				bring(offer, state);
-			}
-			else {
-				next();
-			}
-		});
+	private void begin(Offer offer) {
+		this.workers.execute(() -> bring(offer, offer.left().state()));
 	}
 
 	private void bring(Offer offer, byte[] state) {
@@ -171,7 +163,7 @@ public final class StateMerger {
 				return;
 			}
 		}
-		serialize(next);
+		begin(next);
 	}
 
 	/**

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -100,6 +101,13 @@ public final class MoveBatches {
 
 		private final boolean urgent;
 
+		private final boolean canWait;
+
+		/**
+		 * The processes whose state cannot be serialized, with the reasons.
+		 */
+		private final Map<String, String> blocked = new ConcurrentHashMap<>();
+
 		private final Map<String, Suspended> suspended = new LinkedHashMap<>();
 
 		private final Map<String, ProcessRecord> transferred = new LinkedHashMap<>();
@@ -127,8 +135,10 @@ public final class MoveBatches {
 		 * @param records the records of their instances on this node, by process id,
 		 * which are there when the move begins
 		 * @param urgent whether they move without preparation
+		 * @param canWait whether processes stay rather than move without their state
 		 */
-		MoveBatch(HubNode target, Map<String, ProcessRecord> records, boolean urgent) {
+		MoveBatch(HubNode target, Map<String, ProcessRecord> records, boolean urgent, boolean canWait) {
+			this.canWait = canWait;
 			this.target = target;
 			this.records = records;
 			this.urgent = urgent;
@@ -165,6 +175,14 @@ public final class MoveBatches {
 			return this.givenUp;
 		}
 
+		Set<String> blocked() {
+			return this.blocked.keySet();
+		}
+
+		private void giveUpBlocked() {
+			this.blocked.forEach((id, reason) -> this.givenUp.put(id, "its state could not be exported: " + reason));
+		}
+
 		@Override
 		public boolean isUrgent() {
 			return this.urgent;
@@ -183,7 +201,13 @@ public final class MoveBatches {
 
 		@Override
 		public CompletionStage<Void> stopHere() {
-			return MoveBatches.this.supervisor.suspend(this.records.keySet()).thenAccept(this.suspended::putAll);
+			ProcessSupervisor supervisor = MoveBatches.this.supervisor;
+			Set<String> ids = this.records.keySet();
+			return (this.canWait ? supervisor.suspendWithState(ids, this.blocked::put) : supervisor.suspend(ids))
+				.thenAccept((stopped) -> {
+					this.suspended.putAll(stopped);
+					giveUpBlocked();
+				});
 		}
 
 		@Override
@@ -192,13 +216,16 @@ public final class MoveBatches {
 			moving.removeAll(this.givenUp.keySet());
 			Duration left = TimeLimit.left(MoveBatches.this.context, this.deadline);
 			ProcessSupervisor supervisor = MoveBatches.this.supervisor;
-			return supervisor.pause(moving, withState, (limit.compareTo(left) < 0) ? limit : left)
+			return supervisor
+				.pause(moving, withState, (limit.compareTo(left) < 0) ? limit : left,
+						this.canWait ? this.blocked::put : null)
 				.thenAccept((paused) -> {
 					this.suspended.putAll(paused);
 					moving.removeIf((id) -> paused.containsKey(id) || !supervisor.contains(id));
 					moving.forEach((id) -> this.givenUp.put(id,
 							"it was busy for longer than %d ms, or its state could not be exported"
 								.formatted(limit.toMillis())));
+					giveUpBlocked();
 				});
 		}
 

@@ -64,6 +64,8 @@ public final class MovePlanner {
 
 	private final DeferredMoves deferred;
 
+	private final BlockedMoves blocked;
+
 	public MovePlanner(HubContext context, Registry registry, Nodes nodes, BusyIds busy, ProcessSupervisor supervisor,
 			Replicas replicas, Loads loads, StoredProcesses stored, FailoverStateWriter copies,
 			ReconcileTrigger trigger, @Nullable Duration maxDelay) {
@@ -78,19 +80,28 @@ public final class MovePlanner {
 		this.copies = copies;
 		this.trigger = trigger;
 		this.deferred = new DeferredMoves(context, supervisor, trigger, maxDelay);
+		this.blocked = new BlockedMoves(context, supervisor);
 	}
 
 	DeferredMoves deferred() {
 		return this.deferred;
 	}
 
+	BlockedMoves blocked() {
+		return this.blocked;
+	}
+
 	/**
 	 * Return whether this node, which is leaving, still runs processes that belong
 	 * elsewhere.
-	 * @return whether there are any; those that no other node can run do not count
+	 * @return whether there are any; those that no other node can run do not count, nor
+	 * do those whose state blocks a drain
 	 */
 	boolean hasMisplaced() {
 		Collection<String> ids = this.supervisor.ids();
+		if (this.nodes.isDrained()) {
+			ids.removeIf(this.blocked::isBackingOff);
+		}
 		Cluster cluster = this.nodes.cluster();
 		if (this.replicas.areUnbound() && cluster.types().isEmpty()) {
 			return !ids.isEmpty();
@@ -108,6 +119,7 @@ public final class MovePlanner {
 	 * @return the plan
 	 */
 	Plan plan(boolean rebalancing) {
+		this.blocked.forgetResolved();
 		Cluster cluster = this.nodes.cluster();
 		// Processes are asked first, unless there is little time
 		Plan plan = new Plan(new HashMap<>(), new ArrayList<>(), rebalancing ? Reason.BALANCE : Reason.PLACE,
@@ -156,6 +168,7 @@ public final class MovePlanner {
 		}
 		if (plan.patient()) {
 			ids.removeIf(this.deferred::isUnwilling);
+			ids.removeIf(this.blocked::isBackingOff);
 		}
 		String local = this.context.node().id();
 		for (String id : ids) {
@@ -191,7 +204,7 @@ public final class MovePlanner {
 	private boolean mayGo(Cluster cluster, String id, HubNode node) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
 		return here != null && !hasToStay(id) && canBeTaken(here) && !this.deferred.isUnwilling(id)
-				&& this.replicas.mayGo(cluster, here, node);
+				&& !this.blocked.isBackingOff(id) && this.replicas.mayGo(cluster, here, node);
 	}
 
 	private boolean hasToStay(String id) {
@@ -315,6 +328,13 @@ public final class MovePlanner {
 	 */
 	record Plan(Map<HubNode, List<String>> moves, List<ProcessRecord> surplus, Reason reason, boolean leaving,
 			boolean patient) {
+
+		/**
+		 * Return whether a process stays rather than move without its state.
+		 */
+		boolean canWait() {
+			return this.patient || this.reason == Reason.USER;
+		}
 
 		int size() {
 			return this.moves.values().stream().mapToInt(List::size).sum();

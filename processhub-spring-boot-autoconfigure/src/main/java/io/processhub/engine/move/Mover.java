@@ -113,6 +113,21 @@ public final class Mover {
 	}
 
 	/**
+	 * Return the processes that have stayed because their state cannot be serialized.
+	 * @return a modifiable map of the reasons by process id
+	 */
+	public Map<String, String> blocked() {
+		return this.planner.blocked().reasons();
+	}
+
+	/**
+	 * Let the next round retry the moves that a state has blocked.
+	 */
+	public void retryBlocked() {
+		this.planner.blocked().clear();
+	}
+
+	/**
 	 * Return how many processes have moved from this node.
 	 */
 	public long moved() {
@@ -236,7 +251,8 @@ public final class Mover {
 		private CompletionStage<Void> moveNow(Part part) {
 			long from = Mover.this.context.now();
 			Map<String, ProcessRecord> records = new LinkedHashMap<>();
-			MoveBatch batch = Mover.this.batches.new MoveBatch(part.target(), records, part.urgent());
+			MoveBatch batch = Mover.this.batches.new MoveBatch(part.target(), records, part.urgent(),
+					this.plan.canWait());
 			WatchedMove watched = new WatchedMove(Mover.this.context, Mover.this.migration, batch);
 			CompletionStage<Void> moved;
 			try {
@@ -249,6 +265,7 @@ public final class Mover {
 			return watched.untilTheEnd(moved.handle((nothing, failure) -> batch.end(failure))
 				.thenCompose((settled) -> settled)
 				.whenComplete((nothing, failure) -> {
+					Mover.this.planner.blocked().block(batch.blocked());
 					Mover.this.planner.end(records.keySet());
 					count(batch, from);
 				}));

@@ -6,6 +6,7 @@
 package io.processhub.engine.move;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,8 +93,8 @@ public final class SpecReplacer {
 	/**
 	 * Replace the specs of processes.
 	 * @param specs the new specs
-	 * @return the ids of the processes that run with them; the others are moving, or not
-	 * here any more
+	 * @return the ids of the processes that run with them; the others are moving, are not
+	 * here any more, or would lose their state
 	 */
 	public CompletionStage<List<String>> replace(List<StoredSpec> specs) {
 		String local = this.context.node().id();
@@ -101,7 +102,9 @@ public final class SpecReplacer {
 		Map<String, Long> epochs = new HashMap<>();
 		for (StoredSpec spec : specs) {
 			ProcessRecord record = this.registry.get(spec.id());
-			if (record != null && record.node().equals(local) && this.busy.tryMark(spec.id())) {
+			if (record != null && record.node().equals(local)
+					&& !this.supervisor.states().unserializable().containsKey(spec.id())
+					&& this.busy.tryMark(spec.id())) {
 				replaced.put(spec.id(), spec);
 				epochs.put(spec.id(), record.epoch());
 			}
@@ -109,8 +112,9 @@ public final class SpecReplacer {
 		if (replaced.isEmpty()) {
 			return CompletableFuture.completedStage(List.of());
 		}
-		return this.supervisor.suspend(replaced.keySet())
-			.thenCompose((suspended) -> replace(replaced, epochs, suspended))
+		Map<String, StoredSpec> restarting = Collections.synchronizedMap(new LinkedHashMap<>(replaced));
+		return this.supervisor.suspendWithState(replaced.keySet(), (id, reason) -> restarting.remove(id))
+			.thenCompose((suspended) -> replace(restarting, epochs, suspended))
 			.whenComplete((done, failure) -> this.busy.unmark(replaced.keySet()));
 	}
 

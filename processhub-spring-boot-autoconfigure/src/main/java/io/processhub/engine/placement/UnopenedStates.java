@@ -5,6 +5,8 @@
 
 package io.processhub.engine.placement;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -54,6 +56,24 @@ public final class UnopenedStates {
 	 */
 	public @Nullable String reason(String process) {
 		return this.reasons.getOrDefault(process, Map.of()).values().stream().findFirst().orElse(null);
+	}
+
+	/**
+	 * Return why a node cannot read states, by process id.
+	 */
+	Map<String, String> refusedBy(HubNode node) {
+		Map<String, String> refused = new HashMap<>();
+		this.reasons.forEach((process, byNode) -> {
+			String reason = byNode.get(node.id());
+			if (reason != null) {
+				refused.put(process, reason);
+			}
+		});
+		return refused;
+	}
+
+	Map<String, String> waiting() {
+		return Collections.unmodifiableMap(this.waiting);
 	}
 
 	public boolean isRefusedBy(HubNode node, String process) {

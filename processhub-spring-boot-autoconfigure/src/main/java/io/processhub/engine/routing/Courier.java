@@ -52,6 +52,8 @@ public final class Courier {
 
 	private final Cancellations cancellations;
 
+	private final SerializationProbe probe;
+
 	private final RedeliveryFilter redeliveries = new RedeliveryFilter();
 
 	/**
@@ -72,6 +74,8 @@ public final class Courier {
 		this.messaging = messaging;
 		this.payloads = payloads;
 		this.here = here;
+		this.probe = new SerializationProbe(payloads,
+				(thrown) -> SentException.of(thrown, payloads.codec(), context.node().name()));
 		this.cancellations = new Cancellations(context, continuations);
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
@@ -91,6 +95,10 @@ public final class Courier {
 
 	PayloadSerializer payloads() {
 		return this.payloads;
+	}
+
+	SerializationProbe probe() {
+		return this.probe;
 	}
 
 	Cancellations cancellations() {

@@ -50,10 +50,12 @@ public final class MessageSender {
 
 	private final Duration callTimeout;
 
+	private final boolean copiesLocalCalls;
+
 	private final BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions;
 
 	public MessageSender(CallContext calls, Registry registry, ProcessSupervisor supervisor, Router router,
-			Courier courier, Observer observer, Propagation propagation, Duration callTimeout,
+			Courier courier, Observer observer, Propagation propagation, Duration callTimeout, boolean copiesLocalCalls,
 			BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions) {
 		this.subscriptions = subscriptions;
 		this.calls = calls;
@@ -64,6 +66,7 @@ public final class MessageSender {
 		this.observer = observer;
 		this.propagation = propagation;
 		this.callTimeout = callTimeout;
+		this.copiesLocalCalls = copiesLocalCalls;
 	}
 
 	String hub() {
@@ -123,8 +126,9 @@ public final class MessageSender {
 	public CompletableFuture<@Nullable Object> call(String id, int replica, @Nullable ProcessSpec creation,
 			Object message, @Nullable Class<?> answerType, Duration timeout) {
 		this.supervisor.callers().sendNow();
-		return route(new PendingCall(this.calls, this.router, id, replica, creation, message, context(), answerType,
-				this.courier.deadline(timeout)));
+		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, message, context(),
+				answerType, this.courier.deadline(timeout));
+		return route(this.copiesLocalCalls ? call.copying() : call.probed(), message);
 	}
 
 	/**
@@ -136,7 +140,7 @@ public final class MessageSender {
 		return route(new PendingCall(this.calls, this.router, request.processId(), request.replica(),
 				starting ? request.creation() : null, message, SenderContext.of(request.context()), byte[].class,
 				this.courier.deadline(request.timeout()))
-			.demanding(starting));
+			.demanding(starting), message);
 	}
 
 	Flow.Publisher<Object> stream(String id, int replica, MethodInvocation invocation) {
@@ -145,9 +149,9 @@ public final class MessageSender {
 		return (subscriber) -> this.subscriptions.accept(request, subscriber);
 	}
 
-	private CompletableFuture<@Nullable Object> route(PendingCall call) {
-		call.observe(this.observer.message(HubActivity.CALL, call.processId(), call.message()));
-		this.router.route(call, true);
+	private CompletableFuture<@Nullable Object> route(PendingCall call, Object message) {
+		call.observe(this.observer.message(HubActivity.CALL, call.processId(), message));
+		call.route();
 		if (!call.isAnswered() && call.correlation() == 0) {
 			this.router.table().track(call);
 		}

@@ -91,6 +91,12 @@ public interface Parcel extends Envelope {
 	int hops();
 
 	/**
+	 * Prepare for a wait, after which another thread sends the message.
+	 */
+	default void beforeWaiting() {
+	}
+
+	/**
 	 * Reset the number of hops.
 	 */
 	default void rest() {

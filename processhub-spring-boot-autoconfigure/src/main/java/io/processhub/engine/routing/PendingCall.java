@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,11 @@ import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.PayloadSerializer;
+import io.processhub.supervisor.PreparedReply;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
 
 /**
  * A call from this node: its message, and the future of its answer.
@@ -48,7 +53,22 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
 	private final SenderContext context;
 
-	private byte @Nullable [] payload;
+	private volatile byte @Nullable [] payload;
+
+	/**
+	 * Whether the reply of a local process is checked by the {@link SerializationProbe}.
+	 */
+	private boolean sampled;
+
+	/**
+	 * Whether a local process gets and returns copies, as a remote one does.
+	 */
+	private boolean copying;
+
+	/**
+	 * The thread of the caller, until the call has returned to it.
+	 */
+	private @Nullable Thread caller;
 
 	private volatile boolean withdrawn;
 
@@ -102,6 +122,28 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		return this;
 	}
 
+	/**
+	 * Check on the caller's thread that the message could be sent to another node.
+	 */
+	PendingCall probed() {
+		this.sampled = this.router.courier().probe().checkMessage(this.processId, this.message);
+		return this;
+	}
+
+	/**
+	 * Serialize the message and the reply even if the process is on this node.
+	 */
+	PendingCall copying() {
+		this.copying = true;
+		try {
+			payload();
+		}
+		catch (ProcessHubException ex) {
+			fail(ex);
+		}
+		return this;
+	}
+
 	@Override
 	public boolean isDemand() {
 		return this.demand;
@@ -124,7 +166,10 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
 	@Override
 	public Object message() {
-		return this.message;
+		if (!this.copying) {
+			return this.message;
+		}
+		return Objects.requireNonNull(this.router.courier().payloads().decode(this.processId, "message", payload()));
 	}
 
 	@Override
@@ -206,12 +251,42 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		return left;
 	}
 
-	byte[] payload() {
-		byte[] bytes = this.payload;
-		if (bytes == null) {
-			bytes = this.router.courier().payloads().encode(this.processId, "message", this.message);
-			this.payload = bytes;
+	/**
+	 * Route the call on the caller's thread.
+	 */
+	void route() {
+		this.caller = Thread.currentThread();
+		try {
+			this.router.route(this, true);
 		}
+		finally {
+			this.caller = null;
+		}
+	}
+
+	/**
+	 * Serialize the message before the caller can change it.
+	 */
+	@Override
+	public void beforeWaiting() {
+		if (this.caller != Thread.currentThread()) {
+			return;
+		}
+		try {
+			payload();
+		}
+		catch (ProcessHubException ex) {
+			// The call fails only if its process turns out to be on another node
+		}
+	}
+
+	byte[] payload() {
+		byte[] known = this.payload;
+		if (known != null) {
+			return known;
+		}
+		byte[] bytes = this.router.courier().payloads().encode(this.processId, "message", this.message);
+		this.payload = bytes;
 		return bytes;
 	}
 
@@ -275,6 +350,44 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		if (this.watched) {
 			this.router.courier().cancellations().ended(this.correlation);
 		}
+	}
+
+	@Override
+	public @Nullable PreparedReply prepareReply(@Nullable Object value, @Nullable Throwable error) {
+		if (error != null) {
+			this.router.courier().probe().checkException(this.processId, error);
+		}
+		if (this.copying) {
+			return (error != null) ? copyFailure(error) : copyReply(value);
+		}
+		this.router.courier().probe().checkReply(this.processId, this.message, value, this.sampled);
+		return null;
+	}
+
+	private PreparedReply copyReply(@Nullable Object value) {
+		PayloadSerializer payloads = this.router.courier().payloads();
+		try {
+			byte[] bytes = payloads.encode(this.processId, "answer", value);
+			Object copy = payloads.decode(this.processId, "answer", bytes);
+			return new PreparedReply(bytes, () -> reply(copy));
+		}
+		catch (ProcessHubException ex) {
+			return new PreparedReply(null, () -> fail(ex));
+		}
+	}
+
+	private @Nullable PreparedReply copyFailure(Throwable error) {
+		if (FailureCode.unwrap(error) instanceof ProcessHubException) {
+			return null;
+		}
+		Courier courier = this.router.courier();
+		WireWriter writer = new WireWriter(256);
+		FailureCode.write(FailureCode.typed(courier.hub(), this.processId, error), courier::sent, writer);
+		WireReader reader = new WireReader(writer.toByteArray());
+		ProcessHubException known = FailureCode.read(courier.hub(), this.processId, reader);
+		ProcessHubException copy = (known instanceof ProcessCallException call && reader.remaining() > 0)
+				? FailureCode.withCause(call, this.processId, reader.readBytes(), courier.payloads().codec()) : known;
+		return new PreparedReply(null, () -> fail(copy));
 	}
 
 	@Override

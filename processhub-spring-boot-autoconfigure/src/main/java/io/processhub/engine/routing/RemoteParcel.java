@@ -23,6 +23,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.protocol.TraceFields;
 import io.processhub.logging.ErrorText;
+import io.processhub.supervisor.PreparedReply;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
@@ -250,38 +251,54 @@ final class RemoteParcel extends PassedParcel {
 	}
 
 	@Override
-	public void reply(@Nullable Object answer) {
-		ended();
+	public PreparedReply prepareReply(@Nullable Object value, @Nullable Throwable error) {
+		if (error != null) {
+			this.courier.probe().checkException(processId(), error);
+			return prepareFailure(FailureCode.typed(this.courier.hub(), processId(), error));
+		}
 		byte[] bytes;
 		try {
-			bytes = this.courier.payloads().encode(processId(), "answer", answer);
+			bytes = this.courier.payloads().encode(processId(), "answer", value);
 		}
 		catch (ProcessHubException ex) {
-			fail(ex);
-			return;
+			return prepareFailure(ex);
 		}
-		this.courier.reply(this.origin,
-				Frame.begin(MessageKind.REPLY, this.correlation, bytes.length + 8)
-					.writeBoolean(true)
-					.writeBytes(bytes));
+		return new PreparedReply(bytes, () -> {
+			ended();
+			this.courier.reply(this.origin,
+					Frame.begin(MessageKind.REPLY, this.correlation, bytes.length + 8)
+						.writeBoolean(true)
+						.writeBytes(bytes));
+		});
+	}
+
+	private PreparedReply prepareFailure(ProcessHubException failure) {
+		WireWriter writer = Frame.begin(MessageKind.REPLY, this.correlation, 256).writeBoolean(false);
+		FailureCode.write(failure, this.courier::sent, writer);
+		return new PreparedReply(null, () -> {
+			ended();
+			if (failure instanceof ProcessNotFoundException) {
+				// The caller may start the process and send the same call again
+				release();
+			}
+			this.courier.reply(this.origin, writer);
+		});
+	}
+
+	@Override
+	public void reply(@Nullable Object answer) {
+		prepareReply(answer, null).sending().run();
 	}
 
 	@Override
 	public void fail(Throwable error) {
-		ended();
 		ProcessHubException failure = FailureCode.typed(this.courier.hub(), processId(), error);
 		if (!isCall()) {
 			this.courier.dropped("Message to process '%s' of hub '%s' was dropped: %s".formatted(processId(),
 					this.courier.hub(), ErrorText.message(failure)));
 			return;
 		}
-		if (failure instanceof ProcessNotFoundException) {
-			// The caller may start the process and send the same call again
-			release();
-		}
-		WireWriter writer = Frame.begin(MessageKind.REPLY, this.correlation, 256).writeBoolean(false);
-		FailureCode.write(failure, this.courier::sent, writer);
-		this.courier.reply(this.origin, writer);
+		prepareFailure(failure).sending().run();
 	}
 
 }

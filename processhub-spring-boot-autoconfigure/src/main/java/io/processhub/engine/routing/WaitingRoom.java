@@ -98,9 +98,10 @@ final class WaitingRoom {
 	 * @return whether it waits
 	 */
 	boolean join(Parcel parcel) {
-		if (this.queues.isEmpty()) {
+		if (this.queues.isEmpty() || !this.queues.containsKey(parcel.recordId())) {
 			return false;
 		}
+		parcel.beforeWaiting();
 		return this.queues.computeIfPresent(parcel.recordId(), (id, queue) -> {
 			enqueue(queue, parcel);
 			return queue;
@@ -118,6 +119,7 @@ final class WaitingRoom {
 			parcel.giveBack(reason);
 			return;
 		}
+		parcel.beforeWaiting();
 		boolean[] first = new boolean[1];
 		Queue queue = this.queues.compute(parcel.recordId(), (id, current) -> {
 			first[0] = current == null;

@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.PayloadCodec;
@@ -35,6 +37,8 @@ import io.processhub.supervisor.ProcessType;
  */
 public record StateTranscoder(PayloadCodec codec) {
 
+	private static final Log logger = LogFactory.getLog(StateTranscoder.class);
+
 	/**
 	 * Convert the snapshot of a stored process to a form that every node can read. The
 	 * result is flagged, so that a node which stores the type reads the row instead.
@@ -56,6 +60,7 @@ public record StateTranscoder(PayloadCodec codec) {
 								(message) -> new ReminderMessage(null, this.codec.encode(message)))));
 		}
 		catch (RuntimeException | LinkageError ex) {
+			// A node that cannot read these bytes refuses the process, and reports that
 			return bytes;
 		}
 	}
@@ -128,6 +133,8 @@ public record StateTranscoder(PayloadCodec codec) {
 					: json.takes(value) ? json.writeArgument(value) : json.codec().write(value, value.getClass()));
 		}
 		catch (RuntimeException | LinkageError ex) {
+			logger.error("Process '%s' is stored without its argument, which cannot be converted to JSON: %s"
+				.formatted(spec.id(), ErrorText.of(ex)));
 			return spec.withArgument(null);
 		}
 	}

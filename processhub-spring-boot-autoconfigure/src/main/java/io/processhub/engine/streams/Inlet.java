@@ -19,6 +19,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.routing.StreamRequest;
+import io.processhub.supervisor.MethodCall;
 
 /**
  * The end of a subscription on the node of the subscriber: calls the method, asks for as
@@ -38,6 +39,11 @@ final class Inlet implements Delivery.Source {
 	private final StreamRequest request;
 
 	private final Delivery delivery;
+
+	/**
+	 * The method with its arguments as they were at the first call.
+	 */
+	private volatile @Nullable MethodCall method;
 
 	// Guarded by the monitor
 
@@ -87,7 +93,7 @@ final class Inlet implements Delivery.Source {
 			call = this.number;
 			last = this.lastItem;
 		}
-		this.inlets.call(this.request, call, last, first).whenComplete((answer, failure) -> {
+		this.inlets.call(this.request, this::method, call, last, first).whenComplete((answer, failure) -> {
 			if (failure == null) {
 				answered(call, answer);
 			}
@@ -95,6 +101,15 @@ final class Inlet implements Delivery.Source {
 				failed(FailureCode.unwrap(failure));
 			}
 		});
+	}
+
+	private MethodCall method() {
+		MethodCall known = this.method;
+		if (known == null) {
+			known = MethodCall.of(this.request.invocation(), this.line.payloads().codec());
+			this.method = known;
+		}
+		return known;
 	}
 
 	private void answered(long call, Offer answer) {

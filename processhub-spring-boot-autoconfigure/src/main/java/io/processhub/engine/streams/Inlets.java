@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 import io.processhub.CallTimeoutException;
 import io.processhub.HubNotRunningException;
@@ -120,10 +121,10 @@ public final class Inlets {
 		this.inlets.remove(number);
 	}
 
-	CompletionStage<Offer> call(StreamRequest request, long number, byte[] lastItem, boolean first) {
+	CompletionStage<Offer> call(StreamRequest request, Supplier<MethodCall> method, long number, byte[] lastItem,
+			boolean first) {
 		try {
-			MethodCall method = MethodCall.of(request.invocation(), this.line.payloads().codec());
-			StreamCall call = new StreamCall(method, this.line.membership().local(), number, lastItem);
+			StreamCall call = new StreamCall(method.get(), this.line.membership().local(), number, lastItem);
 			return first ? this.calls.first(request, call) : this.calls.again(request, call);
 		}
 		catch (RuntimeException ex) {

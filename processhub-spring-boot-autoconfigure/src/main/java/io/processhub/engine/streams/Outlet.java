@@ -27,7 +27,7 @@ import io.processhub.supervisor.StreamSource;
 /**
  * The end of a subscription on the node of the process: subscribes to what the method has
  * returned, and sends the items as far as the subscriber has asked for them. The thread
- * that emits an item only puts it into a buffer.
+ * that emits an item serializes it into a buffer, so that later changes do not reach it.
  */
 final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
@@ -126,9 +126,22 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
 	@Override
 	public void onNext(Object item) {
-		if (add(Objects.requireNonNull(item, "'item' must not be null"))) {
+		Objects.requireNonNull(item, "'item' must not be null");
+		if (!this.cancelled && add(serialize(item))) {
 			// At once, for a source without an end may not return before
 			cancel();
+		}
+	}
+
+	/**
+	 * Return the bytes of an item, or the end of the stream if it cannot be serialized.
+	 */
+	private Object serialize(Object item) {
+		try {
+			return this.line.payloads().encode(this.instance.processId(), "item of a stream", item);
+		}
+		catch (ProcessHubException ex) {
+			return StreamEnd.failed(this.line, this.instance.processId(), ex);
 		}
 	}
 
@@ -309,7 +322,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	private void flush() {
-		List<Object> items = new ArrayList<>();
+		List<byte[]> items = new ArrayList<>();
 		StreamEnd end = null;
 		long first;
 		int wanted = 0;
@@ -322,7 +335,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 					end = last;
 				}
 				else {
-					items.add(next);
+					items.add((byte[]) next);
 					this.sent++;
 				}
 			}
@@ -336,7 +349,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 			int count = wanted;
 			this.instance.execute(() -> request(count), this.readOnly);
 		}
-		if (send(first, items, end) != null) {
+		send(first, items, end);
+		if (end != null) {
 			close();
 		}
 		synchronized (this) {
@@ -345,33 +359,21 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		flushSoon();
 	}
 
-	/**
-	 * Serialize items and send them.
-	 * @return how the stream has ended, or {@code null} if it goes on
-	 */
-	private @Nullable StreamEnd send(long first, List<Object> items, @Nullable StreamEnd end) {
-		StreamEnd last = end;
+	private void send(long first, List<byte[]> items, @Nullable StreamEnd end) {
 		long number = first;
 		List<byte[]> part = new ArrayList<>(items.size());
 		int size = 0;
-		try {
-			for (Object item : items) {
-				byte[] bytes = this.line.payloads().encode(this.instance.processId(), "item of a stream", item);
-				if (size + bytes.length > MESSAGE_SIZE && !part.isEmpty()) {
-					send(new Items(number, part, null));
-					number += part.size();
-					part.clear();
-					size = 0;
-				}
-				part.add(bytes);
-				size += bytes.length;
+		for (byte[] item : items) {
+			if (size + item.length > MESSAGE_SIZE && !part.isEmpty()) {
+				send(new Items(number, part, null));
+				number += part.size();
+				part.clear();
+				size = 0;
 			}
+			part.add(item);
+			size += item.length;
 		}
-		catch (ProcessHubException ex) {
-			last = StreamEnd.failed(this.line, this.instance.processId(), ex);
-		}
-		send(new Items(number, part, last));
-		return last;
+		send(new Items(number, part, end));
 	}
 
 	private void send(Items items) {

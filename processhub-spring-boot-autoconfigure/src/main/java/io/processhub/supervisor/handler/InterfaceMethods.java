@@ -6,11 +6,14 @@
 package io.processhub.supervisor.handler;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,10 @@ import io.processhub.process.ProcessLifecycle;
  * that its class implements, but for the ones by which the hub talks to it.
  */
 final class InterfaceMethods {
+
+	private static final List<String> FRAMEWORKS = List.of("java.", "javax.", "jakarta.", "kotlin.",
+			"org.springframework.aop.", "org.springframework.beans.", "org.springframework.boot.",
+			"org.springframework.context.", "org.springframework.core.");
 
 	private static final String OWN_PACKAGE = ProcessLifecycle.class.getPackageName();
 
@@ -72,6 +79,19 @@ final class InterfaceMethods {
 	static boolean isOne(Method method, Class<?> userClass) {
 		Class<?> owner = ClassUtils.getInterfaceMethodIfPossible(method, userClass).getDeclaringClass();
 		return owner.isInterface() && !owner.getPackageName().equals(OWN_PACKAGE);
+	}
+
+	/**
+	 * Return the methods that clients call. Callback interfaces of frameworks are left
+	 * out, as are default methods that run at the caller.
+	 */
+	Stream<Method> clientMethods() {
+		return this.interfaces.values()
+			.stream()
+			.filter((type) -> FRAMEWORKS.stream().noneMatch(type.getName()::startsWith))
+			.flatMap((type) -> Arrays.stream(type.getDeclaredMethods()))
+			.filter((method) -> Modifier.isAbstract(method.getModifiers())
+					|| (method.isDefault() && !ClassUtils.getMostSpecificMethod(method, this.userClass).isDefault()));
 	}
 
 	/**

@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor.handler;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,13 @@ public interface MessageHandlers {
 	 */
 	default Object unwrap(Object message) {
 		return message;
+	}
+
+	/**
+	 * Return the values that the handlers declare as their parameters and results.
+	 */
+	default List<DeclaredValue> declaredValues() {
+		return List.of();
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -185,6 +187,16 @@ public final class OnMessageHandlers implements MessageHandlers {
 	@Override
 	public @Nullable Class<?> implemented(String name) {
 		return this.interfaceMethods.named(name);
+	}
+
+	@Override
+	public List<DeclaredValue> declaredValues() {
+		Stream<Method> annotated = annotatedMethods(this.userClass).stream()
+			.filter((method) -> !InterfaceMethods.isOne(method, this.userClass));
+		return Stream.concat(annotated, this.interfaceMethods.clientMethods())
+			.sorted(Comparator.comparing(Method::toString))
+			.flatMap((method) -> DeclaredValue.of(method, this.userClass).stream())
+			.toList();
 	}
 
 	@Override

@@ -30,6 +30,11 @@ abstract sealed class DurablePersistence extends StatePersistence permits Period
 	}
 
 	@Override
+	public final boolean writesState() {
+		return true;
+	}
+
+	@Override
 	public final CompletableFuture<Void> checkpoint(InstanceHandle instance) {
 		PersistenceContext context = this.cell.persistenceContext();
 		CheckpointFuture result = new CheckpointFuture(context.workers());

@@ -33,6 +33,13 @@ public interface MessageOutput {
 	@Nullable Object value();
 
 	/**
+	 * Return the return value if it has been serialized for the caller already.
+	 */
+	default byte @Nullable [] serializedValue() {
+		return null;
+	}
+
+	/**
 	 * Return the exception of the handler, or {@code null} if it has returned.
 	 */
 	@Nullable Throwable error();

@@ -107,6 +107,14 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	// Writes
 
 	/**
+	 * Return whether the state is serialized while the process runs, and not only when it
+	 * moves or restarts. Thread-safe.
+	 */
+	public boolean writesState() {
+		return false;
+	}
+
+	/**
 	 * Write the state because the process has asked for it. Also called by the thread of
 	 * a background process.
 	 * @return completes when the state would survive the loss of this node

@@ -218,8 +218,9 @@ final class WriteThroughPersistence extends DurablePersistence {
 		if (error != null) {
 			return Answer.failed(error.getClass().getName(), ErrorText.of(error));
 		}
+		byte[] value = output.serializedValue();
 		try {
-			return Answer.of(this.cell.persistenceContext().codec().encode(output.value()));
+			return Answer.of((value != null) ? value : this.cell.persistenceContext().codec().encode(output.value()));
 		}
 		catch (RuntimeException | Error ex) {
 			// The caller gets this failure when the reply is sent

@@ -24,6 +24,7 @@ let stream = null;
 let heardAt = 0;
 let nodes = 0;
 let latest = null;
+let problems = null;
 
 function connect() {
 	stream?.close();
@@ -66,6 +67,7 @@ function update(picture) {
 	else {
 		notify(null);
 	}
+	showStateProblems(picture);
 	if (picture.events) {
 		tell(picture.events);
 	}
@@ -87,6 +89,20 @@ function notify(text) {
 	if (notice.textContent !== (text ?? "")) {
 		notice.textContent = text ?? "";
 	}
+}
+
+function showStateProblems({ stateProblems, local, nodes }) {
+	const banner = byId("state-problems");
+	const current = JSON.stringify([local, stateProblems]);
+	banner.hidden = !stateProblems;
+	if (stateProblems && current !== problems) {
+		const node = nodes.find(({ id }) => id === local)?.name ?? "this node";
+		banner.querySelector("summary").textContent =
+			`The state of ${processes(stateProblems.count)} on ${node} cannot be handed over, and may be lost when the node stops.`;
+		banner.querySelector("ul").replaceChildren(...Object.entries(stateProblems.reasons).map(([id, reason]) =>
+			element("li", {}, element("button", { type: "button", onclick: () => open(id) }, id), `: ${reason}`)));
+	}
+	problems = current;
 }
 
 function tell(events) {

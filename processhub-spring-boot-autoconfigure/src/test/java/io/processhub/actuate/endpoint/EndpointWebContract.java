@@ -47,6 +47,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
+import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.test.AutoConfigureTestProcessHub;
 import io.processhub.test.ManualTime;
@@ -158,6 +159,24 @@ abstract class EndpointWebContract {
 	}
 
 	@Test
+	void stateThatCannotBeHandedOverIsShownAndFailsADrain() {
+		TestHubNode second = this.tester.startNode("node-2");
+		this.hub.start(ProcessSpec.of("stuck", "plain")).join();
+		this.hub.move("stuck", this.hub.localNode()).join();
+		this.hub.call("stuck", "break").join();
+		assertThat(reason(post("/processhub/orders/drain", "{}", 503))).contains("'stuck'", "Told to break");
+		String problems = get("/processhub/orders/state-problems", 200);
+		assertThat(JsonPath.<Map<String, Object>>read(problems, "$")).containsEntry("node", "node-1")
+			.containsEntry("unserializable", 1)
+			.containsEntry("unreadable", 0);
+		assertThat(JsonPath.<String>read(problems, "$.reasons.stuck")).contains("Told to break");
+		String health = get("/health/processHub/orders", 200);
+		assertThat(JsonPath.<Integer>read(health, "$.details.stateProblems.unserializable")).isOne();
+		this.hub.stop("stuck").join();
+		second.stop();
+	}
+
+	@Test
 	void nodesAreCounted() {
 		start("a", "b", "c");
 		assertThat(JsonPath.<List<Map<String, Object>>>read(get("/processhub/orders/nodes", 200), "$.nodes"))
@@ -171,7 +190,7 @@ abstract class EndpointWebContract {
 			.isEqualTo("There is no hub 'none' in this application. Its hubs are [orders, guarded]");
 		assertThat(reason(get("/processhub/none/nodes", 404))).startsWith("There is no hub 'none'");
 		assertThat(reason(get("/processhub/orders/nothing", 404)))
-			.isEqualTo("A hub has 'nodes', 'processes', 'stored' and 'messages', but no 'nothing'");
+			.isEqualTo("A hub has 'nodes', 'processes', 'stored', 'messages' and 'state-problems', but no 'nothing'");
 		assertThat(reason(get(PROCESSES + "/nobody", 404))).isEqualTo("There is no process 'nobody' in hub 'orders'");
 		assertThat(reason(exchange("DELETE", PROCESSES + "/nobody", null, 404))).contains("'nobody'");
 		assertThat(reason(exchange("POST", "/processhub/orders/nothing", null, 404))).contains("'rebalance'");
@@ -510,7 +529,24 @@ abstract class EndpointWebContract {
 	}
 
 	@HubProcess("plain")
-	static class Plain {
+	static class Plain implements HandoverAware<String> {
+
+		private boolean broken;
+
+		@OnMessage
+		void breakState(String message) {
+			this.broken = true;
+		}
+
+		@Override
+		public String handoverState() {
+			Assert.state(!this.broken, "Told to break");
+			return "plain";
+		}
+
+		@Override
+		public void restoreState(String state) {
+		}
 
 	}
 

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of {@link Room}, which is there when somebody joins.
  */
-@ProcessHubTest
+@ProcessHubTest(verifySerialization = true)
 class RoomTests {
 
 	@Autowired

@@ -1,0 +1,48 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The processes of one node whose state cannot be handed over to another node. Such a
+ * process does not move while the move can wait.
+ *
+ * @param unserializable the number of processes whose state this node cannot serialize or
+ * read back. Their changes are lost when this node stops
+ * @param unreadable the number of processes whose serialized state a node of the hub has
+ * failed to restore
+ * @param reasons the reasons by process id, for at most {@value #MAX_REASONS} processes
+ * @since 0.1.0
+ * @see ProcessHubOperations#stateProblems()
+ */
+public record StateProblems(int unserializable, int unreadable, Map<String, String> reasons) {
+
+	/**
+	 * The maximum number of processes for which a hub reports the reason.
+	 */
+	public static final int MAX_REASONS = 10;
+
+	/**
+	 * The result for a node without such processes.
+	 */
+	public static final StateProblems NONE = new StateProblems(0, 0, Map.of());
+
+	public StateProblems {
+		reasons = Collections.unmodifiableMap(new TreeMap<>(reasons));
+	}
+
+	/**
+	 * Return the number of affected processes.
+	 * @return the sum of both kinds
+	 */
+	public int count() {
+		return this.unserializable + this.unreadable;
+	}
+
+}

@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.context;
+
+import java.util.Arrays;
+import java.util.Collection;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.core.ResolvableType;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.handler.DeclaredValue;
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Warns at startup about handler methods whose declared types can never be sent between
+ * nodes. That is no error, because such methods work on one node.
+ *
+ * @since 0.1.0
+ */
+public final class SendableTypes {
+
+	private static final Log logger = LogFactory.getLog(SendableTypes.class);
+
+	private static final int MAX_NESTING = 8;
+
+	private SendableTypes() {
+	}
+
+	/**
+	 * Check the parameters, replies and stream items of process types.
+	 * @param hub the hub id
+	 * @param types the process types
+	 * @param codec serializes as the hub does
+	 */
+	public static void check(String hub, Collection<ProcessType> types, PayloadCodec codec) {
+		for (ProcessType type : types) {
+			for (DeclaredValue value : type.handlers().declaredValues()) {
+				try {
+					codec.check(resolve(value.type(), 0).getType());
+				}
+				catch (ValueRefusedException ex) {
+					logger.warn("Hub '%s', process type '%s': %s cannot be sent between nodes: %s".formatted(hub,
+							type.name(), value.description(), ex.getMessage()));
+				}
+			}
+		}
+	}
+
+	/**
+	 * Replace type variables, whose bounds may refer to the variables themselves.
+	 */
+	private static ResolvableType resolve(ResolvableType type, int nesting) {
+		if (type.isArray() || !type.hasGenerics() || nesting >= MAX_NESTING) {
+			return ResolvableType.forClass(type.toClass());
+		}
+		return ResolvableType.forClassWithGenerics(type.toClass(),
+				Arrays.stream(type.getGenerics())
+					.map((each) -> resolve(each, nesting + 1))
+					.toArray(ResolvableType[]::new));
+	}
+
+}

@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.move;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.processhub.engine.support.HubContext;
+import io.processhub.supervisor.ProcessSupervisor;
+
+/**
+ * Remembers the moves that were aborted because the state of the process cannot be
+ * serialized. Such a move is retried with exponential backoff, or as soon as the state
+ * has been serialized again. Thread-safe.
+ */
+final class BlockedMoves {
+
+	private static final int MAX_DOUBLINGS = 6;
+
+	private final HubContext context;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
+
+	BlockedMoves(HubContext context, ProcessSupervisor supervisor) {
+		this.context = context;
+		this.supervisor = supervisor;
+	}
+
+	void block(Collection<String> ids) {
+		long now = this.context.now();
+		ids.forEach((id) -> this.attempts.compute(id,
+				(key, last) -> new Attempt(now, (last != null) ? Math.min(last.doublings() + 1, MAX_DOUBLINGS) : 0)));
+	}
+
+	/**
+	 * Return whether it is too early to retry the move of a process.
+	 */
+	boolean isBackingOff(String id) {
+		Attempt last = this.attempts.isEmpty() ? null : this.attempts.get(id);
+		return last != null && this.supervisor.states().unserializable().containsKey(id)
+				&& this.context.now() - last.time() < DeferredMoves.BACKOFF.toNanos() << last.doublings();
+	}
+
+	/**
+	 * Return the reasons of the moves that are still blocked, by process id.
+	 */
+	Map<String, String> reasons() {
+		Map<String, String> reasons = new HashMap<>(this.supervisor.states().unserializable());
+		reasons.keySet().retainAll(this.attempts.keySet());
+		return reasons;
+	}
+
+	/**
+	 * Forget the processes that are gone, or whose state can be serialized again.
+	 */
+	void forgetResolved() {
+		this.attempts.keySet().retainAll(this.supervisor.states().unserializable().keySet());
+	}
+
+	void clear() {
+		this.attempts.clear();
+	}
+
+	private record Attempt(long time, int doublings) {
+	}
+
+}

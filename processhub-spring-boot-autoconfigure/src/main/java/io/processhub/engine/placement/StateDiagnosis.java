@@ -1,0 +1,66 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.placement;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import io.processhub.StateProblems;
+import io.processhub.engine.view.Nodes;
+import io.processhub.supervisor.ProcessSupervisor;
+
+/**
+ * Finds the processes of this node whose state cannot be handed over.
+ *
+ * @since 0.1.0
+ */
+public final class StateDiagnosis {
+
+	private final Nodes nodes;
+
+	private final ProcessSupervisor supervisor;
+
+	private final UnopenedStates unopened;
+
+	public StateDiagnosis(Nodes nodes, ProcessSupervisor supervisor, UnopenedStates unopened) {
+		this.nodes = nodes;
+		this.supervisor = supervisor;
+		this.unopened = unopened;
+	}
+
+	public StateProblems problems() {
+		Map<String, String> unserializable = this.supervisor.states().unserializable();
+		Map<String, String> unreadable = unreadableElsewhere();
+		unreadable.putAll(this.unopened.waiting());
+		unreadable.keySet().removeIf(unserializable::containsKey);
+		Map<String, String> reasons = new HashMap<>();
+		Stream.of(unserializable, unreadable)
+			.forEach((kind) -> kind.entrySet()
+				.stream()
+				.limit(StateProblems.MAX_REASONS - reasons.size())
+				.forEach((entry) -> reasons.put(entry.getKey(), entry.getValue())));
+		return new StateProblems(unserializable.size(), unreadable.size(), reasons);
+	}
+
+	/**
+	 * Return the running processes whose state another current node has failed to
+	 * restore.
+	 * @return a modifiable map of the reasons by process id
+	 */
+	public Map<String, String> unreadableElsewhere() {
+		Map<String, String> reasons = new HashMap<>();
+		if (!this.unopened.areNone()) {
+			this.nodes.cluster()
+				.others()
+				.forEach((node) -> this.unopened.refusedBy(node)
+					.forEach((id, reason) -> reasons.put(id, "Node %s: %s".formatted(node.name(), reason))));
+			reasons.keySet().removeIf((id) -> !this.supervisor.contains(id));
+		}
+		return reasons;
+	}
+
+}

@@ -1,0 +1,20 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reply that later messages can no longer change.
+ *
+ * @param value the serialized return value, or {@code null} if there is none
+ * @param sending sends the reply
+ * @since 0.1.0
+ * @see Envelope#prepareReply
+ */
+public record PreparedReply(byte @Nullable [] value, Runnable sending) {
+
+}

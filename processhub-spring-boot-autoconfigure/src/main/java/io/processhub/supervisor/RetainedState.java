@@ -1,0 +1,49 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.logging.ErrorText;
+import io.processhub.process.HandoverAware;
+import io.processhub.state.UnopenedStateException;
+
+/**
+ * A state that cannot be serialized, and is passed by reference to the next instance of
+ * its process on this node.
+ *
+ * @param value the state object of the previous instance
+ * @param reason why the state cannot be serialized
+ */
+record RetainedState(Object value, String reason) {
+
+	/**
+	 * Export the state of an instance that ends.
+	 * @return the state, or {@code null} if the instance fails to export it
+	 */
+	static @Nullable RetainedState of(Instance instance, String reason) {
+		try {
+			Object state = Callbacks.state(instance);
+			return (state != null) ? new RetainedState(state, reason) : null;
+		}
+		catch (Throwable ex) {
+			// The caller reports the loss with the original failure
+			Callbacks.keepInterrupt(ex);
+			return null;
+		}
+	}
+
+	@SuppressWarnings("unchecked")
+	<S> void restore(HandoverAware<S> target) {
+		try {
+			target.restoreState((S) this.value);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			throw new UnopenedStateException(ErrorText.of(ex), ex);
+		}
+	}
+
+}

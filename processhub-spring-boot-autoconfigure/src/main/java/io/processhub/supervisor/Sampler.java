@@ -1,0 +1,34 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+/**
+ * Selects the 1st, 2nd, 4th, 8th and so on of a series of events, up to the 4096th. After
+ * that, asking costs one read. Updates are not atomic, so concurrent callers may skip or
+ * repeat a sample.
+ *
+ * @since 0.1.0
+ */
+public final class Sampler {
+
+	private static final int LAST = 4096;
+
+	private int events;
+
+	/**
+	 * Count an event.
+	 * @return whether the event is selected
+	 */
+	public boolean next() {
+		int event = this.events + 1;
+		if (event > LAST) {
+			return false;
+		}
+		this.events = event;
+		return Integer.bitCount(event) == 1;
+	}
+
+}

@@ -1,0 +1,72 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.logging.ErrorText;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+import io.processhub.state.StateSerializer;
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * The result of serializing the state of an instance: either a snapshot or a failure.
+ *
+ * @param snapshot the snapshot, or {@code null} after a failure
+ * @param failure what was thrown, or {@code null} if there is a snapshot
+ */
+record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
+
+	/**
+	 * Serialize the state of an instance. Called by the thread that has the turn.
+	 * @param readBack whether the state is also deserialized, to prove that this works
+	 */
+	static StateCapture of(Instance instance, boolean readBack) {
+		try {
+			EncodedState state = Callbacks.serialize(instance);
+			if (readBack && state != null) {
+				StateSerializer serializer = instance.cell().type().serializer(instance.cell().supervision.codec);
+				if (serializer.isVerifying()) {
+					serializer.verify(state, true);
+				}
+				else {
+					serializer.decode(state);
+				}
+			}
+			return new StateCapture(instance.cell().persistence().snapshot(state), null);
+		}
+		catch (Throwable ex) {
+			Callbacks.keepInterrupt(ex);
+			return new StateCapture(null, ex);
+		}
+	}
+
+	/**
+	 * Return why there is no snapshot.
+	 */
+	String reason() {
+		Assert.state(this.failure != null, "The state has been serialized");
+		return reason(this.failure);
+	}
+
+	/**
+	 * Describe a failure, with the path and the remedy if the codec has named them.
+	 */
+	static String reason(Throwable failure) {
+		try {
+			ValueRefusedException refusal = ValueRefusedException.find(failure);
+			return (refusal != null) ? refusal.getMessage() : ErrorText.of(failure);
+		}
+		catch (RuntimeException | Error ex) {
+			// An exception of the application may throw when asked for its cause
+			return ErrorText.of(failure);
+		}
+	}
+
+}

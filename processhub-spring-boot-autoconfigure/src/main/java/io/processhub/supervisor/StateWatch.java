@@ -1,0 +1,141 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.state.Snapshot;
+
+/**
+ * Tracks the processes of this node whose state cannot be serialized, and looks for such
+ * processes before a move needs their state. Thread-safe.
+ */
+final class StateWatch {
+
+	private static final Duration RECHECK_DELAY = Duration.ofSeconds(5);
+
+	private final Supervision supervision;
+
+	private final RateLimitedLog warnings;
+
+	private final Map<String, String> reasons = new ConcurrentHashMap<>();
+
+	private final Set<String> rechecking = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Sampler> samplers = new ConcurrentHashMap<>();
+
+	StateWatch(Supervision supervision) {
+		this.supervision = supervision;
+		this.warnings = new RateLimitedLog(Supervision.logger, supervision.scheduler::nanoTime);
+	}
+
+	/**
+	 * Return why state cannot be serialized, by process id.
+	 */
+	Map<String, String> reasons() {
+		return Collections.unmodifiableMap(this.reasons);
+	}
+
+	/**
+	 * Serialize the state of an instance that keeps running, and record the result.
+	 * Called by the thread that has the turn.
+	 * @param readBack whether the state must also be deserialized
+	 */
+	StateCapture capture(Instance instance, boolean readBack) {
+		StateCapture capture = StateCapture.of(instance, readBack || isFailing(instance.id()));
+		if (capture.snapshot() != null) {
+			forget(instance.id());
+		}
+		else {
+			failed(instance.cell(), capture.reason(), capture.failure());
+		}
+		return capture;
+	}
+
+	/**
+	 * Take a periodic copy of the state. Samples of each type are read back.
+	 * @return the copy, or {@code null} if the state cannot be serialized
+	 */
+	@Nullable Snapshot copy(Instance instance) {
+		return capture(instance, isSampled(instance.cell().type())).snapshot();
+	}
+
+	/**
+	 * Check the state after a handler that may have changed it.
+	 */
+	void afterChange(Instance instance) {
+		Cell cell = instance.cell();
+		if (isFailing(cell.id)) {
+			recheckLater(instance);
+		}
+		// Unlike handoverState(), reading fields has no side effects
+		else if (!cell.persistence().writesState() && cell.type().states().access() != null && isSampled(cell.type())
+				&& !instance.isRunnable()) {
+			capture(instance, true);
+		}
+	}
+
+	private void recheckLater(Instance instance) {
+		if (!instance.isRunnable() && this.rechecking.add(instance.id())) {
+			this.supervision.scheduler.schedule(RECHECK_DELAY, () -> {
+				this.rechecking.remove(instance.id());
+				instance.streams().execute(() -> recheck(instance), true);
+			});
+		}
+	}
+
+	private void recheck(Instance instance) {
+		boolean running;
+		synchronized (instance.cell()) {
+			running = instance.cell().instance() == instance && instance.cell().phase() == CellPhase.Phase.UP
+					&& !instance.isClosed();
+		}
+		if (running && isFailing(instance.id())) {
+			capture(instance, true);
+		}
+	}
+
+	/**
+	 * Record that the state of a process cannot be serialized, and warn unless that is
+	 * known already.
+	 */
+	void failed(Cell cell, String reason, @Nullable Throwable cause) {
+		boolean first;
+		synchronized (cell) {
+			first = cell.phase() != CellPhase.Phase.GONE && this.reasons.put(cell.id, reason) == null;
+		}
+		if (first) {
+			this.warnings.warn(() -> this.supervision.text(cell.id,
+					"its state cannot be copied. The process keeps running, but it cannot move, and its changes are "
+							+ "lost when this node stops: " + reason),
+					cause);
+		}
+	}
+
+	void forget(String id) {
+		if (!this.reasons.isEmpty()) {
+			this.reasons.remove(id);
+		}
+	}
+
+	private boolean isFailing(String id) {
+		return !this.reasons.isEmpty() && this.reasons.containsKey(id);
+	}
+
+	private boolean isSampled(ProcessType type) {
+		Sampler sampler = this.samplers.get(type.name());
+		return ((sampler != null) ? sampler : this.samplers.computeIfAbsent(type.name(), (name) -> new Sampler()))
+			.next();
+	}
+
+}

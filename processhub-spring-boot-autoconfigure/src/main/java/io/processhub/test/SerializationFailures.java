@@ -1,0 +1,51 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.test;
+
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.MessageSerializationException;
+
+/**
+ * Collects the failures of states and messages during a test that verifies serialization.
+ * A message may have no caller that could notice them.
+ */
+final class SerializationFailures implements Consumer<MessageSerializationException> {
+
+	private final Work work;
+
+	private final AtomicReference<@Nullable MessageSerializationException> first = new AtomicReference<>();
+
+	SerializationFailures(Work work) {
+		this.work = work;
+	}
+
+	@Override
+	public void accept(MessageSerializationException failure) {
+		this.first.compareAndSet(null, failure);
+	}
+
+	/**
+	 * Wait for the messages that the test has sent, which a reset would discard.
+	 */
+	void awaitMessages() {
+		this.work.await(ProcessHubTester.PATIENCE);
+	}
+
+	/**
+	 * Throw the first failure since the last invocation, if there is one.
+	 */
+	void verify() {
+		MessageSerializationException failure = this.first.getAndSet(null);
+		if (failure != null) {
+			throw new AssertionError("A value would fail between nodes. " + failure.getMessage(), failure);
+		}
+	}
+
+}
