@@ -131,6 +131,11 @@
 			<artifactId>jackson-databind</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<dependency>
+			<groupId>org.springframework.data</groupId>
+			<artifactId>spring-data-commons</artifactId>
+			<optional>true</optional>
+		</dependency>
 
 		<!-- Optional, and for the tests of applications only: see io.processhub.test. -->
 		<dependency>

@@ -16,11 +16,10 @@ package io.processhub.annotation;
  * {@code @JsonIgnore}, only services, locks and references back stay out, and values that
  * may have some: those of an interface with {@code @JsonTypeInfo} whose classes are not
  * listed. Declare what else is not to be stored as {@code transient}.</li>
- * <li>Collections and maps keep their order. JSON has no comparators, though: a
- * {@code TreeMap} that has one must be made by the constructor of the class or record
- * that it is in, or it is refused. So must a {@code PriorityQueue} that is declared as a
- * {@code Queue}.</li>
- * <li>A state that is a class, not a record, needs a public constructor for its
+ * <li>A value is read back with its class, content and ordering, or is refused when it is
+ * written. A sorted collection whose comparator is a lambda must be created by the
+ * initializer of its field, or by the constructor of its record.</li>
+ * <li>A state that is a class, not a record, should have a public constructor for its
  * {@code final} fields, but for collections and maps, which are filled. Otherwise they
  * are set by reflection, which JDK 26 warns about.</li>
  * </ul>

@@ -104,8 +104,8 @@ final class ProcessTypes {
 	}
 
 	/**
-	 * Refuse fields whose values could not be read back, which would be found out when a
-	 * process has moved.
+	 * Report the parts of a state that could not be read back, which would otherwise be
+	 * found when a process moves.
 	 */
 	private static void check(String type, Type state, StoreCodec codec) {
 		if (state instanceof NamedValues fields) {
@@ -121,6 +121,9 @@ final class ProcessTypes {
 							.formatted(fields.owner().getName()),
 						ex);
 			}
+		}
+		else if (codec.isExact()) {
+			codec.check(state);
 		}
 	}
 

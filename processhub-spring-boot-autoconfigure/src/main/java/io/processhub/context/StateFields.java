@@ -12,11 +12,13 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,7 @@ import io.processhub.annotation.ProcessState;
 import io.processhub.process.HandoverAware;
 import io.processhub.state.StateAccess;
 import io.processhub.store.NamedValues;
+import io.processhub.value.SortedContainers;
 
 /**
  * The fields of a process class that are its state.
@@ -53,6 +56,11 @@ final class StateFields implements StateAccess {
 	 * The earlier names of fields, with the present ones.
 	 */
 	private final Map<String, String> aliases = new HashMap<>();
+
+	/**
+	 * The containers that new instances have in their fields.
+	 */
+	private final Set<InitialClasses> initialContainers = ConcurrentHashMap.newKeySet();
 
 	private StateFields(Class<?> userClass, Map<String, Field> fields) {
 		this.userClass = userClass;
@@ -149,7 +157,11 @@ final class StateFields implements StateAccess {
 	public void check(Object instance) {
 		Object target = ProxyTargets.target(instance);
 		this.fields.forEach((name, field) -> {
-			Object filled = Modifier.isFinal(field.getModifiers()) ? ReflectionUtils.getField(field, target) : this;
+			Object initial = ReflectionUtils.getField(field, target);
+			if (isFilled(field) && initial != null) {
+				this.initialContainers.add(InitialClasses.of(name, initial));
+			}
+			Object filled = Modifier.isFinal(field.getModifiers()) ? initial : this;
 			try {
 				if (filled instanceof Map<?, ?> map) {
 					map.putAll(Map.of());
@@ -169,6 +181,20 @@ final class StateFields implements StateAccess {
 		});
 	}
 
+	private boolean isLikeInitial(String name, @Nullable Object value) {
+		return (value instanceof Collection || value instanceof Map)
+				&& this.initialContainers.contains(InitialClasses.of(name, value));
+	}
+
+	private record InitialClasses(String field, Class<?> container, @Nullable Class<?> comparator) {
+
+		static InitialClasses of(String field, Object container) {
+			Comparator<?> order = SortedContainers.comparatorOf(container);
+			return new InitialClasses(field, container.getClass(), (order != null) ? order.getClass() : null);
+		}
+
+	}
+
 	private record Problem(String what, String action) {
 
 	}
@@ -186,9 +212,17 @@ final class StateFields implements StateAccess {
 
 		@Override
 		public Map<String, @Nullable Object> handoverState() {
-			Map<String, @Nullable Object> state = new LinkedHashMap<>();
-			StateFields.this.fields
-				.forEach((name, field) -> state.put(name, ReflectionUtils.getField(field, this.target)));
+			NamedValues.Values state = new NamedValues.Values();
+			StateFields.this.fields.forEach((name, field) -> {
+				Object value = ReflectionUtils.getField(field, this.target);
+				state.put(name, value);
+				if (Modifier.isFinal(field.getModifiers())) {
+					state.setFilling(name, NamedValues.Filling.REQUIRED);
+				}
+				else if (isLikeInitial(name, value)) {
+					state.setFilling(name, NamedValues.Filling.POSSIBLE);
+				}
+			});
 			return state;
 		}
 
@@ -198,7 +232,8 @@ final class StateFields implements StateAccess {
 					: values(state);
 			StateFields.this.fields.forEach((name, field) -> {
 				if (values.containsKey(name)) {
-					set(field, values.get(name));
+					set(field, values.get(name), values instanceof NamedValues.Values known
+							&& known.getFilling(name) == NamedValues.Filling.REQUIRED);
 				}
 			});
 		}
@@ -236,14 +271,20 @@ final class StateFields implements StateAccess {
 		}
 
 		@SuppressWarnings("unchecked")
-		private void set(Field field, @Nullable Object value) {
-			if (!Modifier.isFinal(field.getModifiers())) {
+		private void set(Field field, @Nullable Object value, boolean fill) {
+			if (!fill && !Modifier.isFinal(field.getModifiers())) {
 				if (value != null || !field.getType().isPrimitive()) {
 					ReflectionUtils.setField(field, this.target, value);
 				}
 				return;
 			}
 			Object filled = ReflectionUtils.getField(field, this.target);
+			Assert.state(Modifier.isFinal(field.getModifiers()) || isLikeInitial(field.getName(), filled),
+					() -> "The field '%s' has no container that can be filled with its state"
+						.formatted(field.getName()));
+			if (filled == value) {
+				return;
+			}
 			if (filled instanceof Map<?, ?> map) {
 				map.clear();
 				((Map<Object, Object>) map).putAll((value != null) ? (Map<Object, Object>) value : Map.of());

@@ -65,7 +65,7 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Write a value that is kept with a state. It is read at once, as an argument is.
+	 * Write a value that is kept with a state, and make sure that it can be read.
 	 * @param type its class
 	 * @return the JSON
 	 * @throws RuntimeException if it cannot be written, or not be read again
@@ -81,8 +81,8 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Read a state that is about to be saved, for after a crash it would be too late to
-	 * learn that this is impossible.
+	 * Read a state that is about to be saved, unless the codec is exact. After a crash it
+	 * would be too late to learn that this is impossible.
 	 * @param closely whether to find out as well if something of it would be lost
 	 */
 	public void check(byte[] state, boolean closely) {
@@ -90,6 +90,9 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	private void check(byte[] json, Type type, boolean closely) {
+		if (this.codec.isExact()) {
+			return;
+		}
 		Object read = this.codec.read(json, type);
 		if (closely && read != null) {
 			byte[] again = this.codec.write(read, type);
@@ -124,8 +127,7 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Write an argument. It is read at once, for when all nodes were down it would be too
-	 * late to learn that this is impossible.
+	 * Write an argument, and make sure that it can be read after a full cluster restart.
 	 * @param argument the argument, which this form {@linkplain #takes(Object) takes}
 	 * @return its JSON
 	 */

@@ -43,7 +43,8 @@ public record ReminderMessage(@Nullable String type, byte[] bytes) {
 		if (form == null) {
 			return new ReminderMessage(null, codec.encode(message));
 		}
-		Class<?> messageClass = message.getClass();
+		Class<?> messageClass = (message instanceof Enum<?> constant) ? constant.getDeclaringClass()
+				: message.getClass();
 		return new ReminderMessage(messageClass.getName(), form.write(message, messageClass));
 	}
 

@@ -62,10 +62,11 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 	}
 
 	/**
-	 * Return whether {@link #verify} checks anything.
+	 * Return whether {@link #verify} checks anything, which an exact codec does not need.
 	 */
 	public boolean isVerifying() {
-		return jsonForWriting() != null;
+		JsonStateSerializer json = jsonForWriting();
+		return json != null && !json.codec().isExact();
 	}
 
 	/**

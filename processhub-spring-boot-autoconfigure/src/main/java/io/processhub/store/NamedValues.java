@@ -6,6 +6,7 @@
 package io.processhub.store;
 
 import java.lang.reflect.Type;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -38,11 +39,50 @@ public record NamedValues(Class<?> owner, Map<String, Type> types, Map<String, S
 	}
 
 	/**
-	 * Values that were read.
+	 * How a collection or a map reaches the next instance of its process.
+	 */
+	public enum Filling {
+
+		/**
+		 * Its elements are added to the container that the instance has created.
+		 */
+		REQUIRED,
+
+		/**
+		 * It replaces the container that the instance has created. That container is of
+		 * the same class and has the same comparator, so it can be filled instead.
+		 */
+		POSSIBLE
+
+	}
+
+	/**
+	 * Values that were read, or that are to be written.
 	 */
 	public static final class Values extends LinkedHashMap<String, @Nullable Object> {
 
 		private static final long serialVersionUID = 1L;
+
+		private transient @Nullable Map<String, Filling> fillings;
+
+		/**
+		 * Return whether a value is restored by filling a container.
+		 * @param name the name of the value
+		 * @return the filling, or {@code null} if the value is assigned
+		 */
+		public @Nullable Filling getFilling(String name) {
+			return (this.fillings != null) ? this.fillings.get(name) : null;
+		}
+
+		/**
+		 * Declare that a value is restored by filling a container.
+		 * @param name the name of the value
+		 * @param filling whether that is required or possible
+		 */
+		public void setFilling(String name, Filling filling) {
+			this.fillings = (this.fillings != null) ? this.fillings : new HashMap<>(4);
+			this.fillings.put(name, filling);
+		}
 
 	}
 

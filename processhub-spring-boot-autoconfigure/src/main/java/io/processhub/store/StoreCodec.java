@@ -22,7 +22,7 @@ public interface StoreCodec {
 	 * Write a value.
 	 * @param value the value
 	 * @param type the type that it will be read as
-	 * @return its JSON in UTF-8, without the name of its class
+	 * @return its JSON in UTF-8
 	 * @throws RuntimeException if it cannot be written
 	 */
 	byte[] write(Object value, Type type);
@@ -43,6 +43,16 @@ public interface StoreCodec {
 	 * @throws RuntimeException if it is certain that they cannot be; says why
 	 */
 	default void check(Type type) {
+	}
+
+	/**
+	 * Return whether {@link #write} refuses every value that {@link #read} would not
+	 * return with its class, content and ordering. Otherwise the engine reads values back
+	 * after it has written them, and compares some of them.
+	 * @return whether written values need no further check
+	 */
+	default boolean isExact() {
+		return false;
 	}
 
 	/**

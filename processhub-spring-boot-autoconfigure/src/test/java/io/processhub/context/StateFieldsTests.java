@@ -13,13 +13,21 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -51,6 +59,7 @@ import io.processhub.store.NamedValues;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
+import io.processhub.value.ValueRefusedException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -165,14 +174,38 @@ class StateFieldsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "UnreadableField, value, java.lang.Runnable", "UnreadableElements, value, java.lang.Runnable",
-			"UnreadablePart, value.figure, Figure", "UnreadableKey, value, Square" })
+			"UnreadablePart, value.figure, java.util.function.Supplier",
+			"UnreadableKey, value.figure, java.util.function.Supplier" })
 	void fieldThatCannotBeReadBackIsNamed(String name, String path, String what) throws ClassNotFoundException {
 		Class<?> type = Class.forName(StateFieldsTests.class.getName() + "$" + name);
 		StateFields fields = StateFields.of(type, "broken", "hub");
 		assertThat(fields).isNotNull();
-		assertThatIllegalStateException().isThrownBy(() -> new JacksonStoreCodec().check(fields.type()))
-			.withMessageStartingWith("'%s' cannot be read back: ".formatted(path))
-			.withMessageContaining(what);
+		assertThatExceptionOfType(ValueRefusedException.class)
+			.isThrownBy(() -> new JacksonStoreCodec().check(fields.type()))
+			.withMessageStartingWith("'%s' (%s) is refused".formatted(path, what));
+	}
+
+	@Test
+	void sortedContainersKeepTheirOrder() {
+		StateFields fields = Objects.requireNonNull(StateFields.of(SortedFields.class, "sorted", "hub"));
+		SortedFields before = new SortedFields();
+		fields.check(before);
+		before.add(3);
+		before.add(1);
+		JacksonStoreCodec codec = new JacksonStoreCodec();
+		byte[] json = codec.write(Objects.requireNonNull(fields.of(before).handoverState()), fields.type());
+		SortedFields after = new SortedFields();
+		restore(fields.of(after), codec.read(json, fields.type()));
+		after.add(2);
+		assertThat(after.scores.keySet()).containsExactly(1, 2, 3);
+		assertThat(after.bids.keySet()).containsExactly(3, 2, 1);
+		assertThat(after.names).extracting(Named::name).containsExactly("1", "2", "3");
+		assertThat(Stream.generate(after.jobs::poll).limit(3)).extracting(Named::name).containsExactly("1", "2", "3");
+		assertThat(after.recent.keySet()).containsExactly(1, 2);
+		before.names = new TreeSet<>((one, other) -> 0);
+		assertThatExceptionOfType(ValueRefusedException.class)
+			.isThrownBy(() -> codec.write(Objects.requireNonNull(fields.of(before).handoverState()), fields.type()))
+			.withMessageContaining("'names'");
 	}
 
 	@Test
@@ -361,11 +394,39 @@ class StateFieldsTests {
 
 	}
 
-	interface Figure {
+	static class SortedFields {
+
+		@ProcessState
+		private Map<Integer, String> scores = new TreeMap<>();
+
+		@ProcessState
+		private final TreeMap<Integer, String> bids = new TreeMap<>(Comparator.reverseOrder());
+
+		@ProcessState
+		private SortedSet<Named> names = new TreeSet<>(Comparator.comparing(Named::name));
+
+		@ProcessState
+		private final PriorityQueue<Named> jobs = new PriorityQueue<>(Comparator.comparing(Named::name));
+
+		@ProcessState
+		private Map<Integer, String> recent = new LinkedHashMap<>() {
+
+			@Override
+			protected boolean removeEldestEntry(Map.Entry<Integer, String> eldest) {
+				return size() > 2;
+			}
+
+		};
+
+		void add(int number) {
+			Stream.of(this.scores, this.bids, this.recent).forEach((map) -> map.put(number, ""));
+			this.names.add(new Named(String.valueOf(number)));
+			this.jobs.add(new Named(String.valueOf(number)));
+		}
 
 	}
 
-	record Square(int x, @Nullable Figure figure) {
+	record Square(int x, @Nullable Supplier<String> figure) {
 
 	}
 

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.processhub.store.jackson.JacksonStoreCodec;
 
@@ -24,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests for {@link JsonStateSerializer}.
+ * Tests for {@link JsonStateSerializer} with a codec that is not exact.
  */
 class JsonStateSerializerTests {
 
@@ -53,7 +54,8 @@ class JsonStateSerializerTests {
 	}
 
 	private static void check(Object state) {
-		JsonStateSerializer form = new JsonStateSerializer(new JacksonStoreCodec(), state.getClass(), Object.class);
+		JsonStateSerializer form = new JsonStateSerializer(new JacksonStoreCodec(JsonMapper.shared()), state.getClass(),
+				Object.class);
 		form.check(form.writeState(state), true);
 	}
 

@@ -6,15 +6,20 @@
 package io.processhub.autoconfigure.store;
 
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 import javax.sql.DataSource;
 
+import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -52,8 +57,14 @@ public final class ProcessStoreAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(StoreCodec.class)
-	JacksonStoreCodec processHubStoreCodec() {
-		return new JacksonStoreCodec();
+	JacksonStoreCodec processHubStoreCodec(ProcessHubProperties properties, ConfigurableListableBeanFactory beanFactory,
+			ObjectProvider<JacksonModule> modules) {
+		List<String> packages = new ArrayList<>(properties.cluster().deserialization().allowedPackages());
+		if (AutoConfigurationPackages.has(beanFactory)) {
+			packages.addAll(AutoConfigurationPackages.get(beanFactory));
+		}
+		return new JacksonStoreCodec(packages, beanFactory.getBeanClassLoader(),
+				() -> modules.orderedStream().toList());
 	}
 
 	/**

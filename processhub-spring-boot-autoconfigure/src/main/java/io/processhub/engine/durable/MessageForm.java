@@ -78,8 +78,9 @@ final class MessageForm {
 			return "null";
 		}
 		byte[] json = this.checked.write(value, type);
-		Object read = this.codec.read(json, type);
-		Assert.isTrue(value instanceof Iterable<?> || value instanceof Map<?, ?> || classOf(value).isInstance(read),
+		Assert.isTrue(
+				this.codec.isExact() || value instanceof Iterable<?> || value instanceof Map<?, ?>
+						|| classOf(value).isInstance(this.codec.read(json, type)),
 				() -> "its %s would not be read as one from a parameter of the type %s"
 					.formatted(value.getClass().getName(), type.getTypeName()));
 		return text(json);

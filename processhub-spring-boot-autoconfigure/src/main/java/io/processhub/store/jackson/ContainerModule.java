@@ -7,6 +7,7 @@ package io.processhub.store.jackson;
 
 import java.lang.reflect.Modifier;
 import java.util.AbstractSet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,6 +54,40 @@ final class ContainerModule extends SimpleModule {
 	public void setupModule(SetupContext context) {
 		super.setupModule(context);
 		context.addAbstractTypeResolver(new Ordering());
+	}
+
+	/**
+	 * Mark a list or a map as the content of a container that must be filled.
+	 */
+	static Object asContent(Object elements) {
+		return (elements instanceof Map<?, ?> map) ? new Entries(map) : new Elements((Collection<?>) elements);
+	}
+
+	/**
+	 * The content of a container that only its owner can create.
+	 */
+	sealed interface Content {
+
+	}
+
+	private static final class Elements extends ArrayList<Object> implements Content {
+
+		private static final long serialVersionUID = 1L;
+
+		Elements(Collection<?> elements) {
+			super(elements);
+		}
+
+	}
+
+	private static final class Entries extends LinkedHashMap<Object, Object> implements Content {
+
+		private static final long serialVersionUID = 1L;
+
+		Entries(Map<?, ?> entries) {
+			super(entries);
+		}
+
 	}
 
 	/**
@@ -118,10 +153,17 @@ final class ContainerModule extends SimpleModule {
 		@Override
 		public void set(DeserializationContext context, Object instance, @Nullable Object value) {
 			Object current = getMember().getValue(instance);
-			if (current == null || value == null || isAsGood(value, current) || hasReferences(context)
-					|| !fill(current, value)) {
+			if (current == null || value == null || replaces(value, current, context) || !fill(current, value)) {
 				this.delegate.set(context, instance, value);
 			}
+		}
+
+		private boolean replaces(Object value, Object current, DeserializationContext context) {
+			if (value instanceof Content) {
+				return false;
+			}
+			return isAsGood(value, current) || hasReferences(context) || (HintDeserializer.isHinted(value, context)
+					&& !value.getClass().isArray() && !ContainerKind.of(value).isLike(ContainerKind.of(current)));
 		}
 
 		/**
@@ -138,8 +180,10 @@ final class ContainerModule extends SimpleModule {
 		 * added to what has been read.
 		 */
 		private boolean hasReferences(DeserializationContext context) {
-			ValueDeserializer<?> elements = (getValueDeserializer() instanceof ContainerDeserializerBase<?> container)
-					? container.getContentDeserializer() : null;
+			ValueDeserializer<?> reader = getValueDeserializer();
+			ValueDeserializer<?> elements = (((reader instanceof HintDeserializer hints) ? hints.getDelegatee()
+					: reader) instanceof ContainerDeserializerBase<?> container) ? container.getContentDeserializer()
+							: null;
 			return elements != null && elements.getObjectIdReader(context) != null;
 		}
 

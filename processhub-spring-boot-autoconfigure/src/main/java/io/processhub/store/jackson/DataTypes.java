@@ -5,15 +5,24 @@
 
 package io.processhub.store.jackson;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueSerializer;
@@ -22,6 +31,9 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
+import tools.jackson.databind.type.TypeFactory;
+
+import org.springframework.util.ClassUtils;
 
 /**
  * Tells data from what cannot be stored: services, locks, and references back to what a
@@ -30,6 +42,25 @@ import tools.jackson.databind.ser.impl.UnknownSerializer;
 final class DataTypes {
 
 	private static final JsonMapper PLAIN = JsonMapper.builder().findAndAddModules().build();
+
+	private static final ClassValue<Boolean> IMMUTABLE = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return isImmutable(type, new HashSet<>());
+		}
+
+	};
+
+	private static final ClassValue<Boolean> HAS_EQUALS = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return !type.isInterface()
+					&& ClassUtils.getMethod(type, "equals", Object.class).getDeclaringClass() != Object.class;
+		}
+
+	};
 
 	private DataTypes() {
 	}
@@ -73,7 +104,7 @@ final class DataTypes {
 				&& !type.isSealed() && !Modifier.isFinal(type.getModifiers());
 	}
 
-	private static boolean hasFormOfItsOwn(JavaType type) {
+	static boolean hasFormOfItsOwn(JavaType type) {
 		try {
 			ValueSerializer<?> serializer = PLAIN._serializationContext().findValueSerializer(type);
 			return !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer);
@@ -111,9 +142,102 @@ final class DataTypes {
 	 * included.
 	 */
 	static Stream<Field> fields(Class<?> type) {
+		return instanceFields(type).filter((field) -> !Modifier.isTransient(field.getModifiers()));
+	}
+
+	/**
+	 * Return the fields that are declared in source code, including transient ones.
+	 */
+	static Stream<Field> allFields(Class<?> type) {
+		return instanceFields(type).filter((field) -> !field.isSynthetic());
+	}
+
+	private static Stream<Field> instanceFields(Class<?> type) {
 		return Stream.<Class<?>>iterate(type, (each) -> each != null && each != Object.class, Class::getSuperclass)
 			.flatMap((each) -> Arrays.stream(each.getDeclaredFields()))
-			.filter((field) -> !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()));
+			.filter((field) -> !Modifier.isStatic(field.getModifiers()));
+	}
+
+	/**
+	 * Return the fields of a class that the JDK does not declare, made accessible.
+	 */
+	static List<Field> ownFields(Class<?> type) {
+		return fields(type)
+			.filter((field) -> !field.isSynthetic() && !NameableClasses.isJdk(field.getDeclaringClass())
+					&& field.trySetAccessible())
+			.toList();
+	}
+
+	static boolean isPlainField(Field field) {
+		return !Modifier.isTransient(field.getModifiers()) && !hasJacksonAnnotation(field.getAnnotations());
+	}
+
+	static boolean hasJacksonAnnotation(Annotation[] annotations) {
+		return Arrays.stream(annotations)
+			.anyMatch((annotation) -> annotation.annotationType().getName().contains(".jackson."));
+	}
+
+	static boolean hasEquals(Class<?> type) {
+		return HAS_EQUALS.get(type);
+	}
+
+	/**
+	 * Return whether a class is a scalar, an enum or a record of these.
+	 */
+	static boolean isImmutable(Class<?> type) {
+		return IMMUTABLE.get(type);
+	}
+
+	private static boolean isImmutable(Class<?> type, Set<Class<?>> seen) {
+		return Scalars.isImmutable(type) || type.isEnum() || (type.isRecord()
+				&& (!seen.add(type) || fields(type).allMatch((field) -> isImmutable(field.getType(), seen))));
+	}
+
+	/**
+	 * Return whether a declared class of the JDK admits no value that can be stored,
+	 * other than one of a class of the application.
+	 */
+	static boolean isNeverData(Class<?> type) {
+		return NameableClasses.isJdk(type) && !type.isPrimitive() && !type.isArray() && !Scalars.anyIs(type)
+				&& Stream
+					.of(Collection.class, Map.class, Enum.class, Record.class, Optional.class, AtomicReference.class)
+					.noneMatch((kind) -> kind.isAssignableFrom(type) || type.isAssignableFrom(kind))
+				&& !(Lock.class.isAssignableFrom(type) && !type.isInterface())
+				&& !(ReadWriteLock.class.isAssignableFrom(type) && !type.isInterface())
+				&& !hasFormOfItsOwn(PLAIN.constructType(type));
+	}
+
+	/**
+	 * Return the content of an {@code Optional} or an {@code AtomicReference}.
+	 */
+	static @Nullable Object content(Object reference) {
+		return (reference instanceof Optional<?> optional) ? optional.orElse(null)
+				: ((AtomicReference<?>) reference).get();
+	}
+
+	/**
+	 * Return the type of a subclass, with the type arguments of the declared type.
+	 */
+	static JavaType specialize(TypeFactory types, JavaType declared, Class<?> subclass) {
+		if (declared.hasRawClass(subclass)) {
+			return declared;
+		}
+		return (subclass.isArray() || !declared.hasGenericTypes()) ? types.constructType(subclass)
+				: types.constructSpecializedType(declared, subclass, true);
+	}
+
+	/**
+	 * Return the declared type of the elements, or those of the keys and the values.
+	 */
+	static JavaType[] containerParameters(TypeFactory types, JavaType declared, boolean map) {
+		JavaType any = TypeFactory.unknownType();
+		if (map) {
+			return declared.isMapLikeType() ? new JavaType[] { declared.getKeyType(), declared.getContentType() }
+					: new JavaType[] { any, any };
+		}
+		JavaType[] elements = declared.isContainerType() ? new JavaType[] { declared.getContentType() }
+				: types.findTypeParameters(declared, Iterable.class);
+		return (elements.length == 1) ? elements : new JavaType[] { any };
 	}
 
 }

@@ -32,6 +32,27 @@ final class SingletonModule extends SimpleModule {
 		setDeserializerModifier(new Finding());
 	}
 
+	static boolean isSingleton(Class<?> type) {
+		return instance(type) != null;
+	}
+
+	private static @Nullable Object instance(Class<?> type) {
+		if (DataTypes.fields(type).findAny().isPresent() || !Arrays.stream(type.getDeclaredConstructors())
+			.map(Constructor::getModifiers)
+			.allMatch(Modifier::isPrivate)) {
+			return null;
+		}
+		try {
+			Field instance = type.getDeclaredField("INSTANCE");
+			boolean one = Modifier.isStatic(instance.getModifiers()) && instance.getType() == type
+					&& instance.trySetAccessible();
+			return one ? instance.get(null) : null;
+		}
+		catch (ReflectiveOperationException ex) {
+			return null;
+		}
+	}
+
 	/**
 	 * Finds the classes that have one instance.
 	 */
@@ -44,23 +65,6 @@ final class SingletonModule extends SimpleModule {
 				ValueDeserializer<?> deserializer) {
 			Object instance = instance(type.getBeanClass());
 			return (instance != null) ? new Singleton(instance) : deserializer;
-		}
-
-		private static @Nullable Object instance(Class<?> type) {
-			if (DataTypes.fields(type).findAny().isPresent() || !Arrays.stream(type.getDeclaredConstructors())
-				.map(Constructor::getModifiers)
-				.allMatch(Modifier::isPrivate)) {
-				return null;
-			}
-			try {
-				Field instance = type.getDeclaredField("INSTANCE");
-				boolean one = Modifier.isStatic(instance.getModifiers()) && instance.getType() == type
-						&& instance.trySetAccessible();
-				return one ? instance.get(null) : null;
-			}
-			catch (ReflectiveOperationException ex) {
-				return null;
-			}
 		}
 
 	}

@@ -5,11 +5,7 @@
 
 package io.processhub.store.jackson;
 
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Set;
@@ -22,37 +18,21 @@ import tools.jackson.databind.json.JsonMapper;
 import io.processhub.store.NamedValues;
 
 /**
- * Finds what could not be read back, before there are any values: interfaces whose
- * classes are not named, and keys that are no text. It looks into the classes that are in
- * the same part of the application, too, if nobody has said how they are read.
+ * Finds the declared types that a mapper of the application could not read back:
+ * interfaces whose classes are not named, and keys that cannot be read from text.
  */
 final class TypeCheck {
 
-	private static final String JACKSON = ".jackson.";
-
 	private final JsonMapper mapper;
-
-	private final boolean byFields;
 
 	private final Set<JavaType> checked = new HashSet<>();
 
-	private String application = "";
-
-	/**
-	 * Create a new {@code TypeCheck}.
-	 * @param mapper reads the values
-	 * @param byFields whether classes are read by their fields, and not as the
-	 * application has configured it
-	 */
-	TypeCheck(JsonMapper mapper, boolean byFields) {
+	TypeCheck(JsonMapper mapper) {
 		this.mapper = mapper;
-		this.byFields = byFields;
 	}
 
 	void check(Type type) {
 		if (type instanceof NamedValues named) {
-			String[] parts = named.owner().getPackageName().split("\\.");
-			this.application = String.join(".", Arrays.copyOf(parts, Math.min(parts.length, 2))) + ".";
 			named.types().forEach((name, part) -> check(name, this.mapper.constructType(part)));
 		}
 	}
@@ -61,7 +41,6 @@ final class TypeCheck {
 		if (type == null || !this.checked.add(type)) {
 			return;
 		}
-		Class<?> raw = type.getRawClass();
 		if (type.isContainerType() || type.isReferenceType()) {
 			if (type.getKeyType() != null) {
 				checkKey(path, type.getKeyType());
@@ -71,19 +50,6 @@ final class TypeCheck {
 		else if (type.isAbstract() && !type.isPrimitive()) {
 			read(path, "{}", type);
 		}
-		else if (this.byFields && isOpen(raw)) {
-			for (Class<?> each = raw; each != null && isOpen(each); each = each.getSuperclass()) {
-				Arrays.stream(each.getDeclaredFields())
-					.filter(TypeCheck::isPart)
-					.forEach((field) -> check(path + "." + field.getName(), this.mapper.getTypeFactory()
-						.resolveMemberType(field.getGenericType(), type.getBindings())));
-			}
-		}
-	}
-
-	private static boolean isPart(Field field) {
-		return !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())
-				&& !isAnnotated(field.getAnnotations());
 	}
 
 	private void checkKey(String path, JavaType key) {
@@ -102,18 +68,6 @@ final class TypeCheck {
 		catch (RuntimeException ex) {
 			// It can be read if something else is there
 		}
-	}
-
-	/**
-	 * Return whether a class is read by its fields.
-	 */
-	private boolean isOpen(Class<?> type) {
-		return type.getName().startsWith(this.application) && !type.isEnum() && !isAnnotated(type.getAnnotations());
-	}
-
-	private static boolean isAnnotated(Annotation[] annotations) {
-		return Arrays.stream(annotations)
-			.anyMatch((annotation) -> annotation.annotationType().getName().contains(JACKSON));
 	}
 
 }

@@ -5,6 +5,14 @@
 
 /**
  * JSON for the store, written with Jackson.
+ * <p>
+ * Before Jackson writes a value, an {@code Inspection} walks it. Each place with a
+ * declared type is a {@code Slot}, which caches a {@code Plan} for every class that is
+ * found there. The plan knows what the declared type would read back, and records the
+ * difference in {@code TypeHints}. The hints are stored beside the JSON, which therefore
+ * stays what earlier releases and SQL queries expect ({@code StoredDocument}). Where code
+ * of the application takes part in reading, the plan raises a {@code Doubt}, and the
+ * value is read back and compared ({@code ReadBackComparison}).
  */
 @NullMarked
 package io.processhub.store.jackson;

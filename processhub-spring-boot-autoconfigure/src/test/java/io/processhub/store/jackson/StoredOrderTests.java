@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.core.ParameterizedTypeReference;
 
@@ -97,15 +98,16 @@ class StoredOrderTests {
 
 	@ParameterizedTest
 	@MethodSource
-	void lostOrderIsRefused(Object state, Type type, String part) {
+	void lostOrderIsRefusedWithAMapperOfTheApplication(Object state, Type type, String part) {
+		JacksonStoreCodec own = new JacksonStoreCodec(JsonMapper.shared());
 		for (int i = 0; i < 4; i++) {
-			assertThatIllegalStateException().isThrownBy(() -> this.codec.write(state, type))
+			assertThatIllegalStateException().isThrownBy(() -> own.write(state, type))
 				.withMessageStartingWith(part)
 				.withMessageContaining("no longer sorted");
 		}
 	}
 
-	static Stream<Object[]> lostOrderIsRefused() {
+	static Stream<Object[]> lostOrderIsRefusedWithAMapperOfTheApplication() {
 		TreeMap<String, Integer> reverse = new TreeMap<>(Comparator.reverseOrder());
 		TreeSet<String> words = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		return Stream.of(new Object[] { new Scores(reverse, null, null), Scores.class, "Its part 'map'" },

@@ -84,6 +84,13 @@ class WholeStatesTests {
 	}
 
 	@Test
+	void referenceBackMayBeHiddenByTheFieldThatLeadsToIt() {
+		Team team = new Team();
+		team.members.add(new Member("ann", team));
+		assertThat(((Team) again(team)).members).containsExactly(new Member("ann", null));
+	}
+
+	@Test
 	void namesAndFormsOfValuesCount() {
 		assertThat(new String(this.codec.write(new Named("a", new Price(3)), Named.class), StandardCharsets.UTF_8))
 			.isEqualTo("{\"label\":\"a\",\"price\":3}\n");
@@ -244,6 +251,16 @@ class WholeStatesTests {
 		@JsonIgnore
 		private @Nullable String note;
 
+	}
+
+	static final class Team {
+
+		@JsonIgnoreProperties("team")
+		private final List<Member> members = new ArrayList<>();
+
+	}
+
+	record Member(String name, @Nullable Team team) {
 	}
 
 	static final class Printer {

@@ -1,0 +1,253 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonManagedReference;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonView;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.CreatorProperty;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueInstantiator;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.introspect.AnnotatedField;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.ser.AnyGetterWriter;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.ser.VirtualBeanPropertyWriter;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The properties of a class as Jackson writes and reads them, and what its constructor
+ * does to them.
+ */
+final class BeanShape {
+
+	/**
+	 * Annotations that leave the JSON of a property's value as it is.
+	 */
+	private static final Set<Class<?>> HARMLESS = Set.of(JsonProperty.class, JsonAlias.class, JsonIgnore.class,
+			JsonIncludeProperties.class, JsonFormat.class, JsonInclude.class, JsonView.class,
+			JsonPropertyDescription.class, JsonTypeInfo.class, JsonSubTypes.class, JsonManagedReference.class,
+			JsonRawValue.class);
+
+	private final List<Property> properties = new ArrayList<>();
+
+	private final Property[] visited;
+
+	private final List<Field> shadowed;
+
+	private final List<Field> uninitialized;
+
+	private final boolean identified;
+
+	private final boolean mutable;
+
+	private final boolean lenient;
+
+	private final CreatorCheck creator;
+
+	private final @Nullable Doubt doubt;
+
+	private BeanShape(Class<?> type, BeanSerializerBase writer, @Nullable BeanDeserializerBase reader, Plans plans) {
+		this.creator = new CreatorCheck(reader, writer);
+		boolean symmetric = reader == null || (reader instanceof BeanDeserializer && !reader.hasAnySetter());
+		this.lenient = symmetric;
+		for (Iterator<PropertyWriter> each = writer.properties(); each.hasNext();) {
+			BeanPropertyWriter property = (BeanPropertyWriter) each.next();
+			SettableBeanProperty setter = (reader != null) ? reader.findProperty(property.getFullName()) : null;
+			symmetric &= setter != null && property.getMember() != null
+					&& !(setter.getMember() instanceof AnnotatedMethod && !(setter instanceof CreatorProperty))
+					&& (property.getMember() instanceof AnnotatedField || type.isRecord());
+			this.properties.add(property(property, setter, plans));
+		}
+		this.visited = this.properties.stream()
+			.filter((property) -> property.slot() == null || !property.slot().isExact())
+			.toArray(Property[]::new);
+		List<Field> unwritten = DataTypes.allFields(type).filter((field) -> !isWritten(field)).toList();
+		this.shadowed = unwritten.stream()
+			.filter((field) -> !Modifier.isTransient(field.getModifiers())
+					&& DataTypes.fields(type).filter((other) -> other.getName().equals(field.getName())).count() > 1)
+			.filter(Field::trySetAccessible)
+			.toList();
+		boolean allocated = reader != null && AllocationModule.allocates(reader.getValueInstantiator());
+		this.uninitialized = unwritten.stream()
+			.filter((field) -> allocated && !field.getType().isPrimitive()
+					&& !field.isAnnotationPresent(JsonBackReference.class) && field.trySetAccessible())
+			.toList();
+		this.identified = writer.usesObjectId();
+		this.mutable = DataTypes.fields(type).anyMatch((field) -> !Modifier.isFinal(field.getModifiers()));
+		this.doubt = !this.shadowed.isEmpty() ? Doubt.SHADOWED : (!symmetric || this.identified) ? Doubt.CHANGED : null;
+	}
+
+	static @Nullable BeanShape of(JavaType type, Plans plans) {
+		Class<?> raw = type.getRawClass();
+		if (NameableClasses.isJdk(raw) || Throwable.class.isAssignableFrom(raw) || ClassUtils.isInnerClass(raw)) {
+			return null;
+		}
+		try {
+			Mappers mappers = plans.mappers();
+			if (!(mappers.writing(mappers.modules().handles(raw))
+				._serializationContext()
+				.findPrimaryPropertySerializer(type, null) instanceof BeanSerializerBase writer)) {
+				return null;
+			}
+			if (SingletonModule.isSingleton(raw)) {
+				return new BeanShape(raw, writer, null, plans);
+			}
+			ValueDeserializer<?> found = mappers.current()
+				._deserializationContext()
+				.findContextualValueDeserializer(type, null);
+			return (found instanceof BeanDeserializerBase reader && readsProperties(reader.getValueInstantiator()))
+					? new BeanShape(raw, writer, reader, plans) : null;
+		}
+		catch (JacksonException | IllegalArgumentException ex) {
+			return null;
+		}
+	}
+
+	private static boolean readsProperties(ValueInstantiator instantiator) {
+		return (instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith())
+				&& !instantiator.canCreateUsingDelegate();
+	}
+
+	private Property property(BeanPropertyWriter writer, @Nullable SettableBeanProperty setter, Plans plans) {
+		AnnotatedMember member = writer.getMember();
+		if (member == null || writer.getClass() != BeanPropertyWriter.class || hasOwnForm(member)) {
+			return new Property(writer, null, null);
+		}
+		Slot slot = plans.slot(writer.getType(), member.hasAnnotation(JsonTypeInfo.class) ? member : null);
+		boolean filled = writer.getType().isContainerType() && !writer.getType().isArrayType() && setter != null
+				&& setter.getMember() instanceof AnnotatedField;
+		return new Property(writer, slot, filled ? initial(writer, plans) : null);
+	}
+
+	static boolean hasOwnForm(AnnotatedMember member) {
+		JsonTypeInfo typeInfo = member.getAnnotation(JsonTypeInfo.class);
+		return (typeInfo != null && typeInfo.include() == JsonTypeInfo.As.EXTERNAL_PROPERTY) || member.annotations()
+			.map(Annotation::annotationType)
+			.anyMatch((type) -> type.getName().contains(".jackson.") && !HARMLESS.contains(type));
+	}
+
+	private @Nullable InitialContainer initial(BeanPropertyWriter writer, Plans plans) {
+		Object prototype = this.creator.prototype();
+		Object container = (prototype != null) ? Property.get(writer, prototype) : null;
+		if (container == null || !ContainerKind.isMutable(container.getClass())) {
+			return null;
+		}
+		Object read = plans.mappers().readOrNull((container instanceof Map) ? "{}" : "[]", writer.getType());
+		boolean replaced = !Modifier.isFinal(writer.getMember().getMember().getModifiers())
+				&& container.getClass().isInstance(read);
+		return new InitialContainer(ContainerKind.of(container), !replaced, false);
+	}
+
+	private boolean isWritten(Field field) {
+		return field.getDeclaringClass().isRecord() || this.properties.stream()
+			.map((property) -> property.writer().getMember())
+			.anyMatch((member) -> member != null && field.equals(member.getMember()));
+	}
+
+	void inspect(Object value, Position position, Inspection inspection) {
+		if (this.identified) {
+			if (!inspection.enterOnce(value, position)) {
+				return;
+			}
+		}
+		else if (this.mutable) {
+			inspection.enter(value, position);
+		}
+		if (this.doubt != null) {
+			inspection.doubt(value, position, this.doubt);
+		}
+		else if (!this.creator.restores(value)) {
+			inspection.doubt(value, position, Doubt.CHANGED);
+		}
+		for (Field field : this.uninitialized) {
+			if (ReflectionUtils.getField(field, value) != null) {
+				throw Doubt.NO_CONSTRUCTOR.refuse(value, position.property(field.getName()), null);
+			}
+		}
+		for (Property property : this.visited) {
+			Object part = property.get(value);
+			Position inside = position.property(property.writer().getName());
+			if (property.slot() != null) {
+				inspection.visit(property.slot(), part, inside, property.initial());
+			}
+			else {
+				inspection.doubt((part != null) ? part : value, (part != null) ? inside : position, Doubt.OWN_FORM);
+			}
+		}
+	}
+
+	boolean ignoresUnknownMembers() {
+		return this.lenient && this.properties.stream().noneMatch((property) -> property.writer().isUnwrapping());
+	}
+
+	List<Property> properties() {
+		return this.properties;
+	}
+
+	/**
+	 * Return the fields that are not written because another field has their name.
+	 */
+	List<Field> shadowed() {
+		return this.shadowed;
+	}
+
+	/**
+	 * A property that is written.
+	 *
+	 * @param writer its writer
+	 * @param slot its slot, or {@code null} if annotations give it a form of its own
+	 * @param initial the container that a new instance has there, if any
+	 */
+	record Property(BeanPropertyWriter writer, @Nullable Slot slot, @Nullable InitialContainer initial) {
+
+		@Nullable Object get(Object owner) {
+			return get(this.writer, owner);
+		}
+
+		static @Nullable Object get(BeanPropertyWriter writer, Object owner) {
+			try {
+				return (writer instanceof VirtualBeanPropertyWriter) ? null
+						: (writer instanceof AnyGetterWriter) ? writer.getMember().getValue(owner) : writer.get(owner);
+			}
+			catch (Exception ex) {
+				throw new IllegalStateException("'%s' cannot be read".formatted(writer.getName()), ex);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.reflect.Type;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+
+import io.processhub.store.NamedValues;
+
+/**
+ * Reads a whole value, or the parts of {@link NamedValues}, from a source of tokens.
+ *
+ * @param reader reads the values
+ * @param tokens opens the tokens from their start
+ */
+record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> tokens) {
+
+	static DocumentReader of(ObjectReader reader, byte[] json) {
+		return new DocumentReader(reader, (each) -> each.createParser(json));
+	}
+
+	/**
+	 * Read the document.
+	 * @param named whether it is known to be an object of named values. Otherwise it may
+	 * be the state of a class from before the class had fields for it
+	 */
+	@Nullable Object read(Type type, boolean named) {
+		if (!(type instanceof NamedValues fields)) {
+			try (JsonParser parser = this.tokens.apply(this.reader)) {
+				return this.reader.forType(this.reader.constructType(type)).readValue(parser);
+			}
+		}
+		NamedValues.Values values = new NamedValues.Values();
+		if (fields.types().size() == 1 && !named && !hasAny(fields)) {
+			fields.types().forEach((name, part) -> put(values, name, read(part, false)));
+			return values;
+		}
+		try (JsonParser parser = this.tokens.apply(this.reader)) {
+			if (parser.nextToken() != JsonToken.START_OBJECT) {
+				throw new IllegalStateException(
+						"It is not made of named values, but begins with " + parser.currentToken());
+			}
+			ObjectReader parts = this.reader.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+			for (String stored = parser.nextName(); stored != null; stored = parser.nextName()) {
+				parser.nextToken();
+				String name = fields.nameOf(stored);
+				Type part = (name != null) ? fields.types().get(name) : null;
+				if (name != null && part != null) {
+					put(values, name, readPart(parts.forType(parts.constructType(part)), parser, name));
+				}
+				else {
+					parser.skipChildren();
+				}
+			}
+		}
+		return values;
+	}
+
+	private static @Nullable Object readPart(ObjectReader reader, JsonParser parser, String name) {
+		try {
+			return reader.readValue(parser);
+		}
+		catch (JacksonException ex) {
+			throw ex.prependPath(NamedValues.class, name);
+		}
+	}
+
+	private static void put(NamedValues.Values values, String name, @Nullable Object value) {
+		values.put(name, value);
+		if (value instanceof ContainerModule.Content) {
+			values.setFilling(name, NamedValues.Filling.REQUIRED);
+		}
+	}
+
+	/**
+	 * Return whether there is any value of a name that is known.
+	 */
+	private boolean hasAny(NamedValues fields) {
+		try (JsonParser parser = this.tokens.apply(this.reader)) {
+			String name = (parser.nextToken() == JsonToken.START_OBJECT) ? parser.nextName() : null;
+			while (name != null && fields.nameOf(name) == null) {
+				parser.nextToken();
+				parser.skipChildren();
+				name = parser.nextName();
+			}
+			return name != null;
+		}
+	}
+
+}

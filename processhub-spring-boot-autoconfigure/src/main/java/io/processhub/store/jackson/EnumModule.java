@@ -1,0 +1,162 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.std.DelegatingSerializer;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Supports the two forms of enums that have labels, that is, their own
+ * {@code toString()}. They are written by name, whereas earlier releases wrote the label.
+ * A document records its form, because the label of one constant may be the name of
+ * another.
+ */
+final class EnumModule extends SimpleModule {
+
+	private static final long serialVersionUID = 1L;
+
+	EnumModule() {
+		setSerializerModifier(new LabelDetector());
+	}
+
+	@Override
+	public void setupModule(SetupContext context) {
+		super.setupModule(context);
+		context.addHandler(new NameFallback());
+	}
+
+	static Object constant(Class<?> type, String name) {
+		return find(type, name).orElseThrow(
+				() -> new IllegalStateException("The enum %s has no constant %s".formatted(type.getName(), name)));
+	}
+
+	private static Optional<Enum<?>> find(Class<?> type, String name) {
+		return constants(type).filter((constant) -> constant.name().equals(name)).findFirst();
+	}
+
+	private static Stream<Enum<?>> constants(Class<?> type) {
+		return Enum.class.isAssignableFrom(type) && type != Enum.class
+				? Arrays.stream((type.isEnum() ? type : type.getSuperclass()).getEnumConstants())
+					.map((constant) -> (Enum<?>) constant)
+				: Stream.empty();
+	}
+
+	/**
+	 * A buffer that learns whether an enum with labels was written to it.
+	 */
+	static final class Output extends ByteArrayOutputStream {
+
+		private boolean labels;
+
+		Output() {
+			super(256);
+		}
+
+		boolean hasLabels() {
+			return this.labels;
+		}
+
+	}
+
+	/**
+	 * Decorates the serializers of enums with labels.
+	 */
+	private static final class LabelDetector extends ValueSerializerModifier {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		public ValueSerializer<?> modifyEnumSerializer(SerializationConfig config, JavaType type,
+				BeanDescription.Supplier description, ValueSerializer<?> serializer) {
+			return hasLabels(type) ? new ReportingSerializer(serializer) : serializer;
+		}
+
+		@Override
+		public ValueSerializer<?> modifyKeySerializer(SerializationConfig config, JavaType type,
+				BeanDescription.Supplier description, ValueSerializer<?> serializer) {
+			return hasLabels(type) ? new ReportingSerializer(serializer) : serializer;
+		}
+
+		private static boolean hasLabels(JavaType type) {
+			// A label that equals the name today may be translated tomorrow
+			return constants(type.getRawClass())
+				.anyMatch((constant) -> ClassUtils.getMethod(constant.getClass(), "toString")
+					.getDeclaringClass() != Enum.class);
+		}
+
+	}
+
+	/**
+	 * Reports to the {@link Output}.
+	 */
+	private static final class ReportingSerializer extends DelegatingSerializer {
+
+		ReportingSerializer(ValueSerializer<?> delegate) {
+			super(delegate);
+		}
+
+		@Override
+		protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> delegate) {
+			return new ReportingSerializer(delegate);
+		}
+
+		@Override
+		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
+			report(generator);
+			super.serialize(value, generator, context);
+		}
+
+		@Override
+		public void serializeWithType(Object value, JsonGenerator generator, SerializationContext context,
+				TypeSerializer types) {
+			report(generator);
+			super.serializeWithType(value, generator, context, types);
+		}
+
+		private static void report(JsonGenerator generator) {
+			if (generator.streamWriteOutputTarget() instanceof Output output) {
+				output.labels = true;
+			}
+		}
+
+	}
+
+	/**
+	 * Reads a name that was written before the enum had labels.
+	 */
+	private static final class NameFallback extends DeserializationProblemHandler {
+
+		@Override
+		public Object handleWeirdStringValue(DeserializationContext context, Class<?> type, String text,
+				String failure) {
+			return find(type, text).map(Object.class::cast).orElse(NOT_HANDLED);
+		}
+
+		@Override
+		public Object handleWeirdKey(DeserializationContext context, Class<?> type, String text, String failure) {
+			return handleWeirdStringValue(context, type, text, failure);
+		}
+
+	}
+
+}

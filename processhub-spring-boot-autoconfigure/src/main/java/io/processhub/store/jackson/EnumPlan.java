@@ -1,0 +1,50 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.util.Arrays;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+
+/**
+ * The plan for an enum. A constant needs a hint if the enum is not the declared type, or
+ * if its JSON is read as another constant or not at all.
+ */
+final class EnumPlan extends Plan {
+
+	private final @Nullable String[] hints;
+
+	private final @Nullable String[] releasedHints;
+
+	private final boolean nameable;
+
+	EnumPlan(JavaType declared, Class<?> type, Mappers mappers) {
+		this.hints = hints(declared, type, mappers, false);
+		this.releasedHints = hints(declared, type, mappers, true);
+		this.nameable = declared.hasRawClass(type) || mappers.allowed().canName(type, declared.getRawClass());
+	}
+
+	private static @Nullable String[] hints(JavaType declared, Class<?> type, Mappers mappers, boolean releasedForm) {
+		return Arrays.stream(type.getEnumConstants())
+			.map((constant) -> (declared.hasRawClass(type)
+					&& mappers.copy(constant, declared, releasedForm) == constant) ? null
+							: type.getName() + " " + ((Enum<?>) constant).name())
+			.toArray(String[]::new);
+	}
+
+	@Override
+	void inspect(Object value, Position position, Inspection inspection) {
+		if (this.nameable) {
+			inspection.hint(position,
+					(inspection.isReleasedForm() ? this.releasedHints : this.hints)[((Enum<?>) value).ordinal()]);
+		}
+		else {
+			inspection.doubt(value, position, Doubt.UNNAMED);
+		}
+	}
+
+}

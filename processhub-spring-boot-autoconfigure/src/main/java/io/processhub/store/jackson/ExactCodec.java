@@ -1,0 +1,211 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.TokenBuffer;
+
+import io.processhub.store.NamedValues;
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * The default codec. A value is {@link Inspection inspected}, written by Jackson, and
+ * stored together with the hints that its JSON needs. It is read back at once only if a
+ * part is in {@link Doubt doubt}, or if a {@link Plan} is used for the first time.
+ */
+final class ExactCodec implements KeyModule.KeyCodec {
+
+	private final Mappers mappers;
+
+	private final Plans plans;
+
+	private final Map<Type, Root> roots = new ConcurrentHashMap<>();
+
+	ExactCodec(NameableClasses allowed, Supplier<? extends Collection<? extends JacksonModule>> modules) {
+		this.mappers = new Mappers(allowed, modules, this);
+		this.plans = new Plans(this.mappers);
+	}
+
+	byte[] write(@Nullable Object value, Type type, boolean forOlderNodes) {
+		Root root = this.roots.computeIfAbsent(type, this::root);
+		try {
+			if (forOlderNodes) {
+				return writeForOlderNodes(value, root);
+			}
+			Inspection inspection = inspect(value, root, false);
+			try {
+				return write(value, root, inspection);
+			}
+			catch (ValueRefusedException ex) {
+				return writeAsReleased(value, root, inspection, ex);
+			}
+		}
+		catch (StackOverflowError ex) {
+			throw Doubt.DEPTH.refuse(value, Position.ROOT, null);
+		}
+	}
+
+	/**
+	 * Try the form of the earlier release, because a deserializer of the application may
+	 * expect the label of an enum or the text of a key.
+	 */
+	private byte[] writeAsReleased(@Nullable Object value, Root root, Inspection failed,
+			ValueRefusedException refusal) {
+		if (!failed.hasDoubts()) {
+			throw refusal;
+		}
+		try {
+			return write(value, root, inspect(value, root, true));
+		}
+		catch (ValueRefusedException ex) {
+			throw refusal;
+		}
+	}
+
+	private byte[] writeForOlderNodes(@Nullable Object value, Root root) {
+		Inspection inspection = inspect(value, root, true);
+		try {
+			byte[] bytes = write(value, root, inspection);
+			DocumentReader.of(this.mappers.released().reader(), bytes).read(root.type(), true);
+			return bytes;
+		}
+		catch (JacksonException ex) {
+			throw Doubt.OLDER_NODES.refuse(root.type().getTypeName(), Position.ROOT.resolve(ex), ex);
+		}
+		catch (ValueRefusedException ex) {
+			// A value that cannot be kept in any form is refused for that reason
+			write(value, root.type(), false);
+			throw new ValueRefusedException(ex.getPath(), ex.getTypeName(), Doubt.OLDER_NODES.reason(),
+					Doubt.OLDER_NODES.remedy(), ex.getCause());
+		}
+	}
+
+	private Inspection inspect(@Nullable Object value, Root root, boolean releasedForm) {
+		Inspection inspection = new Inspection(releasedForm, root.warnings());
+		for (RootPart part : root.parts()) {
+			inspection.visit(part.slot(), part.of(value), part.position(), part.initial(value));
+		}
+		return inspection;
+	}
+
+	private byte[] write(@Nullable Object value, Root root, Inspection inspection) {
+		boolean named = root.type() instanceof NamedValues;
+		EnumModule.Output json = new EnumModule.Output();
+		JsonMapper mapper = this.mappers.writing(inspection.isReleasedForm());
+		try (JsonGenerator generator = mapper.createGenerator(json)) {
+			if (named) {
+				generator.writeStartObject();
+			}
+			for (RootPart part : root.parts()) {
+				part.write(value, generator, inspection);
+			}
+		}
+		TypeHints hints = inspection.hints();
+		boolean member = !hints.isEmpty() && (named || root.parts().get(0).slot().plan(value).ignoresUnknownMembers());
+		byte[] bytes = new StoredDocument(json.toByteArray(), hints.isEmpty() ? null : hints.toJson(mapper), member,
+				json.hasLabels(), named, false)
+			.toBytes();
+		if (inspection.needsReadBack()) {
+			readBack(value, bytes, root, inspection);
+		}
+		return bytes;
+	}
+
+	private void readBack(@Nullable Object value, byte[] bytes, Root root, Inspection inspection) {
+		Object read;
+		try {
+			read = read(bytes, root.type());
+		}
+		catch (RuntimeException ex) {
+			throw inspection.explain(ex, Position.ROOT, root.type().getTypeName(), Doubt.CHANGED);
+		}
+		ReadBackComparison comparison = new ReadBackComparison(this.plans, inspection);
+		for (RootPart part : root.parts()) {
+			comparison.compare(part.of(value), part.of(read), part.position(), Doubt.CHANGED);
+		}
+		inspection.confirmPlans();
+	}
+
+	@Nullable Object read(byte[] bytes, Type type) {
+		StoredDocument document = StoredDocument.parse(bytes);
+		try {
+			return read(document, type, (reader) -> reader.createParser(document.json()));
+		}
+		catch (StreamReadException ex) {
+			// The parser for bytes rejects a lone surrogate in the key of a map
+			String text = new String(document.json(), StandardCharsets.UTF_8);
+			if (!text.contains("\\uD")) {
+				throw ex;
+			}
+			return read(document, type, (reader) -> reader.createParser(text));
+		}
+	}
+
+	private @Nullable Object read(StoredDocument document, Type type, Function<ObjectReader, JsonParser> parsers) {
+		byte[] hints = document.hints();
+		// A wrapping codec reads named values as Object to compare their JSON
+		if (hints == null || (type == Object.class && document.named())) {
+			ObjectReader reader = document.firstRelease() ? this.mappers.first().reader()
+					: this.mappers.reader(false, document.enumNames());
+			return new DocumentReader(reader, parsers).read(type, document.named());
+		}
+		ObjectReader reader = this.mappers.reader(true, document.enumNames());
+		TypeHints.Node tree = TypeHints.parse(hints, this.mappers.current());
+		boolean split = type instanceof NamedValues named && named.types().size() > 1;
+		try (JsonParser json = parsers.apply(reader)) {
+			TokenBuffer tokens = HintedParser.merge(json, split ? tree.withoutHint() : tree);
+			return new DocumentReader(reader, (unused) -> tokens.asParser()).read(type, document.named());
+		}
+	}
+
+	@Override
+	public String writeKey(@Nullable Object key, JavaType type) {
+		byte[] bytes = write(key, type, false);
+		return new String(bytes, 0, bytes.length - 1, StandardCharsets.UTF_8);
+	}
+
+	@Override
+	public @Nullable Object readKey(String document, JavaType type) {
+		return read((document + "\n").getBytes(StandardCharsets.UTF_8), type);
+	}
+
+	void check(Type type) {
+		new StateTypeCheck(this.plans, new Warnings(type)).check(type);
+	}
+
+	private Root root(Type type) {
+		List<RootPart> parts = new ArrayList<>();
+		if (type instanceof NamedValues named) {
+			named.types().forEach((name, part) -> parts.add(new RootPart(name, part, this.plans)));
+		}
+		else {
+			parts.add(new RootPart(null, type, this.plans));
+		}
+		return new Root(type, parts, new Warnings(type));
+	}
+
+	private record Root(Type type, List<RootPart> parts, Warnings warnings) {
+	}
+
+}

@@ -1,0 +1,202 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.CreatorProperty;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.type.LogicalType;
+import tools.jackson.databind.type.TypeFactory;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Reads a part as its {@link TypeHints hint} says, and any other part as its declared
+ * type. A hint for a class that the declared type no longer admits is ignored.
+ */
+final class HintDeserializer extends DelegatingDeserializer {
+
+	private static final Object HINTED_CONTAINERS = new Object();
+
+	private static final Object NULL_PART = new Object();
+
+	private final JavaType declared;
+
+	private final boolean canFill;
+
+	private final Mappers mappers;
+
+	HintDeserializer(ValueDeserializer<?> delegate, JavaType declared, boolean canFill, Mappers mappers) {
+		super(delegate);
+		this.declared = declared;
+		this.canFill = canFill;
+		this.mappers = mappers;
+	}
+
+	/**
+	 * Return whether a container has the kind that a hint has asked for.
+	 */
+	static boolean isHinted(Object container, DeserializationContext context) {
+		return context.getAttribute(HINTED_CONTAINERS) instanceof Set<?> hinted && hinted.contains(container);
+	}
+
+	@Override
+	protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
+		return new HintDeserializer(delegate, this.declared, this.canFill, this.mappers);
+	}
+
+	@Override
+	public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
+		JavaType type = Objects.requireNonNullElse(context.getContextualType(), this.declared);
+		return new HintDeserializer(context.handleSecondaryContextualization(this._delegatee, property, type), type,
+				!(property instanceof CreatorProperty), this.mappers);
+	}
+
+	@Override
+	public @Nullable Object getNullValue(DeserializationContext context) {
+		// Jackson asks for this when a deserializer has returned null
+		boolean hinted = context.getAttribute(NULL_PART) instanceof JsonParser json
+				&& json.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT)
+				&& json.getEmbeddedObject() instanceof HintedParser.Part part && part.hint().equals(TypeHints.NULL);
+		return hinted ? null : super.getNullValue(context);
+	}
+
+	@Override
+	public @Nullable Object deserializeWithType(JsonParser json, DeserializationContext context,
+			TypeDeserializer typeIds) {
+		return json.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT) ? deserialize(json, context)
+				: super.deserializeWithType(json, context, typeIds);
+	}
+
+	@Override
+	public @Nullable Object deserialize(JsonParser json, DeserializationContext context) {
+		if (json.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT)
+				&& json.getEmbeddedObject() instanceof HintedParser.Part part) {
+			if (part.hint().equals(TypeHints.NULL)) {
+				context.setAttribute(NULL_PART, json);
+				return null;
+			}
+			try (JsonParser tokens = part.tokens().asParserOnFirstToken(context)) {
+				return part.content() ? readContent(tokens, context) : read(part, tokens, context);
+			}
+		}
+		if (json.hasToken(JsonToken.VALUE_NULL)) {
+			return getNullValue(context);
+		}
+		// Buffered tokens would round twice, to a double and then to a float
+		if (json.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+				&& ClassUtils.resolvePrimitiveIfNecessary(handledType()) == Float.class) {
+			return Float.valueOf(json.getString());
+		}
+		if (json.isExpectedStartArrayToken() && handledType() == float[].class) {
+			Float[] boxed = context.readValue(json, Float[].class);
+			float[] numbers = new float[boxed.length];
+			IntStream.range(0, boxed.length).forEach((i) -> numbers[i] = boxed[i]);
+			return numbers;
+		}
+		if (handledType() == Object.class && logicalType() == LogicalType.Untyped
+				&& json.currentToken().isStructStart()) {
+			return readElements(json, context);
+		}
+		return super.deserialize(json, context);
+	}
+
+	private @Nullable Object readContent(JsonParser json, DeserializationContext context) {
+		return this.declared.isReferenceType() ? super.deserialize(json, context) : deserialize(json, context);
+	}
+
+	private @Nullable Object read(HintedParser.Part part, JsonParser json, DeserializationContext context) {
+		if (part.hint().equals(TypeHints.FILL)) {
+			return this.canFill ? ContainerModule.asContent(readElements(json, context)) : deserialize(json, context);
+		}
+		String[] words = part.hint().split(" ", 2);
+		String detail = (words.length > 1) ? words[1] : null;
+		Class<?> standard = ContainerKind.standard(words[0]);
+		Class<?> type = (standard != null) ? standard
+				: this.mappers.allowed().find(words[0], this.declared.getRawClass());
+		if (!ClassUtils.isAssignable(this.declared.getRawClass(), type)) {
+			return deserialize(json, context);
+		}
+		if (standard != null) {
+			ContainerKind kind = kind(standard, detail);
+			Object content = readElements(json, context);
+			return remember(kind.isOfEnums() ? ofEnums(content, context) : kind.create(content), context);
+		}
+		Scalars.Scalar scalar = Scalars.named(words[0]);
+		if (detail != null && (scalar != null || type.isEnum())) {
+			return (scalar != null) ? scalar.parser().apply(detail) : EnumModule.constant(type, detail);
+		}
+		JavaType actual = DataTypes.specialize(context.getTypeFactory(), this.declared, type);
+		if (TypeHints.MODULE.equals(detail)) {
+			return this.mappers.modules().read(part.tokens(), actual);
+		}
+		ValueDeserializer<Object> reader = context.findContextualValueDeserializer(actual, null);
+		Object value = json.hasToken(JsonToken.VALUE_NULL) ? reader.getNullValue(context)
+				: reader.deserialize(json, context);
+		return actual.isContainerType() ? remember(value, context) : value;
+	}
+
+	private ContainerKind kind(Class<?> type, @Nullable String detail) {
+		boolean bounded = detail != null && Character.isDigit(detail.charAt(0));
+		return new ContainerKind(type,
+				(detail != null && !bounded) ? Comparators.named(detail, this.mappers.allowed()) : null,
+				bounded ? Integer.parseInt(Objects.requireNonNull(detail)) : 0);
+	}
+
+	@SuppressWarnings({ "unchecked", "rawtypes" })
+	private Object ofEnums(Object content, DeserializationContext context) {
+		Class element = DataTypes.containerParameters(context.getTypeFactory(), this.declared,
+				content instanceof Map)[0]
+			.getRawClass();
+		if (content instanceof Map map) {
+			return !map.isEmpty() ? new EnumMap(map) : element.isEnum() ? new EnumMap(element) : map;
+		}
+		Collection elements = (Collection) content;
+		return !elements.isEmpty() ? EnumSet.copyOf(elements)
+				: element.isEnum() ? EnumSet.noneOf(element) : new LinkedHashSet<>();
+	}
+
+	private Object readElements(JsonParser json, DeserializationContext context) {
+		TypeFactory types = context.getTypeFactory();
+		boolean map = json.hasToken(JsonToken.START_OBJECT);
+		JavaType[] parameters = DataTypes.containerParameters(types, this.declared, map);
+		JavaType plain = map ? types.constructMapType(LinkedHashMap.class, parameters[0], parameters[1])
+				: types.constructCollectionType(ArrayList.class, parameters[0]);
+		// The type of the content carries the deserializers that annotations ask for
+		return context.findContextualValueDeserializer(plain.withContentType(parameters[map ? 1 : 0]), null)
+			.deserialize(json, context);
+	}
+
+	@SuppressWarnings("unchecked")
+	private static Object remember(Object container, DeserializationContext context) {
+		if (context.getAttribute(HINTED_CONTAINERS) == null) {
+			context.setAttribute(HINTED_CONTAINERS, Collections.newSetFromMap(new IdentityHashMap<>()));
+		}
+		((Set<Object>) context.getAttribute(HINTED_CONTAINERS)).add(container);
+		return container;
+	}
+
+}

@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.util.TokenBuffer;
+
+/**
+ * Merges the {@link TypeHints} into the tokens of a document. Each part that has a hint
+ * becomes one embedded {@link Part}, so the hint stays with it when Jackson buffers or
+ * reorders tokens.
+ */
+final class HintedParser {
+
+	/**
+	 * Precedes a key that is a document. It is never stored, and data cannot imitate it.
+	 */
+	static final String KEY_MARK = UUID.randomUUID().toString();
+
+	private HintedParser() {
+	}
+
+	static TokenBuffer merge(JsonParser json, TypeHints.Node hints) {
+		TokenBuffer tokens = TokenBuffer.forGeneration();
+		json.nextToken();
+		copy(json, hints, tokens);
+		return tokens;
+	}
+
+	private static void copy(JsonParser json, TypeHints.@Nullable Node node, TokenBuffer target) {
+		if (node == null) {
+			target.copyCurrentStructure(json);
+			return;
+		}
+		String hint = node.hint();
+		TypeHints.Node content = node.child(TypeHints.CONTENT);
+		JsonNode leaf = (hint != null) ? JsonNodePlan.read(hint, json) : null;
+		if (leaf != null) {
+			target.writeEmbeddedObject(leaf);
+		}
+		else if (hint == null) {
+			copyContent(json, node, content, target);
+		}
+		else {
+			TokenBuffer tokens = TokenBuffer.forGeneration();
+			copyContent(json, node, content, tokens);
+			target.writeEmbeddedObject(new Part(hint, tokens, false));
+		}
+	}
+
+	private static void copyContent(JsonParser json, TypeHints.Node node, TypeHints.@Nullable Node content,
+			TokenBuffer target) {
+		if (content != null) {
+			TokenBuffer tokens = TokenBuffer.forGeneration();
+			copy(json, content, tokens);
+			target.writeEmbeddedObject(new Part("", tokens, true));
+		}
+		else if (json.hasToken(JsonToken.START_ARRAY)) {
+			target.writeStartArray();
+			for (int i = 0; json.nextToken() != JsonToken.END_ARRAY; i++) {
+				copy(json, node.child(String.valueOf(i)), target);
+			}
+			target.writeEndArray();
+		}
+		else if (json.hasToken(JsonToken.START_OBJECT)) {
+			target.writeStartObject();
+			for (int i = 0; json.nextToken() != JsonToken.END_OBJECT; i++) {
+				String name = json.currentName();
+				TypeHints.Node key = node.child(TypeHints.KEY + i);
+				TypeHints.Node member = node.child(TypeHints.MEMBER + i);
+				target.writeName((key != null) ? KEY_MARK + key.hint() : name);
+				json.nextToken();
+				copy(json, (member != null || key != null) ? member : node.child(TypeHints.escape(name)), target);
+			}
+			target.writeEndObject();
+		}
+		else {
+			target.copyCurrentEvent(json);
+		}
+	}
+
+	/**
+	 * A part of a document.
+	 *
+	 * @param hint its hint
+	 * @param tokens its JSON
+	 * @param content whether it only marks the content of a reference, and has no hint
+	 */
+	record Part(String hint, TokenBuffer tokens, boolean content) {
+	}
+
+}

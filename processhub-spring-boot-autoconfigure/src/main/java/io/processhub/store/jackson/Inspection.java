@@ -1,0 +1,188 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * One pass over a value before it is written. For each part, the {@link Plan} of its
+ * class compares it with what the declared type would read back. The part then needs
+ * nothing, gets a {@link TypeHints hint}, is refused, or is in {@link Doubt doubt}
+ * because code of the application takes part in reading it.
+ */
+final class Inspection {
+
+	/**
+	 * Jackson stops at 500 levels of JSON, and not every step is a level.
+	 */
+	private static final int MAX_DEPTH = 600;
+
+	private final TypeHints hints = new TypeHints();
+
+	private final boolean releasedForm;
+
+	private final Warnings warnings;
+
+	private final Map<Object, Position> seen = new IdentityHashMap<>(8);
+
+	private @Nullable Map<Object, Doubted> doubts;
+
+	private @Nullable Set<Object> filled;
+
+	private @Nullable Set<Plan> unconfirmed;
+
+	/**
+	 * Create a new {@code Inspection}.
+	 * @param releasedForm whether the JSON will be written as earlier releases wrote it
+	 */
+	Inspection(boolean releasedForm, Warnings warnings) {
+		this.releasedForm = releasedForm;
+		this.warnings = warnings;
+	}
+
+	void visit(Slot slot, @Nullable Object value, Position position) {
+		visit(slot, value, position, null);
+	}
+
+	/**
+	 * Visit a part.
+	 * @param initial the container that the owner of the part creates for it, if any
+	 */
+	void visit(Slot slot, @Nullable Object value, Position position, @Nullable InitialContainer initial) {
+		if (slot.isExact()) {
+			return;
+		}
+		if (position.depth() > MAX_DEPTH) {
+			throw Doubt.DEPTH.refuse(value, position, null);
+		}
+		Plan plan = slot.plan(value);
+		if (!plan.isConfirmed()) {
+			this.unconfirmed = (this.unconfirmed != null) ? this.unconfirmed : new HashSet<>();
+			this.unconfirmed.add(plan);
+		}
+		if (value != null && initial != null && plan instanceof ContainerPlan container) {
+			container.inspect(value, position, this, initial);
+		}
+		else {
+			plan.inspect((value != null) ? value : Void.TYPE, position, this);
+		}
+	}
+
+	/**
+	 * Note a mutable object, refuse it if it contains itself, and warn if it is shared.
+	 */
+	void enter(Object value, Position position) {
+		Position first = this.seen.put(value, position);
+		if (first == null) {
+			return;
+		}
+		for (Position each = position.parent(); each != null; each = each.parent()) {
+			if (each == first) {
+				throw Doubt.CYCLE.refuse(value, position, null);
+			}
+		}
+		this.warnings.shared(value, first, position);
+	}
+
+	/**
+	 * Note an object that Jackson writes once and then refers to by its id.
+	 * @return whether this is its first occurrence
+	 */
+	boolean enterOnce(Object value, Position position) {
+		return this.seen.putIfAbsent(value, position) == null;
+	}
+
+	void hint(Position position, @Nullable String hint) {
+		if (hint != null) {
+			this.hints.add(position, hint);
+		}
+	}
+
+	void doubt(Object value, Position position, Doubt doubt) {
+		this.doubts = (this.doubts != null) ? this.doubts : new IdentityHashMap<>();
+		this.doubts.putIfAbsent(value, new Doubted(value, position, doubt));
+	}
+
+	/**
+	 * Note a container whose elements are read, but which the process itself creates.
+	 */
+	void filled(Object container) {
+		this.filled = (this.filled != null) ? this.filled : Collections.newSetFromMap(new IdentityHashMap<>());
+		this.filled.add(container);
+	}
+
+	boolean isFilled(Object container) {
+		return this.filled != null && this.filled.contains(container);
+	}
+
+	boolean isReleasedForm() {
+		return this.releasedForm;
+	}
+
+	TypeHints hints() {
+		return this.hints;
+	}
+
+	Warnings warnings() {
+		return this.warnings;
+	}
+
+	boolean needsReadBack() {
+		return this.doubts != null || this.unconfirmed != null;
+	}
+
+	boolean hasDoubts() {
+		return this.doubts != null;
+	}
+
+	void confirmPlans() {
+		if (this.unconfirmed != null) {
+			this.unconfirmed.forEach(Plan::confirm);
+		}
+	}
+
+	@Nullable Doubt doubtAbout(Object value) {
+		Doubted doubted = (this.doubts != null) ? this.doubts.get(value) : null;
+		return (doubted != null) ? doubted.doubt() : null;
+	}
+
+	/**
+	 * Return the refusal for a failure of Jackson, from the doubt that is nearest to it.
+	 */
+	ValueRefusedException explain(RuntimeException failure, Position part, String typeName, Doubt otherwise) {
+		Position position = (failure instanceof JacksonException jackson) ? part.resolve(jackson) : part;
+		ValueRefusedException nested = ValueRefusedException.find(failure);
+		if (nested != null) {
+			return position.locate(nested);
+		}
+		String path = position.pattern();
+		return ((this.doubts != null) ? this.doubts.values().stream() : Stream.<Doubted>empty())
+			.filter((each) -> isWithin(path, each.position().pattern()))
+			.max(Comparator.comparing((Doubted each) -> each.position().depth())
+				.thenComparing((each) -> position.pointer().startsWith(each.position().pointer())))
+			.map((each) -> each.doubt().refuse(each.value(), each.position(), failure))
+			.orElseGet(() -> otherwise.refuse(typeName, position, failure));
+	}
+
+	private static boolean isWithin(String path, String outer) {
+		return outer.isEmpty() || path.equals(outer) || path.startsWith(outer + ".") || path.startsWith(outer + "[");
+	}
+
+	private record Doubted(Object value, Position position, Doubt doubt) {
+	}
+
+}

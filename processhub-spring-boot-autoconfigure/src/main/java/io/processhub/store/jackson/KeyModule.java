@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.reflect.Modifier;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.KeyDeserializer;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.jdk.JDKKeySerializers;
+
+import org.springframework.util.ClassUtils;
+
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Writes the keys of maps as JSON if their text could not be read back, as with records.
+ */
+final class KeyModule extends SimpleModule {
+
+	private static final long serialVersionUID = 1L;
+
+	private final transient JsonMapper standard;
+
+	private final transient KeyCodec codec;
+
+	/**
+	 * Create a new {@code KeyModule}.
+	 * @param standard the mapper without this module
+	 * @param codec writes and reads a key as a document
+	 */
+	KeyModule(JsonMapper standard, KeyCodec codec) {
+		this.standard = standard;
+		this.codec = codec;
+		setDefaultNullKeySerializer(new ValueSerializer<>() {
+
+			@Override
+			public void serialize(@Nullable Object key, JsonGenerator generator, SerializationContext context) {
+				generator.writeName("null");
+			}
+
+		});
+	}
+
+	@Override
+	public void setupModule(SetupContext context) {
+		super.setupModule(context);
+		context.addKeyDeserializers((type, config, description) -> findDeserializer(type));
+		context.addSerializerModifier(new ValueSerializerModifier() {
+
+			@Override
+			public ValueSerializer<?> modifyKeySerializer(SerializationConfig config, JavaType type,
+					BeanDescription.Supplier description, ValueSerializer<?> serializer) {
+				boolean json = serializer instanceof JDKKeySerializers.Default
+						&& !NameableClasses.isJdk(type.getRawClass()) && !DataTypes.hasFormOfItsOwn(type)
+						&& (hasGeneratedText(type) || fromText(type) == null);
+				return json ? new JsonKeySerializer(type, KeyModule.this.codec) : serializer;
+			}
+
+		});
+	}
+
+	private @Nullable KeyDeserializer findDeserializer(JavaType type) {
+		KeyDeserializer fromText = fromText(type);
+		if (fromText != null && !hasGeneratedText(type)) {
+			return null;
+		}
+		return new KeyDeserializer() {
+
+			@Override
+			public @Nullable Object deserializeKey(String name, DeserializationContext context) {
+				return (fromText == null || name.startsWith("{")) ? KeyModule.this.codec.readKey(name, type)
+						: fromText.deserializeKey(name, context);
+			}
+
+		};
+	}
+
+	private @Nullable KeyDeserializer fromText(JavaType type) {
+		try {
+			return this.standard._deserializationContext().findKeyDeserializer(type, null);
+		}
+		catch (JacksonException | IllegalArgumentException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Return whether a type is a record with the {@code toString()} of the compiler,
+	 * which is final.
+	 */
+	private static boolean hasGeneratedText(JavaType type) {
+		return type.isRecordType()
+				&& Modifier.isFinal(ClassUtils.getMethod(type.getRawClass(), "toString").getModifiers());
+	}
+
+	/**
+	 * Converts between a key and a document of its own.
+	 */
+	interface KeyCodec {
+
+		String writeKey(@Nullable Object key, JavaType type);
+
+		@Nullable Object readKey(String document, JavaType type);
+
+	}
+
+	/**
+	 * Writes a key as a document.
+	 */
+	static final class JsonKeySerializer extends ValueSerializer<Object> {
+
+		private final JavaType type;
+
+		private final KeyCodec codec;
+
+		JsonKeySerializer(JavaType type, KeyCodec codec) {
+			this.type = type;
+			this.codec = codec;
+		}
+
+		@Override
+		public void serialize(Object key, JsonGenerator generator, SerializationContext context) {
+			try {
+				generator.writeName(this.codec.writeKey(key, this.type));
+			}
+			catch (ValueRefusedException ex) {
+				throw ex.inEntry(key);
+			}
+		}
+
+	}
+
+}

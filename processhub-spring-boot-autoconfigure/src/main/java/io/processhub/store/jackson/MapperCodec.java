@@ -1,0 +1,112 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.processhub.store.NamedValues;
+import io.processhub.store.StoreCodec;
+
+/**
+ * The codec for a mapper of the application. The settings of such a mapper are unknown,
+ * so the engine reads its values back, and this codec does so for sorted containers.
+ */
+final class MapperCodec implements StoreCodec {
+
+	private final JsonMapper mapper;
+
+	private final Map<Type, Integer> checks = new ConcurrentHashMap<>();
+
+	MapperCodec(JsonMapper mapper) {
+		this.mapper = mapper.rebuild()
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+			.build();
+	}
+
+	@Override
+	public byte[] write(Object value, Type type) {
+		ByteArrayOutputStream json = new ByteArrayOutputStream();
+		Set<String> sorted = write(value, type, json);
+		if (!sorted.isEmpty() && isToBeChecked(type)) {
+			checkOrder(sorted, json.toByteArray(), type);
+		}
+		return json.toByteArray();
+	}
+
+	/**
+	 * Return whether the order of a value is to be checked: more and more rarely, as that
+	 * takes longer than writing it.
+	 */
+	private boolean isToBeChecked(Type type) {
+		return Integer.bitCount(this.checks.merge(type, 1, Integer::sum)) == 1;
+	}
+
+	private Set<String> write(Object value, Type type, ByteArrayOutputStream json) {
+		try (OrderRecorder recorder = new OrderRecorder(this.mapper.createGenerator(json))) {
+			if (type instanceof NamedValues named && value instanceof Map<?, ?> values) {
+				recorder.writeStartObject();
+				named.types().forEach((name, part) -> {
+					try {
+						writer(part).writeValue(recorder.writeName(name), values.get(name));
+					}
+					catch (JacksonException ex) {
+						throw new IllegalStateException("'%s' cannot be written: %s".formatted(name, ex.getMessage()),
+								ex);
+					}
+				});
+				recorder.writeEndObject();
+			}
+			else {
+				writer(type).writeValue(recorder, value);
+			}
+			recorder.flush();
+			if (type instanceof NamedValues) {
+				json.write(StoredDocument.NAMED);
+			}
+			return recorder.places();
+		}
+	}
+
+	private ObjectWriter writer(Type type) {
+		return this.mapper.writerFor(this.mapper.constructType(type));
+	}
+
+	private void checkOrder(Set<String> sorted, byte[] json, Type type) {
+		Object read = read(json, type);
+		Set<String> kept = (read != null) ? write(read, type, new ByteArrayOutputStream()) : Set.of();
+		for (String place : sorted) {
+			if (!kept.contains(place)) {
+				this.checks.remove(type);
+				throw new IllegalStateException((place.isEmpty() ? "It" : "Its part '" + place + "'")
+						+ " is no longer sorted in the same way when it is read again, as JSON has no comparators. Put it into "
+						+ "a class or record whose constructor makes it with its own");
+			}
+		}
+	}
+
+	@Override
+	public @Nullable Object read(byte[] json, Type type) {
+		StoredDocument document = StoredDocument.parse(json);
+		return DocumentReader.of(this.mapper.reader(), document.json()).read(type, document.named());
+	}
+
+	@Override
+	public void check(Type type) {
+		new TypeCheck(this.mapper).check(type);
+	}
+
+}

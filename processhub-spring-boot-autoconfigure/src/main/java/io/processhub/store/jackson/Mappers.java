@@ -1,0 +1,174 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.function.Supplier;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The mappers of the default codec, each created when it is first needed.
+ */
+final class Mappers {
+
+	private final Supplier<JsonMapper> first = SingletonSupplier.of(() -> builder(new WholeParts()).build());
+
+	private final JsonMapper released = builder(new PlainParts()).build();
+
+	private final NameableClasses allowed;
+
+	private final ApplicationModules modules;
+
+	private final KeyModule.KeyCodec keys;
+
+	private final JsonMapper current;
+
+	private final Supplier<JsonMapper> hinted;
+
+	Mappers(NameableClasses allowed, Supplier<? extends Collection<? extends JacksonModule>> modules,
+			KeyModule.KeyCodec keys) {
+		this.allowed = allowed;
+		this.modules = new ApplicationModules(this.released, modules);
+		this.keys = keys;
+		this.current = currentBuilder().build();
+		this.hinted = SingletonSupplier.of(() -> currentBuilder().addModule(new HintModule(this)).build());
+	}
+
+	private static JsonMapper.Builder builder(AnnotationIntrospector annotations) {
+		// Whatever can be written must be readable
+		StreamReadConstraints unlimited = StreamReadConstraints.builder()
+			.maxNumberLength(Integer.MAX_VALUE)
+			.maxStringLength(Integer.MAX_VALUE)
+			.maxNameLength(Integer.MAX_VALUE)
+			.build();
+		return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(unlimited).build())
+			.annotationIntrospector(annotations)
+			.findAndAddModules()
+			.addModules(new ContainerModule(), new SingletonModule())
+			.changeDefaultVisibility((visibility) -> visibility.withFieldVisibility(Visibility.ANY)
+				.withGetterVisibility(Visibility.NONE)
+				.withIsGetterVisibility(Visibility.NONE)
+				.withSetterVisibility(Visibility.NONE))
+			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+			.disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+			.addMixIn(BitSet.class, BitSetForm.class);
+	}
+
+	private JsonMapper.Builder currentBuilder() {
+		return builder(new PlainParts())
+			.addModules(new AllocationModule(), new SurrogateModule(), new KeyModule(this.released, this.keys),
+					new EnumModule(), this.modules.forwardingModule())
+			.disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING);
+	}
+
+	/**
+	 * Return the mapper that reads what the first release has written.
+	 */
+	JsonMapper first() {
+		return this.first.get();
+	}
+
+	/**
+	 * Return the mapper that writes and reads as the nodes of the earlier release do.
+	 */
+	JsonMapper released() {
+		return this.released;
+	}
+
+	JsonMapper current() {
+		return this.current;
+	}
+
+	JsonMapper writing(boolean releasedForm) {
+		return releasedForm ? this.released : this.current;
+	}
+
+	/**
+	 * Return the reader for a document.
+	 */
+	ObjectReader reader(boolean hinted, boolean enumNames) {
+		ObjectReader reader = (hinted ? this.hinted.get() : this.current).reader();
+		return enumNames ? reader : reader.with(EnumFeature.READ_ENUMS_USING_TO_STRING);
+	}
+
+	NameableClasses allowed() {
+		return this.allowed;
+	}
+
+	ApplicationModules modules() {
+		return this.modules;
+	}
+
+	KeyModule.KeyCodec keys() {
+		return this.keys;
+	}
+
+	boolean isReadable(Class<?> type) {
+		return ApplicationModules.isReadable(this.current, type);
+	}
+
+	@Nullable Object readOrNull(String json, JavaType type) {
+		try {
+			return this.current.readValue(json, type);
+		}
+		catch (RuntimeException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Write a small value without hints and read it back.
+	 * @return the copy, or {@code null} if either has failed
+	 */
+	@Nullable Object copy(Object value, JavaType type, boolean releasedForm) {
+		try {
+			byte[] json = writing(releasedForm).writer().forType(type).writeValueAsBytes(value);
+			return reader(false, !releasedForm).forType(type).readValue(json);
+		}
+		catch (RuntimeException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * The form of a {@link BitSet}, whose fields are not accessible.
+	 */
+	private abstract static class BitSetForm {
+
+		@JsonValue
+		abstract long[] toLongArray();
+
+		@JsonCreator
+		static BitSet valueOf(long[] bits) {
+			return BitSet.valueOf(bits);
+		}
+
+	}
+
+}

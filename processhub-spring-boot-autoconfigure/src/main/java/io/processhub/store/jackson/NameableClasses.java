@@ -1,0 +1,107 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Decides which classes a {@link TypeHints hint} may name. The decision is made from the
+ * name, before the class is loaded.
+ */
+final class NameableClasses {
+
+	private static final Set<String> WRAPPERS = Set.of(Optional.class.getName(), AtomicReference.class.getName(),
+			JsonNode.class.getName());
+
+	private final List<String> prefixes;
+
+	private final @Nullable ClassLoader classLoader;
+
+	NameableClasses(Collection<String> packages, @Nullable ClassLoader classLoader) {
+		this.prefixes = packages.stream().map((name) -> name.endsWith(".") ? name : name + ".").toList();
+		this.classLoader = (classLoader != null) ? classLoader : ClassUtils.getDefaultClassLoader();
+	}
+
+	static boolean isJdk(Class<?> type) {
+		ClassLoader loader = type.getClassLoader();
+		return loader == null || loader == ClassLoader.getPlatformClassLoader();
+	}
+
+	/**
+	 * Return whether a class has a name that stays the same when the code is compiled
+	 * again, and whether that name is allowed in place of a declared class.
+	 */
+	boolean canName(Class<?> type, Class<?> declared) {
+		try {
+			return type.getCanonicalName() != null && find(type.getName(), declared) == type;
+		}
+		catch (IllegalStateException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Load a class, without initializing it.
+	 * @throws IllegalStateException if it is missing or not allowed
+	 */
+	Class<?> find(String name, Class<?> declared) {
+		if (name.equals(declared.getName())) {
+			return declared;
+		}
+		Scalars.Scalar scalar = Scalars.named(name);
+		if (scalar != null) {
+			return scalar.type();
+		}
+		if (name.startsWith("[")) {
+			String component = name.startsWith("[L") ? name.substring(2, name.length() - 1) : name.substring(1);
+			return find(component, declared.isArray() ? declared.getComponentType() : Object.class).arrayType();
+		}
+		if (WRAPPERS.contains(name) || Surrogate.isKnown(name) || this.prefixes.stream().anyMatch(name::startsWith)) {
+			return load(name, declared);
+		}
+		if (name.startsWith("java.")) {
+			Class<?> type = load(name, declared);
+			if (type.isEnum() || type.isInterface() || type == Number.class) {
+				return type;
+			}
+		}
+		else if (!isJdk(declared)
+				&& (ClassUtils.getPackageName(name).equals(declared.getPackageName()) || isPermitted(name, declared))) {
+			return load(name, declared);
+		}
+		throw new IllegalStateException(("The stored class %s is neither in a package of the application nor in "
+				+ "processhub.cluster.deserialization.allowed-packages")
+			.formatted(name));
+	}
+
+	private static boolean isPermitted(String name, Class<?> type) {
+		return type.isSealed() && Arrays.stream(type.getPermittedSubclasses())
+			.anyMatch((subclass) -> subclass.getName().equals(name) || isPermitted(name, subclass));
+	}
+
+	private Class<?> load(String name, Class<?> declared) {
+		for (ClassLoader loader : Arrays.asList(this.classLoader, declared.getClassLoader())) {
+			try {
+				return Class.forName(name, false, loader);
+			}
+			catch (ClassNotFoundException ex) {
+				// The next class loader may have it
+			}
+		}
+		throw new IllegalStateException("The stored class %s does not exist".formatted(name));
+	}
+
+}

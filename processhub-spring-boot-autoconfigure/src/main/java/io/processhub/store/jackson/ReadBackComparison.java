@@ -1,0 +1,272 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.regex.Pattern;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.ClassUtil;
+
+import org.springframework.util.ReflectionUtils;
+
+import io.processhub.value.SortedContainers;
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Compares a value with what was read back from its JSON, and refuses it at the first
+ * part that differs.
+ */
+final class ReadBackComparison {
+
+	private final Plans plans;
+
+	private final Inspection inspection;
+
+	private final Map<Object, Object> compared = new IdentityHashMap<>();
+
+	/**
+	 * The properties that the enclosing property leaves out, such as references back.
+	 */
+	private Set<String> ignored = Set.of();
+
+	ReadBackComparison(Plans plans, Inspection inspection) {
+		this.plans = plans;
+		this.inspection = inspection;
+	}
+
+	/**
+	 * Compare a part.
+	 * @param outer the doubt about the enclosing part
+	 * @throws ValueRefusedException if it differs
+	 */
+	void compare(@Nullable Object value, @Nullable Object read, Position position, Doubt outer) {
+		if (value == read || (value != null && read != null && this.compared.put(value, read) == read)) {
+			return;
+		}
+		Doubt own = (value != null) ? this.inspection.doubtAbout(value) : null;
+		Doubt doubt = (own != null) ? own : outer;
+		boolean same = false;
+		try {
+			same = value != null && read != null && isSame(value, read, position, doubt, own != null);
+		}
+		finally {
+			if (!same) {
+				this.compared.remove(value);
+			}
+		}
+		if (!same) {
+			throw doubt.refuse(value, position, null);
+		}
+	}
+
+	private boolean isSame(Object value, Object read, Position position, Doubt doubt, boolean doubted) {
+		if (value instanceof Map<?, ?> map && read instanceof Map<?, ?> other) {
+			return hasSameKind(map, other, position, doubt) && hasSameEntries(map, other, position, doubt);
+		}
+		if (value instanceof Collection<?> elements && read instanceof Collection<?> other) {
+			return hasSameKind(elements, other, position, doubt) && hasSameElements(elements, other, position, doubt);
+		}
+		if (value.getClass() != read.getClass()) {
+			return (doubted || NameableClasses.isJdk(value.getClass())) && value.equals(read);
+		}
+		if (value instanceof Object[] elements) {
+			return hasSameElements(Arrays.asList(elements), Arrays.asList((Object[]) read), position, doubt);
+		}
+		if (value instanceof Optional || value instanceof AtomicReference) {
+			compare(DataTypes.content(value), DataTypes.content(read), position, doubt);
+			return true;
+		}
+		Surrogate surrogate = Surrogate.of(value.getClass());
+		if (surrogate != null) {
+			compare(surrogate.writer().apply(value), surrogate.writer().apply(read), position, doubt);
+			return true;
+		}
+		return NameableClasses.isJdk(value.getClass()) ? isSameJdkObject(value, read)
+				: isSameObject(value, read, position, doubt);
+	}
+
+	private boolean isSameJdkObject(Object value, Object read) {
+		Class<?> type = value.getClass();
+		if (DataTypes.hasEquals(type) || type.isArray()) {
+			return Objects.deepEquals(value, read);
+		}
+		if (value instanceof Pattern pattern && pattern.flags() != ((Pattern) read).flags()) {
+			return false;
+		}
+		return type == Object.class || value instanceof Lock || value instanceof ReadWriteLock
+				|| (DataTypes.hasFormOfItsOwn(typeOf(value)) && hasSameJson(value, read));
+	}
+
+	private boolean isSameObject(Object value, Object read, Position position, Doubt doubt) {
+		Class<?> type = value.getClass();
+		boolean fromModule = !this.inspection.isReleasedForm() && this.plans.mappers().modules().handles(type);
+		BeanShape shape = (fromModule || value instanceof JsonNode) ? null : this.plans.shape(typeOf(value));
+		if (shape != null) {
+			Set<String> outer = this.ignored;
+			try {
+				for (BeanShape.Property property : shape.properties()) {
+					String name = property.writer().getName();
+					JsonIgnoreProperties ignoring = property.writer().getAnnotation(JsonIgnoreProperties.class);
+					this.ignored = (ignoring != null) ? Set.copyOf(List.of(ignoring.value())) : Set.of();
+					if (!outer.contains(name)) {
+						compare(property.get(value), property.get(read), position.property(name), doubt);
+					}
+				}
+			}
+			finally {
+				this.ignored = outer;
+			}
+			compareFields(shape.shadowed(), value, read, position, doubt);
+			return true;
+		}
+		boolean hasEquals = DataTypes.hasEquals(type);
+		if (hasEquals ? value.equals(read) : !fromModule && hasSameJson(value, read)) {
+			return true;
+		}
+		compareFields(DataTypes.ownFields(type), value, read, position, doubt);
+		return !(value instanceof Enum);
+	}
+
+	private void compareFields(List<Field> fields, Object value, Object read, Position position, Doubt doubt) {
+		for (Field field : fields) {
+			compare(ReflectionUtils.getField(field, value), ReflectionUtils.getField(field, read),
+					position.property(field.getName()), doubt);
+		}
+	}
+
+	private JavaType typeOf(Object value) {
+		return this.plans.mappers().current().constructType(value.getClass());
+	}
+
+	private boolean hasSameJson(Object value, Object read) {
+		JsonMapper mapper = this.plans.mappers().current();
+		try {
+			return Arrays.equals(mapper.writeValueAsBytes(value), mapper.writeValueAsBytes(read));
+		}
+		catch (JacksonException ex) {
+			return false;
+		}
+	}
+
+	private boolean hasSameKind(Object value, Object read, Position position, Doubt doubt) {
+		if (ContainerKind.isSubclass(value.getClass()) && !hasSameFields(value, read, position, doubt)) {
+			return false;
+		}
+		ContainerKind kind = ContainerKind.of(value);
+		if (this.inspection.isFilled(value) || kind.isPlain() || kind.type() == LinkedList.class) {
+			return true;
+		}
+		Comparator<?> order = SortedContainers.comparatorOf(read);
+		if (!Comparators.areAlike(kind.comparator(), order) || !Comparators.agrees(order, value)) {
+			return false;
+		}
+		if (!kind.isLike(ContainerKind.of(read)) && !kind.isOfEnums()) {
+			this.inspection.warnings().replaced(value, read, position);
+		}
+		return true;
+	}
+
+	private boolean hasSameFields(Object value, Object read, Position position, Doubt doubt) {
+		List<Field> fields = DataTypes.ownFields(value.getClass())
+			.stream()
+			.filter((field) -> !(this.inspection.isFilled(value) && Modifier.isFinal(field.getModifiers())))
+			.toList();
+		if (value.getClass() == read.getClass()) {
+			compareFields(fields, value, read, position, doubt);
+			return true;
+		}
+		return fields.stream()
+			.allMatch((field) -> Objects.equals(ReflectionUtils.getField(field, value),
+					field.getType().isPrimitive() ? ClassUtil.defaultValue(field.getType()) : null));
+	}
+
+	private boolean hasSameElements(Collection<?> elements, Collection<?> read, Position position, Doubt doubt) {
+		if (elements.size() != read.size()) {
+			return false;
+		}
+		if (elements instanceof Set || elements instanceof PriorityQueue || elements instanceof PriorityBlockingQueue) {
+			Set<Object> candidates = new LinkedHashSet<>(read);
+			Map<Object, Object> equal = new HashMap<>();
+			read.forEach((element) -> equal.put(element, element));
+			int index = 0;
+			for (Object element : elements) {
+				Position inside = position.element(index++);
+				if (elements instanceof Set && equal.containsKey(element)) {
+					compare(element, equal.get(element), inside, doubt);
+				}
+				else if (!equal.containsKey(element)) {
+					candidates.remove(match(element, candidates, inside, doubt));
+				}
+			}
+			return true;
+		}
+		Iterator<?> others = read.iterator();
+		int index = 0;
+		for (Object element : elements) {
+			compare(element, others.next(), position.element(index++), doubt);
+		}
+		return true;
+	}
+
+	private boolean hasSameEntries(Map<?, ?> entries, Map<?, ?> read, Position position, Doubt doubt) {
+		if (entries.size() != read.size()) {
+			return false;
+		}
+		Map<Object, Object> values = new LinkedHashMap<>(read);
+		int index = 0;
+		for (Map.Entry<?, ?> entry : entries.entrySet()) {
+			Position inside = position.child(Position.Step.ENTRY, entry.getKey(), index++);
+			Object key = values.containsKey(entry.getKey()) ? entry.getKey()
+					: match(entry.getKey(), values.keySet(), inside, doubt);
+			compare(entry.getValue(), values.remove(key), inside, doubt);
+		}
+		return true;
+	}
+
+	/**
+	 * Find the counterpart of an element or a key that is not equal to any candidate.
+	 */
+	private @Nullable Object match(@Nullable Object value, Set<Object> candidates, Position position, Doubt doubt) {
+		ValueRefusedException first = null;
+		for (Object candidate : candidates) {
+			try {
+				compare(value, candidate, position, doubt);
+				return candidate;
+			}
+			catch (ValueRefusedException ex) {
+				first = (first != null) ? first : ex;
+			}
+		}
+		throw (first != null) ? first : doubt.refuse(value, position, null);
+	}
+
+}

@@ -1,0 +1,115 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.reflect.Type;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JacksonSerializable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.jsontype.TypeSerializer;
+
+import io.processhub.store.NamedValues;
+
+/**
+ * A whole value, or one of its {@link NamedValues}.
+ */
+final class RootPart {
+
+	private final @Nullable String name;
+
+	private final Position position;
+
+	private final Slot slot;
+
+	private final Plans plans;
+
+	private final boolean writtenAsDeclared;
+
+	private final ObjectWriter writer;
+
+	RootPart(@Nullable String name, Type type, Plans plans) {
+		JavaType declared = plans.mappers().current().constructType(type);
+		this.name = name;
+		this.position = (name != null) ? Position.ROOT.property(name) : Position.ROOT;
+		this.slot = plans.slot(declared, null);
+		this.plans = plans;
+		this.writtenAsDeclared = declared.isPrimitive() || declared.isContainerType() || declared.isReferenceType()
+				|| plans.typeIds(this.slot) != null;
+		// In contrast to writerFor, this writes elements by their run-time classes
+		this.writer = plans.mappers().current().writer().forType(declared);
+	}
+
+	Slot slot() {
+		return this.slot;
+	}
+
+	Position position() {
+		return this.position;
+	}
+
+	@Nullable Object of(@Nullable Object root) {
+		return (this.name != null && root instanceof Map<?, ?> values) ? values.get(this.name) : root;
+	}
+
+	/**
+	 * Return the container that the process has for this part, if it can be filled.
+	 */
+	@Nullable InitialContainer initial(@Nullable Object root) {
+		NamedValues.Filling filling = (this.name != null && root instanceof NamedValues.Values values)
+				? values.getFilling(this.name) : null;
+		Object container = (filling != null) ? of(root) : null;
+		return (container != null)
+				? new InitialContainer(ContainerKind.of(container), filling == NamedValues.Filling.REQUIRED, true)
+				: null;
+	}
+
+	void write(@Nullable Object root, JsonGenerator generator, Inspection inspection) {
+		Object value = of(root);
+		try {
+			if (this.name != null) {
+				generator.writeName(this.name);
+			}
+			JavaType type = this.slot.type();
+			ObjectWriter writer = inspection.isReleasedForm() ? this.plans.mappers().released().writer().forType(type)
+					: this.writer;
+			if (value == null || this.writtenAsDeclared || type.hasRawClass(value.getClass())) {
+				writer.writeValue(generator, value);
+			}
+			else {
+				this.plans.mappers()
+					.writing(inspection.isReleasedForm())
+					.writeValue(generator, new Subtype(value, this.plans.specialize(type, value.getClass())));
+			}
+		}
+		catch (RuntimeException ex) {
+			throw inspection.explain(ex, this.position, this.slot.type().toCanonical(), Doubt.NOT_DATA);
+		}
+	}
+
+	/**
+	 * A value that is written as a field would be: by its own class, and without a type
+	 * id because the declared type has none.
+	 */
+	private record Subtype(Object value, JavaType type) implements JacksonSerializable {
+
+		@Override
+		public void serialize(JsonGenerator generator, SerializationContext context) {
+			context.findPrimaryPropertySerializer(this.type, null).serialize(this.value, generator, context);
+		}
+
+		@Override
+		public void serializeWithType(JsonGenerator generator, SerializationContext context, TypeSerializer typeIds) {
+			serialize(generator, context);
+		}
+
+	}
+
+}

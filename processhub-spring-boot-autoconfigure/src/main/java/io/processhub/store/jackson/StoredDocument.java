@@ -1,0 +1,135 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.store.NamedValues;
+
+/**
+ * The layout of what the default codec writes: the JSON, followed by white space that
+ * says how to read it. Earlier releases and SQL functions ignore that white space.
+ * <p>
+ * The flags are, in this order: a carriage return if there are {@link TypeHints}, a tab
+ * if enums with labels were written by name, a space for {@link NamedValues}, and a line
+ * feed, which only the first release did not write. The hints are the last member of the
+ * JSON, named {@code @types}. If the JSON has no place for a further member, they precede
+ * the flags, with each byte encoded as four characters of white space.
+ *
+ * @param json the JSON without the hints; white space may follow it
+ * @param hints the JSON of the hints, or {@code null} if there are none
+ * @param hintsAsMember whether the hints are a member of the JSON
+ * @param enumNames whether enums were written by name although they have labels
+ * @param named whether the JSON is an object of {@link NamedValues}
+ * @param firstRelease whether the annotations for the web were applied
+ */
+record StoredDocument(byte[] json, byte @Nullable [] hints, boolean hintsAsMember, boolean enumNames, boolean named,
+		boolean firstRelease) {
+
+	static final byte NAMED = ' ';
+
+	private static final byte HINTED = '\r';
+
+	private static final byte ENUM_NAMES = '\t';
+
+	private static final byte END = '\n';
+
+	private static final String DIGITS = " \t\n\r";
+
+	private static final byte[] MEMBER = "\"@types\":{".getBytes(StandardCharsets.US_ASCII);
+
+	byte[] toBytes() {
+		ByteArrayOutputStream out = new ByteArrayOutputStream(this.json.length + 4);
+		if (this.hints != null && this.hintsAsMember) {
+			out.write(this.json, 0, this.json.length - 1);
+			if (this.json.length > 2) {
+				out.write(',');
+			}
+			out.write(MEMBER, 0, MEMBER.length - 1);
+			out.writeBytes(this.hints);
+			out.write('}');
+		}
+		else {
+			out.writeBytes(this.json);
+			if (this.hints != null) {
+				encode(this.hints, out);
+			}
+		}
+		flag(this.hints != null, HINTED, out);
+		flag(this.enumNames, ENUM_NAMES, out);
+		flag(this.named, NAMED, out);
+		out.write(END);
+		return out.toByteArray();
+	}
+
+	private static void flag(boolean set, byte flag, ByteArrayOutputStream out) {
+		if (set) {
+			out.write(flag);
+		}
+	}
+
+	private static void encode(byte[] hints, ByteArrayOutputStream out) {
+		for (byte each : hints) {
+			for (int shift = 6; shift >= 0; shift -= 2) {
+				out.write(DIGITS.charAt((each >> shift) & 3));
+			}
+		}
+	}
+
+	static StoredDocument parse(byte[] bytes) {
+		int end = bytes.length;
+		boolean ended = endsWith(bytes, end, END);
+		end -= ended ? 1 : 0;
+		boolean named = endsWith(bytes, end, NAMED);
+		end -= named ? 1 : 0;
+		boolean enumNames = ended && endsWith(bytes, end, ENUM_NAMES);
+		end -= enumNames ? 1 : 0;
+		if (!ended || !endsWith(bytes, end, HINTED)) {
+			return new StoredDocument(bytes, null, false, enumNames, named, !ended);
+		}
+		int start = --end;
+		while (start > 0 && DIGITS.indexOf(bytes[start - 1]) >= 0) {
+			start--;
+		}
+		if (start < end) {
+			return new StoredDocument(bytes, decode(bytes, start, end), false, enumNames, named, false);
+		}
+		int member = findMember(bytes, end);
+		if (member < 0) {
+			// An editor has ended the line with a carriage return
+			return new StoredDocument(bytes, null, false, enumNames, named, false);
+		}
+		byte[] json = Arrays.copyOf(bytes, (bytes[member - 1] == ',') ? member : member + 1);
+		json[json.length - 1] = '}';
+		return new StoredDocument(json, Arrays.copyOfRange(bytes, member + MEMBER.length - 1, end - 1), true, enumNames,
+				named, false);
+	}
+
+	private static boolean endsWith(byte[] bytes, int end, byte flag) {
+		return end > 0 && bytes[end - 1] == flag;
+	}
+
+	private static byte[] decode(byte[] bytes, int start, int end) {
+		byte[] hints = new byte[(end - start) / 4];
+		for (int i = 0; i < hints.length * 4; i++) {
+			hints[i / 4] = (byte) (hints[i / 4] << 2 | DIGITS.indexOf(bytes[start + i]));
+		}
+		return hints;
+	}
+
+	private static int findMember(byte[] bytes, int end) {
+		int start = end - MEMBER.length;
+		while (start > 0 && !Arrays.equals(bytes, start, start + MEMBER.length, MEMBER, 0, MEMBER.length)) {
+			start--;
+		}
+		return (start > 0) ? start : -1;
+	}
+
+}

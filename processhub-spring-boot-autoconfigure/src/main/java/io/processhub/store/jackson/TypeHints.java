@@ -1,0 +1,112 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The table of what the JSON of a value does not say: run-time classes, comparators and
+ * exact values. It maps each hint to the JSON pointers of the parts that it applies to.
+ * <p>
+ * A hint is the name of a class, optionally followed by a space and a detail, or one of
+ * {@link #NULL} and {@link #FILL}. Pointers have three extensions: {@code ~#2} is the
+ * value of the third member of an object, {@code ~k2} is its key, whose hint is a whole
+ * document, and {@code ~v} is the content of an {@code Optional}. This is a stored
+ * format.
+ */
+final class TypeHints {
+
+	/**
+	 * The part is {@code null}, although its type reads {@code null} as an empty value.
+	 */
+	static final String NULL = "null";
+
+	/**
+	 * The part is the content of a collection or map that its owner creates.
+	 */
+	static final String FILL = "fill";
+
+	/**
+	 * The detail of a part that was written with the modules of the application.
+	 */
+	static final String MODULE = "module";
+
+	static final String MEMBER = "~#";
+
+	static final String KEY = "~k";
+
+	static final String CONTENT = "~v";
+
+	private final Map<String, List<String>> pointers = new LinkedHashMap<>();
+
+	static String escape(String name) {
+		return name.replace("~", "~0").replace("/", "~1");
+	}
+
+	void add(Position position, String hint) {
+		this.pointers.computeIfAbsent(hint, (key) -> new ArrayList<>()).add(position.pointer());
+	}
+
+	boolean isEmpty() {
+		return this.pointers.isEmpty();
+	}
+
+	byte[] toJson(JsonMapper mapper) {
+		return mapper.writeValueAsBytes(this.pointers);
+	}
+
+	/**
+	 * Parse a table into a tree that has the structure of the value.
+	 */
+	static Node parse(byte[] json, JsonMapper mapper) {
+		Node root = new Node();
+		mapper.readTree(new String(json, StandardCharsets.UTF_8))
+			.properties()
+			.forEach((entry) -> entry.getValue().forEach((pointer) -> {
+				Node node = root;
+				String[] segments = pointer.stringValue().split("/", -1);
+				for (int i = 1; i < segments.length; i++) {
+					node = node.children.computeIfAbsent(segments[i], (key) -> new Node());
+				}
+				node.hint = entry.getKey();
+			}));
+		return root;
+	}
+
+	/**
+	 * The hints of a part and of the parts within it.
+	 */
+	static final class Node {
+
+		private final Map<String, Node> children = new HashMap<>(4);
+
+		private @Nullable String hint;
+
+		@Nullable String hint() {
+			return this.hint;
+		}
+
+		Node withoutHint() {
+			Node node = new Node();
+			node.children.putAll(this.children);
+			return node;
+		}
+
+		@Nullable Node child(String segment) {
+			return this.children.get(segment);
+		}
+
+	}
+
+}

@@ -1,0 +1,61 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.reflect.Type;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.store.NamedValues;
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Logs what changes about a value without being a reason to refuse it, once for each path
+ * of one type.
+ */
+final class Warnings {
+
+	private static final Log logger = LogFactory.getLog(JacksonStoreCodec.class);
+
+	private static final int MAX_PATHS = 100;
+
+	private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+	private final String typeName;
+
+	Warnings(Type type) {
+		this.typeName = ((type instanceof NamedValues named) ? named.owner() : type).getTypeName();
+	}
+
+	void shared(Object value, Position first, Position second) {
+		if (isNew("shared", second)) {
+			logger.warn(("'%s' and '%s' of %s are the same mutable %s, but they will be two objects when they are read "
+					+ "back. Keep the object in one place, and refer to it by a key or an index")
+				.formatted(first.pattern(), second.pattern(), this.typeName, value.getClass().getName()));
+		}
+	}
+
+	void replaced(Object value, Object read, Position position) {
+		if (isNew("replaced", position)) {
+			logger.warn(("'%s' of %s is a %s, but a constructor or a deserializer reads it back as a %s. Declare it "
+					+ "with its class")
+				.formatted(position.pattern(), this.typeName, value.getClass().getName(), read.getClass().getName()));
+		}
+	}
+
+	void unusable(ValueRefusedException refusal) {
+		logger.warn("A value of %s cannot be stored or moved unless this part is null: %s".formatted(this.typeName,
+				refusal.getMessage()));
+	}
+
+	private boolean isNew(String kind, Position position) {
+		return this.logged.size() < MAX_PATHS && this.logged.add(kind + position.pattern());
+	}
+
+}

@@ -1,0 +1,205 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
+import org.springframework.data.domain.Page;
+import org.springframework.data.domain.PageImpl;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Sort;
+import org.springframework.util.Assert;
+
+import io.processhub.store.StoreCodec;
+import io.processhub.store.jackson.Samples.ByLength;
+import io.processhub.store.jackson.Samples.Line;
+import io.processhub.store.jackson.Samples.Reduced;
+import io.processhub.store.jackson.Samples.Sku;
+import io.processhub.store.jackson.Samples.Status;
+import io.processhub.store.jackson.Samples.Ticket;
+import io.processhub.value.ValueRefusedException;
+
+import static io.processhub.store.jackson.Samples.field;
+import static io.processhub.store.jackson.Samples.holding;
+import static io.processhub.store.jackson.Samples.put;
+import static io.processhub.store.jackson.Samples.type;
+import static io.processhub.store.jackson.Samples.with;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * The bytes of the default codec. What is in {@code values.properties} is in databases,
+ * and must open in every later version. The entries named {@code released} were written
+ * by the release before hints, and that release has read the entries named {@code mixed}.
+ */
+class StoredValuesTests {
+
+	private final StoreCodec codec = new JacksonStoreCodec(List.of("io.processhub.store"), null, List::of);
+
+	private final StoreCodec mixed = this.codec.forHub(() -> true);
+
+	static Everything everything() {
+		return new Everything(Status.OPEN, new Reduced(), Map.of(new Sku("A"), 7L), put(new LinkedHashMap<>(), 1, 2L),
+				with(new TreeSet<String>(ByLength.INSTANCE), "bb", "c"), with(new ArrayBlockingQueue<String>(3), "a"),
+				Timestamp.from(Instant.parse("2026-01-02T03:04:05.123456Z")), Optional.of(BigDecimal.TEN), null,
+				JsonNodeFactory.instance.objectNode().put("amount", new BigDecimal("1.10")),
+				new PageImpl<>(List.of(new Sku("B")), PageRequest.of(1, 1, Sort.by("code")), 9));
+	}
+
+	static Ordinary ordinary() {
+		return new Ordinary("a", DayOfWeek.MONDAY, List.of(new Sku("A")), Map.of("n", 1), Optional.of(Instant.EPOCH),
+				new Ticket());
+	}
+
+	static Rolling rolling() {
+		return new Rolling(List.of(Status.OPEN, Status.CHECKING, Status.PAID), new Reduced(),
+				new TreeMap<>(Map.of("n", 1L)));
+	}
+
+	@Test
+	void hintsOpen() throws IOException {
+		assertRead(stored("hinted"), Everything.class, everything());
+		assertThat(this.codec.write(everything(), Everything.class)).isEqualTo(stored("hinted"));
+		assertRead(stored("hinted-array"), type(List.class, Object.class), List.of(1L));
+	}
+
+	@Test
+	void valueThatWasExactKeepsItsBytes() throws IOException {
+		assertThat(this.codec.write(ordinary(), Ordinary.class)).isEqualTo(stored("released-ordinary"));
+		assertThat(this.mixed.write(ordinary(), Ordinary.class)).isEqualTo(stored("released-ordinary"));
+	}
+
+	@Test
+	void labelOpensAlthoughItIsTheNameOfAnotherConstant() throws IOException {
+		Type type = field(type(Map.class, Status.class, Status.class));
+		assertRead(stored("released-labels"), type, holding(new EnumMap<>(Map.of(Status.OPEN, Status.CLOSED))));
+		byte[] names = this.codec.write(holding(Map.of(Status.CLOSED, Status.OPEN)), type);
+		assertThat(names).asString().isEqualToIgnoringWhitespace("{\"part\":{\"CLOSED\":\"OPEN\"}}");
+		assertRead(names, type, holding(new EnumMap<>(Map.of(Status.CLOSED, Status.OPEN))));
+	}
+
+	@Test
+	void nameOpensWhenTheEnumHasGainedLabels() {
+		assertRead("\"PAID\"\n".getBytes(StandardCharsets.UTF_8), Status.class, Status.PAID);
+	}
+
+	@Test
+	void olderNodesGetLabelsAndNewerOnesTheExactValue() throws IOException {
+		assertThat(this.mixed.write(rolling(), Rolling.class)).isEqualTo(stored("mixed"));
+		assertRead(stored("mixed"), Rolling.class, rolling());
+	}
+
+	@Test
+	void valueThatOlderNodesCannotReadIsRefusedWhileTheyAreThere() {
+		assertThatExceptionOfType(ValueRefusedException.class)
+			.isThrownBy(() -> this.mixed.write(holding(new Line("tea", List.of())), field(Line.class)))
+			.withMessageContaining("'part'")
+			.withMessageContaining("earlier release");
+	}
+
+	@Test
+	void deserializerOfTheApplicationStillGetsTheLabel() {
+		Labelled value = new Labelled(Status.CLOSED, Size.SMALL);
+		assertRead(this.codec.write(value, Labelled.class), Labelled.class, value);
+		assertRead(this.codec.write(Size.SMALL, Size.class), Size.class, Size.SMALL);
+	}
+
+	@Test
+	void hintIsIgnoredWhenTheDeclaredTypeHasChanged() {
+		byte[] json = this.codec.write(holding(new ConcurrentHashMap<>(Map.of("a", 1L))),
+				field(type(Map.class, String.class, Object.class)));
+		assertRead(json, field(type(TreeMap.class, String.class, BigDecimal.class)),
+				holding(new TreeMap<>(Map.of("a", BigDecimal.ONE))));
+	}
+
+	private void assertRead(byte[] json, Type type, Object expected) {
+		assertThat(ValueDump.of(this.codec.read(json, type))).isEqualTo(ValueDump.of(expected));
+	}
+
+	private static byte[] stored(String name) throws IOException {
+		return Objects
+			.requireNonNull(
+					PropertiesLoaderUtils.loadProperties(new ClassPathResource("io/processhub/store/values.properties"))
+						.getProperty(name))
+			.getBytes(StandardCharsets.UTF_8);
+	}
+
+	record Everything(Status status, Ticket ticket, Map<Sku, Number> stock, Map<Object, Object> any, Set<String> sorted,
+			Queue<String> bounded, Timestamp at, Optional<Number> amount, @Nullable Optional<String> unset,
+			JsonNode tree, Page<Sku> page) {
+	}
+
+	record Ordinary(String name, DayOfWeek day, List<Sku> skus, Map<String, Object> extras, Optional<Instant> since,
+			Ticket ticket) {
+	}
+
+	record Rolling(List<Status> history, Ticket ticket, Map<String, Object> extras) {
+	}
+
+	record Labelled(@JsonDeserialize(using = ByLabel.class) Status status, Size size) {
+	}
+
+	enum Size {
+
+		SMALL;
+
+		@JsonCreator
+		static Size of(String label) {
+			Assert.isTrue(label.equals("S"), label);
+			return SMALL;
+		}
+
+		@Override
+		public String toString() {
+			return "S";
+		}
+
+	}
+
+	static final class ByLabel extends ValueDeserializer<Status> {
+
+		@Override
+		public Status deserialize(JsonParser parser, DeserializationContext context) {
+			return Stream.of(Status.values())
+				.filter((status) -> status.toString().equals(parser.getString()))
+				.findFirst()
+				.orElseThrow();
+		}
+
+	}
+
+}
