@@ -102,6 +102,28 @@ public final class ProcessProxy implements InvocationHandler {
 				new ProcessProxy(type, target, client)));
 	}
 
+	/**
+	 * Return the handler of a proxy.
+	 * @param value any object
+	 * @return the handler, or {@code null} if the object is no proxy of a process
+	 */
+	public static @Nullable ProcessProxy of(Object value) {
+		return (Proxy.isProxyClass(value.getClass()) && Proxy.getInvocationHandler(value) instanceof ProcessProxy proxy)
+				? proxy : null;
+	}
+
+	public Class<?> type() {
+		return this.type;
+	}
+
+	public Target target() {
+		return this.target;
+	}
+
+	public boolean isClient() {
+		return this.client;
+	}
+
 	private static String problem(Class<?> type) {
 		for (Method method : type.getMethods()) {
 			Class<?> returned = method.getReturnType();
@@ -267,6 +289,14 @@ public final class ProcessProxy implements InvocationHandler {
 		 * Return the hub id.
 		 */
 		String hub();
+
+		/**
+		 * Return how another node can call the process in the same way, or {@code null}
+		 * if it cannot.
+		 */
+		default @Nullable ProcessAddress address() {
+			return null;
+		}
 
 		/**
 		 * Return the type of the process, or {@code null} if this node does not know it.

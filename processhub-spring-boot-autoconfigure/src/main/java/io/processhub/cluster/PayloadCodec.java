@@ -6,10 +6,12 @@
 package io.processhub.cluster;
 
 import java.lang.reflect.Type;
+import java.util.Collection;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.value.PeerVersions;
+import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
 /**
@@ -30,7 +32,8 @@ public interface PayloadCodec {
 	 * Serialize a value.
 	 * @param value the value
 	 * @return its bytes
-	 * @throws RuntimeException if the value cannot be serialized, or is too large
+	 * @throws RuntimeException if the value is too large, or would not be read back as it
+	 * is; in that case, the cause is a {@link ValueRefusedException}
 	 */
 	byte[] encode(@Nullable Object value);
 
@@ -58,6 +61,25 @@ public interface PayloadCodec {
 	 * @return the codec, which may be this one
 	 */
 	default PayloadCodec forHub(PeerVersions peers) {
+		return this;
+	}
+
+	/**
+	 * Return a codec that also sends the clients and references of a hub.
+	 * @param handles converts them
+	 * @return the codec, which may be this one
+	 */
+	default PayloadCodec withHandles(ProcessHandles handles) {
+		return this;
+	}
+
+	/**
+	 * Return a codec that also accepts the exceptions that a method declares, and their
+	 * subclasses, whatever their package is.
+	 * @param declared the exception types
+	 * @return the codec, which may be this one
+	 */
+	default PayloadCodec withExceptions(Collection<Class<?>> declared) {
 		return this;
 	}
 

@@ -12,6 +12,7 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessSpec;
+import io.processhub.client.ProcessAddress;
 import io.processhub.client.ProcessProxy;
 import io.processhub.engine.HubEngine;
 import io.processhub.supervisor.ProcessType;
@@ -31,6 +32,11 @@ record ProxiedProcess(HubEngine engine, String id, @Nullable ProcessSpec spec,
 	@Override
 	public String hub() {
 		return this.engine.hubId();
+	}
+
+	@Override
+	public ProcessAddress address() {
+		return new ProcessAddress(this.id, null, this.spec, this.timeout);
 	}
 
 	@Override

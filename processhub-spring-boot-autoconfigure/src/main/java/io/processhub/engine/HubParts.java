@@ -112,6 +112,7 @@ import io.processhub.engine.routing.CallTable;
 import io.processhub.engine.routing.Courier;
 import io.processhub.engine.routing.DeliveryErrors;
 import io.processhub.engine.routing.MessageSender;
+import io.processhub.engine.routing.RoutedHandles;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.routing.WaitProbes;
@@ -311,7 +312,7 @@ final class HubParts {
 		this.trigger = new ReconcileTrigger(this.context, this::reconcile, this::lookForOrphans);
 		this.busy = new BusyIds();
 		this.registry = new Registry(listener);
-		PayloadCodec codec = ports.codec().forHub(peers);
+		PayloadCodec codec = ports.codec().forHub(peers).withHandles(new RoutedHandles(settings.hubId(), this::sender));
 		PayloadSerializer payloads = new PayloadSerializer(settings.hubId(), codec);
 		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership());
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());
@@ -563,6 +564,10 @@ final class HubParts {
 
 	private boolean isRedistributing() {
 		return this.events.pending() != HookEvents.Redistribution.NONE || this.mover.isMoving();
+	}
+
+	private MessageSender sender() {
+		return this.sender;
 	}
 
 	private ProcessReference reference(String processId) {

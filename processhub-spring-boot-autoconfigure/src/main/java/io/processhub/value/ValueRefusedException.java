@@ -103,9 +103,18 @@ public final class ValueRefusedException extends RuntimeException {
 	 * @return this exception
 	 */
 	public ValueRefusedException inEntry(@Nullable Object key) {
+		return prepend(entrySegment(key));
+	}
+
+	/**
+	 * Return how an entry of a map appears in a path.
+	 * @param key the key of the entry
+	 * @return the key in brackets, or {@code [*]}
+	 */
+	public static String entrySegment(@Nullable Object key) {
 		boolean simple = key == null || key instanceof String || key instanceof Number;
 		String text = (key instanceof Enum<?> constant) ? constant.name() : simple ? String.valueOf(key) : "*";
-		return prepend("[" + ((text.length() <= MAX_KEY_LENGTH) ? text : "*") + "]");
+		return "[" + ((text.length() <= MAX_KEY_LENGTH) ? text : "*") + "]";
 	}
 
 	private ValueRefusedException prepend(String segment) {

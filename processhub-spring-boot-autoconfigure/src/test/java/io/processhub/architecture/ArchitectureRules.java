@@ -53,13 +53,13 @@ final class ArchitectureRules {
 	static final List<String> KNOWN_PACKAGES = List.of("", "annotation", "process", "hook", "strategy",
 			"strategy.distribution", "strategy.redundancy", "strategy.migration", "strategy.synchronization",
 			"strategy.partition", "time", "logging", "value", "wire", "directory", "registry", "cluster",
-			"cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast", "observation", "propagation", "work",
-			"store", "store.jackson", "store.jdbc", "client", "supervisor", "supervisor.handler",
-			"supervisor.persistence", "state", "engine", "engine.support", "engine.protocol", "engine.view",
-			"engine.records", "engine.store", "engine.persistence", "engine.replication", "engine.placement",
-			"engine.events", "engine.routing", "engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal",
-			"engine.control", "engine.durable", "engine.streams", "core", "health", "metrics", "context",
-			"actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
+			"cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast", "cluster.hazelcast.value",
+			"observation", "propagation", "work", "store", "store.jackson", "store.jdbc", "client", "supervisor",
+			"supervisor.handler", "supervisor.persistence", "state", "engine", "engine.support", "engine.protocol",
+			"engine.view", "engine.records", "engine.store", "engine.persistence", "engine.replication",
+			"engine.placement", "engine.events", "engine.routing", "engine.lifecycle", "engine.move",
+			"engine.reconcile", "engine.heal", "engine.control", "engine.durable", "engine.streams", "core", "health",
+			"metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
 			"autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics", "autoconfigure.store",
 			"autoconfigure.web", "test");
 
@@ -88,7 +88,8 @@ final class ArchitectureRules {
 	 * What the names of the public types of a closed room start with.
 	 */
 	private static final Map<String, List<String>> PUBLIC_TYPES = Map.of("engine", List.of("HubEngine"),
-			"cluster.hazelcast", List.of("HazelcastCluster"), "cluster.netty", List.of("NettyLinks"), "cluster.tls",
+			"cluster.hazelcast", List.of("HazelcastCluster"), "cluster.hazelcast.value",
+			List.of("InstancePayloadCodec"), "cluster.netty", List.of("NettyLinks"), "cluster.tls",
 			List.of("NodeTls", "NodeCredentials", "PeerNames", "TlsMode"));
 
 	private static final Set<String> AMBIENT_CLOCK_CONSTRUCTORS = Set.of(Date.class.getName(), "java.util.Timer",
@@ -185,7 +186,7 @@ final class ArchitectureRules {
 		// Spring hands an instance in, and has one made
 		String wiring = room("autoconfigure") + ".HubHazelcastConfiguration";
 		return noClasses().that()
-			.resideOutsideOfPackage(room("cluster.hazelcast"))
+			.resideOutsideOfPackage(room("cluster.hazelcast.."))
 			.and(DescribedPredicate.not(nameMatching(Pattern.quote(wiring) + "(\\$.*)?")))
 			.should()
 			.dependOnClassesThat()

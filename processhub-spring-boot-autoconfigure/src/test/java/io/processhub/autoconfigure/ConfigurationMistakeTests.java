@@ -355,9 +355,9 @@ class ConfigurationMistakeTests {
 						          argument:
 						            url: https://example.org
 						            answer:
-						              charset: UTF-8
+						              remote-host: 127.0.0.1
 						""", "The argument of the process 'eu' under 'processhub.hubs.orders.processes' cannot be sent",
-						"because of 'argument.answer.charset'", "Change the class of the argument of type 'caller'",
+						"because of 'argument.answer.remote-host'", "Change the class of the argument of type 'caller'",
 						Caller.class),
 				new Mistake("nodes for processes that find theirs themselves", """
 						processhub:
@@ -519,7 +519,7 @@ class ConfigurationMistakeTests {
 
 	}
 
-	record Answer(Charset charset) {
+	record Answer(InetAddress remoteHost) {
 
 	}
 

@@ -5,6 +5,10 @@
 
 package io.processhub.integration;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -13,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessReference;
 
 /**
  * What customers do with a process.
@@ -33,6 +39,12 @@ interface Cart extends Choice<EnumSet<DayOfWeek>> {
 
 	void fail(String how);
 
+	void print(String file) throws IOException, SQLException;
+
+	int countOf(List<Cart> others);
+
+	ProcessReference echo(ProcessReference reference);
+
 	default boolean isEmpty() {
 		return count() == 0;
 	}
@@ -48,6 +60,8 @@ interface Cart extends Choice<EnumSet<DayOfWeek>> {
 
 		private final List<Offer> offers;
 
+		private final Timestamp since = new Timestamp(1);
+
 		SoldOutException(String item, int left) {
 			super(item + " is sold out", new IllegalStateException("The shelf is empty"));
 			this.left = left;
@@ -56,6 +70,10 @@ interface Cart extends Choice<EnumSet<DayOfWeek>> {
 
 		List<Offer> offers() {
 			return this.offers;
+		}
+
+		Timestamp since() {
+			return this.since;
 		}
 
 		int left() {
@@ -84,6 +102,8 @@ interface Cart extends Choice<EnumSet<DayOfWeek>> {
 		private final transient @Nullable Thread hidden;
 
 		private final Object thread;
+
+		final InetAddress host = InetAddress.getLoopbackAddress();
 
 		public ThreadException(String message) {
 			super(message);

@@ -5,6 +5,9 @@
 
 package io.processhub.integration;
 
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,10 +22,10 @@ import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.JdbcUpdateAffectedIncorrectNumberOfRowsException;
 import org.springframework.web.server.ResponseStatusException;
 
+import io.processhub.ProcessNotFoundException;
+import io.processhub.ProcessReference;
 import io.processhub.integration.Cart.SoldOutException;
 import io.processhub.integration.Cart.ThreadException;
-
-import io.processhub.ProcessNotFoundException;
 
 /**
  * A process whose class implements an interface.
@@ -70,6 +73,27 @@ final class CartProcess implements Cart {
 	@Override
 	public Optional<EnumSet<DayOfWeek>> choose(String key, Map<String, List<EnumSet<DayOfWeek>>> offers) {
 		return offers.getOrDefault(key, List.of()).stream().findFirst().map(EnumSet::clone);
+	}
+
+	@Override
+	public void print(String file) throws IOException, SQLException {
+		if (file.isEmpty()) {
+			SQLException next = new SQLException("next");
+			SQLException failure = new SQLException("No row", "02000", next);
+			failure.setNextException(next);
+			throw failure;
+		}
+		throw new FileNotFoundException(file);
+	}
+
+	@Override
+	public int countOf(List<Cart> others) {
+		return others.stream().mapToInt(Cart::count).sum();
+	}
+
+	@Override
+	public ProcessReference echo(ProcessReference reference) {
+		return reference;
 	}
 
 	@Override

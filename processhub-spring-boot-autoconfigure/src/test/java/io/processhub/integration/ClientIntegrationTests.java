@@ -5,6 +5,8 @@
 
 package io.processhub.integration;
 
+import java.io.FileNotFoundException;
+import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -119,6 +121,7 @@ class ClientIntegrationTests {
 		Cart cart = hub.client(Cart.class, id);
 		assertThatExceptionOfType(SoldOutException.class).isThrownBy(() -> cart.add("a", 4)).satisfies((ex) -> {
 			assertThat(ex.left()).isEqualTo(3);
+			assertThat(ex.since()).hasTime(1);
 			assertThat(ex.offers()).containsExactly(new Cart.Offer("a-2", 3));
 			assertThat(ex).hasMessage("a is sold out");
 			assertThat(ex.getCause()).asString().contains("IllegalStateException").contains("The shelf is empty");
@@ -134,6 +137,29 @@ class ClientIntegrationTests {
 		assertThat(cart.checkOut("")).failsWithin(Duration.ofSeconds(10))
 			.withThrowableOfType(ExecutionException.class)
 			.withCauseInstanceOf(SoldOutException.class);
+	}
+
+	@Test
+	void declaredExceptionKeepsItsClassInAnyPackage() {
+		Cart cart = there.client(Cart.class, startOnTheFirstNode("declared"));
+		assertThatExceptionOfType(FileNotFoundException.class).isThrownBy(() -> cart.print("a")).withMessage("a");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> cart.print("")).satisfies((SQLException ex) -> {
+			assertThat(ex.getSQLState()).isEqualTo("02000");
+			assertThat(ex.getNextException() == null).isTrue();
+		});
+	}
+
+	@Test
+	void clientsAndReferencesWorkOnAnotherNode() throws SoldOutException {
+		Cart cart = there.client(Cart.class, startOnTheFirstNode("sum"));
+		String id = startOnTheFirstNode("summand");
+		there.client(Cart.class, id).add("a", 2);
+		assertThat(cart
+			.countOf(List.of(there.client(Cart.class, id, Duration.ofSeconds(20)), there.reference(id).as(Cart.class),
+					there.client(Cart.class, ProcessSpec.of("created", TestHubs.CART)))))
+			.isEqualTo(4);
+		assertThat(there.contains("created") || here.contains("created")).isTrue();
+		assertThat(cart.echo(there.reference(id))).isEqualTo(there.reference(id));
 	}
 
 	@Test

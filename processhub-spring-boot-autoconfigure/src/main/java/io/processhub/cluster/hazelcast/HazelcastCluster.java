@@ -16,9 +16,10 @@ import org.springframework.util.Assert;
 
 import io.processhub.cluster.Registration;
 import io.processhub.cluster.direct.Contacts.Contact;
-import io.processhub.cluster.direct.FallbackMessaging;
 import io.processhub.cluster.direct.DirectMessaging;
 import io.processhub.cluster.direct.DirectSettings;
+import io.processhub.cluster.direct.FallbackMessaging;
+import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 import io.processhub.logging.StartupWatchdog;
 
 /**

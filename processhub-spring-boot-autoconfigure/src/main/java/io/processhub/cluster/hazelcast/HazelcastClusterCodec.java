@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 
 /**
  * Serializes as a member does, without being one.
@@ -39,7 +40,7 @@ public final class HazelcastClusterCodec {
 		Config config = new Config();
 		HazelcastClusterConfig.serialization(config, allowed);
 		config.setClassLoader(classLoader);
-		return new InstancePayloadCodec(hubId, InstanceSerialization.of(config), classLoader);
+		return new InstancePayloadCodec(hubId, config);
 	}
 
 }

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.supervisor.handler.DeclaredCollections;
@@ -34,12 +37,17 @@ import io.processhub.supervisor.handler.DeclaredCollections;
  */
 record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 
-	static ExceptionFields of(Throwable thrown, PayloadCodec codec) {
+	/**
+	 * Serialize fields separately from their exception.
+	 * @param all whether to do so for all objects other than strings and numbers, because
+	 * the codec has refused one of them
+	 */
+	static ExceptionFields of(Throwable thrown, PayloadCodec codec, boolean all) {
 		Map<String, byte[]> serialized = new HashMap<>();
 		Set<Object> values = Collections.newSetFromMap(new IdentityHashMap<>());
 		for (Field field : fields(thrown.getClass())) {
 			Object value = get(field, thrown);
-			if (value != null && !isSerializable(value)) {
+			if (value != null && (!isSerializable(value) || (all && !isSimple(value)))) {
 				values.add(value);
 				try {
 					serialized.put(field.getName(), codec.encode(value));
@@ -74,6 +82,10 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 		}
 	}
 
+	private static boolean isSimple(Object value) {
+		return value instanceof String || ClassUtils.isPrimitiveWrapper(value.getClass());
+	}
+
 	private static boolean isSerializable(Object value) {
 		try (StrictStream stream = new StrictStream()) {
 			stream.writeObject(value);
@@ -81,6 +93,18 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 		}
 		catch (IOException | RuntimeException | StackOverflowError ex) {
 			return false;
+		}
+	}
+
+	/**
+	 * Clear these fields in a copy of the exception. A stream cannot recognize the values
+	 * that replace themselves when they are serialized.
+	 */
+	void clear(Throwable thrown, Object copy) {
+		for (Field field : fields(thrown.getClass())) {
+			if (this.values.contains(get(field, thrown)) && field.getDeclaringClass().isInstance(copy)) {
+				ReflectionUtils.setField(field, copy, null);
+			}
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ConfigurableObjectInputStream;
 
+import io.processhub.MessageSerializationException;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.ErrorText;
 import io.processhub.wire.WireReader;
@@ -50,8 +52,17 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 			// What the JVM has to say of it is in no field
 			Throwable known = (thrown.getClass() == NullPointerException.class)
 					? new NullPointerException(thrown.getMessage()) : thrown;
-			ExceptionFields fields = ExceptionFields.of(known, codec);
-			byte[] exception = codec.encode(bare(known, fields));
+			// The receiver decides whether it accepts the class
+			PayloadCodec accepting = codec.withExceptions(List.of(known.getClass()));
+			ExceptionFields fields = ExceptionFields.of(known, codec, false);
+			byte[] exception;
+			try {
+				exception = accepting.encode(bare(known, fields));
+			}
+			catch (MessageSerializationException ex) {
+				fields = ExceptionFields.of(known, codec, true);
+				exception = accepting.encode(bare(known, fields));
+			}
 			byte[] others = codec.encode(fields.serialized());
 			Throwable cause = thrown.getCause();
 			return (exception.length + others.length <= MAX_SIZE)
@@ -70,9 +81,11 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 		try (BareStream stream = new BareStream(bytes, thrown, fields)) {
 			stream.writeObject(thrown);
 		}
-		return new ConfigurableObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()),
+		Object copy = new ConfigurableObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()),
 				thrown.getClass().getClassLoader())
 			.readObject();
+		fields.clear(thrown, copy);
+		return copy;
 	}
 
 	public byte[] toBytes() {
@@ -104,12 +117,22 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 				ExceptionFields.set(thrown, reader.readBytes(), codec);
 			}
 			if (cause != null) {
-				thrown.initCause(new SentCause(cause));
+				initCause(thrown, cause);
 			}
 			return thrown;
 		}
 		catch (RuntimeException | LinkageError | StackOverflowError ex) {
 			return null;
+		}
+	}
+
+	private static void initCause(Throwable thrown, String cause) {
+		try {
+			thrown.initCause(new SentCause(cause));
+		}
+		catch (IllegalStateException ex) {
+			// The class keeps its cause in a field of its own
+			thrown.addSuppressed(new SentCause(cause));
 		}
 	}
 
@@ -159,8 +182,12 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 				// nor repeat one
 				return "not sent " + this.replaced++;
 			}
-			// One that is its own cause has none yet, and can get one
-			return (value instanceof Throwable) ? this.thrown : value;
+			if (!(value instanceof Throwable) || value == this.thrown) {
+				return value;
+			}
+			boolean chained = this.thrown instanceof SQLException sql && value == sql.getNextException();
+			// An exception that is its own cause has none yet, and can get one
+			return chained ? null : this.thrown;
 		}
 
 	}

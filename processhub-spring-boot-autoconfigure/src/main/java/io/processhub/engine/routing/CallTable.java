@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,7 @@ import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.support.HubContext;
 import io.processhub.observation.HubMonitor;
+import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.work.Lookout;
 
 /**
@@ -141,7 +143,10 @@ public final class CallTable {
 	 * @return the failure of the call
 	 */
 	ProcessCallException read(PendingCall call, ProcessCallException known, byte[] thrown) {
-		ProcessCallException failure = FailureCode.withCause(known, call.processId(), thrown, this.payloads.codec());
+		List<Class<?>> declared = (call.message() instanceof MethodInvocation invocation)
+				? invocation.declaredExceptions() : List.of();
+		ProcessCallException failure = FailureCode.withCause(known, call.processId(), thrown,
+				this.payloads.codec().withExceptions(declared));
 		report(call, failure);
 		return failure;
 	}

@@ -7,14 +7,10 @@ package io.processhub.engine.routing;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
-
-import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessReference;
+import io.processhub.client.ProcessAddress;
 import io.processhub.client.ProcessProxy;
-import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
  * A reference to a process, valid on this node.
@@ -51,7 +47,7 @@ record EngineReference(MessageSender sender, String id, int replica) implements 
 
 	@Override
 	public <T> T as(Class<T> type) {
-		return ProcessProxy.create(type, new Referenced(this), true);
+		return ProcessProxy.create(type, new RoutedTarget(this.sender, address()), true);
 	}
 
 	@Override
@@ -59,44 +55,8 @@ record EngineReference(MessageSender sender, String id, int replica) implements 
 		return "process '" + this.id + "' of hub '" + hub() + "'";
 	}
 
-	/**
-	 * The process as a proxy calls it.
-	 *
-	 * @param reference the reference
-	 */
-	private record Referenced(EngineReference reference) implements ProcessProxy.Target {
-
-		@Override
-		public String id() {
-			return this.reference.id;
-		}
-
-		@Override
-		public String hub() {
-			return this.reference.hub();
-		}
-
-		@Override
-		public @Nullable ProcessType type() {
-			return this.reference.sender.type(id());
-		}
-
-		@Override
-		public CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType) {
-			MessageSender sender = this.reference.sender;
-			return sender.call(id(), this.reference.replica, message, answerType, sender.callTimeout());
-		}
-
-		@Override
-		public Flow.Publisher<Object> stream(MethodInvocation message) {
-			return this.reference.sender.stream(id(), this.reference.replica, message);
-		}
-
-		@Override
-		public void send(MethodInvocation message) {
-			this.reference.send(message);
-		}
-
+	ProcessAddress address() {
+		return new ProcessAddress(this.id, (this.replica != Parcel.ANY_REPLICA) ? this.replica : null, null, null);
 	}
 
 }

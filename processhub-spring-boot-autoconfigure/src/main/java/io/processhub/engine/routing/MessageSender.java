@@ -77,8 +77,8 @@ public final class MessageSender {
 		return reference(id, Parcel.ANY_REPLICA);
 	}
 
-	@Nullable ProcessType type(String id) {
-		return this.router.type(id, null);
+	@Nullable ProcessType type(String id, @Nullable ProcessSpec creation) {
+		return this.router.type(id, creation);
 	}
 
 	Duration callTimeout() {
@@ -143,9 +143,10 @@ public final class MessageSender {
 			.demanding(starting), message);
 	}
 
-	Flow.Publisher<Object> stream(String id, int replica, MethodInvocation invocation) {
-		StreamRequest request = new StreamRequest(id, replica, null, invocation, this.propagation.capture(),
-				this.callTimeout);
+	Flow.Publisher<Object> stream(String id, int replica, @Nullable ProcessSpec creation, MethodInvocation invocation,
+			Duration timeout) {
+		StreamRequest request = new StreamRequest(id, replica, creation, invocation, this.propagation.capture(),
+				timeout);
 		return (subscriber) -> this.subscriptions.accept(request, subscriber);
 	}
 

@@ -8,6 +8,7 @@ package io.processhub.supervisor.handler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,8 @@ public final class MethodInvocation {
 
 	private final String signature;
 
+	private final List<Class<?>> declaredExceptions;
+
 	/**
 	 * Create a new {@code MethodInvocation}.
 	 * @param interfaceName the class name of the interface
@@ -39,17 +42,22 @@ public final class MethodInvocation {
 	 */
 	public MethodInvocation(String interfaceName, String method, String[] parameterTypes,
 			@Nullable Object[] arguments) {
-		this(interfaceName, method, parameterTypes, arguments,
-				interfaceName + "." + method + "(" + String.join(",", parameterTypes) + ")");
+		this(interfaceName, method, parameterTypes, arguments, signature(interfaceName, method, parameterTypes),
+				List.of());
 	}
 
 	private MethodInvocation(String interfaceName, String method, String[] parameterTypes, @Nullable Object[] arguments,
-			String signature) {
+			String signature, List<Class<?>> declaredExceptions) {
 		this.interfaceName = interfaceName;
 		this.method = method;
 		this.parameterTypes = parameterTypes;
 		this.arguments = arguments;
 		this.signature = signature;
+		this.declaredExceptions = declaredExceptions;
+	}
+
+	private static String signature(String interfaceName, String method, String[] parameterTypes) {
+		return interfaceName + "." + method + "(" + String.join(",", parameterTypes) + ")";
 	}
 
 	/**
@@ -60,7 +68,10 @@ public final class MethodInvocation {
 	 * @return the invocation
 	 */
 	public static MethodInvocation of(Class<?> interfaceType, Method method, @Nullable Object @Nullable [] arguments) {
-		return new MethodInvocation(interfaceType.getName(), method.getName(), typeNames(method), NO_ARGUMENTS)
+		String[] parameterTypes = typeNames(method);
+		return new MethodInvocation(interfaceType.getName(), method.getName(), parameterTypes, NO_ARGUMENTS,
+				signature(interfaceType.getName(), method.getName(), parameterTypes),
+				List.of(method.getExceptionTypes()))
 			.with(arguments);
 	}
 
@@ -71,7 +82,7 @@ public final class MethodInvocation {
 	 */
 	public MethodInvocation with(@Nullable Object @Nullable [] arguments) {
 		return new MethodInvocation(this.interfaceName, this.method, this.parameterTypes,
-				(arguments != null) ? arguments : NO_ARGUMENTS, this.signature);
+				(arguments != null) ? arguments : NO_ARGUMENTS, this.signature, this.declaredExceptions);
 	}
 
 	/**
@@ -107,6 +118,14 @@ public final class MethodInvocation {
 
 	public @Nullable Object[] arguments() {
 		return this.arguments;
+	}
+
+	/**
+	 * Return the exceptions that the method declares.
+	 * @return the types, which only the node of the caller knows
+	 */
+	public List<Class<?>> declaredExceptions() {
+		return this.declaredExceptions;
 	}
 
 	String signature() {

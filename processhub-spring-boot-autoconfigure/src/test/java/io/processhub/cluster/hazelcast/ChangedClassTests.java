@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 import io.processhub.testing.CompiledClasses;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -28,7 +28,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
@@ -37,7 +36,6 @@ import java.util.stream.Stream;
 import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
 import kotlin.Pair;
 import kotlin.Unit;
 import kotlin.collections.CollectionsKt;
@@ -48,11 +46,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
 import org.springframework.beans.factory.support.ManagedList;
 import org.springframework.beans.factory.support.ManagedSet;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 import io.processhub.wire.WireWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -132,21 +132,6 @@ class InstancePayloadCodecTests {
 	}
 
 	@Test
-	void classGoesByItsPartsUntilAllMembersKnowIt() {
-		CompletableFuture<Boolean> replication = new CompletableFuture<>();
-		InstanceSerialization serialization = new InstanceSerialization(
-				new DefaultSerializationServiceBuilder().build(), members.config(),
-				new SharedSchemas((schema) -> replication));
-		PayloadCodec codec = new InstancePayloadCodec("hub", serialization, null);
-		Line line = new Line("a", 3, BigDecimal.ONE);
-		Nested value = new Nested(List.of(line), Map.of("a", line), Set.of("b"));
-		byte[] meanwhile = codec.encode(value);
-		assertThat(there.decode(meanwhile)).isEqualTo(value);
-		replication.complete(true);
-		assertThat(codec.encode(value)).hasSizeLessThan(meanwhile.length);
-	}
-
-	@Test
 	void partsOfOtherCollectionsAreCollections() {
 		Map<String, Line> map = new TreeMap<>(Map.of("a", new Line("a", 3, BigDecimal.ONE)));
 		List<String> list = new ArrayList<>(List.of("a", "b", "c"));
@@ -180,7 +165,7 @@ class InstancePayloadCodecTests {
 	void fieldThatCannotBeSentIsNamed() {
 		assertThatExceptionOfType(MessageSerializationException.class)
 			.isThrownBy(() -> here.encode(new WithProfile(new Busy())))
-			.withMessageContaining("WithProfile.profile: Busy.worker: ")
+			.withMessageContaining("'profile.worker'")
 			.withMessageContaining("java.lang.Thread");
 	}
 

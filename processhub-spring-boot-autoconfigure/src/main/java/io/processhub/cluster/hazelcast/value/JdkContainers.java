@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -54,8 +54,8 @@ final class JdkContainers {
 		MAKERS.put(type.getName(), maker);
 	}
 
-	static boolean isOne(Object value) {
-		return MAKERS.containsKey(value.getClass().getName());
+	static boolean contains(Class<?> type) {
+		return MAKERS.containsKey(type.getName());
 	}
 
 	/**

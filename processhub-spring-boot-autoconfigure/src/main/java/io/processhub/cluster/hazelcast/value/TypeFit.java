@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.core.CollectionFactory;
 import org.springframework.util.ClassUtils;
 
@@ -59,7 +60,7 @@ final class TypeFit {
 
 	@SuppressWarnings("unchecked")
 	private static void fitElements(Collection<?> collection, Type type) {
-		if (!collection.stream().allMatch((each) -> fits(each, type, 0, 1))) {
+		if (!allFit(collection, argument(type, 0, 1))) {
 			List<@Nullable Object> elements = new ArrayList<>(collection);
 			elements.replaceAll((each) -> element(each, type, 0, 1));
 			collection.clear();
@@ -69,7 +70,7 @@ final class TypeFit {
 
 	@SuppressWarnings("unchecked")
 	private static void fitValues(Map<?, ?> map, Type type) {
-		if (!map.values().stream().allMatch((each) -> fits(each, type, 1, 2))) {
+		if (!allFit(map.values(), argument(type, 1, 2))) {
 			((Map<Object, @Nullable Object>) map).replaceAll((key, each) -> element(each, type, 1, 2));
 		}
 	}
@@ -88,6 +89,17 @@ final class TypeFit {
 			return fitting;
 		}
 		throw new MismatchException("a " + value.getClass().getName());
+	}
+
+	private static boolean allFit(Collection<?> elements, @Nullable Class<?> expected) {
+		if (expected != null) {
+			for (Object element : elements) {
+				if (element != null && !expected.isInstance(element)) {
+					return false;
+				}
+			}
+		}
+		return true;
 	}
 
 	private static boolean fits(@Nullable Object element, Type type, int index, int count) {

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Type;
@@ -153,8 +153,9 @@ final class CompactValues {
 		}
 		Collection<@Nullable Object> collection = Set.class.isAssignableFrom(raw) ? new LinkedHashSet<>()
 				: new ArrayList<>();
+		Type elementType = argument(type, 0, 1);
 		for (int i = 0; i < Array.getLength(value); i++) {
-			collection.add(adapt(Array.get(value, i), argument(type, 0, 1)));
+			collection.add(adapt((value instanceof Object[] objects) ? objects[i] : Array.get(value, i), elementType));
 		}
 		return collection;
 	}

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
 import io.processhub.wire.WireException;
 
@@ -59,9 +59,30 @@ enum ValueKind {
 	ENTRY,
 
 	/**
-	 * One of the {@link TextValues}.
+	 * An optional number or a {@code JsonNode} as text.
 	 */
-	TEXT;
+	TEXT,
+
+	/**
+	 * The name of a {@link ValueAdapter} and a simpler value. This kind and the following
+	 * ones need protocol 6.
+	 */
+	ADAPTED,
+
+	/**
+	 * A stream of {@link JavaSerialization}, followed by its embedded objects.
+	 */
+	JAVA_STREAM,
+
+	/**
+	 * The list of the nodes of one of the {@link JsonTrees}.
+	 */
+	JSON_TREE,
+
+	/**
+	 * The description of a client or a reference of a process.
+	 */
+	PROCESS_HANDLE;
 
 	private static final ValueKind[] KINDS = values();
 
@@ -70,6 +91,10 @@ enum ValueKind {
 			throw new WireException("Unknown kind of value " + code);
 		}
 		return KINDS[code];
+	}
+
+	boolean needsProtocol6() {
+		return compareTo(ADAPTED) >= 0;
 	}
 
 }

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -40,7 +40,7 @@ abstract sealed class ClassParts {
 		this.type = type;
 		this.parts = parts;
 		for (int i = 0; i < parts.size(); i++) {
-			this.indexes.put(parts.get(i).name(), i);
+			this.indexes.putIfAbsent(parts.get(i).name(), i);
 		}
 	}
 
@@ -64,16 +64,18 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * Return where a part stands.
+	 * Return the position of a part. A field that shadows another one comes before it.
 	 * @param name the name of the part
-	 * @param expected where it probably stands
-	 * @return its index, or -1 if there is no such part
+	 * @param come which parts have been received so far
+	 * @return its index, or -1 if there is no such part left
 	 */
-	int indexOf(String name, int expected) {
-		if (expected < this.parts.size() && this.parts.get(expected).name().equals(name)) {
-			return expected;
+	int indexOf(String name, boolean[] come) {
+		for (int i = this.indexes.getOrDefault(name, come.length); i < come.length; i++) {
+			if (!come[i] && this.parts.get(i).name().equals(name)) {
+				return i;
+			}
 		}
-		return this.indexes.getOrDefault(name, -1);
+		return -1;
 	}
 
 	/**

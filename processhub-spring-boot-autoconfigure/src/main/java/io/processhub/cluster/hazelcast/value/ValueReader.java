@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
 import java.lang.reflect.Array;
 import java.util.AbstractMap.SimpleImmutableEntry;
@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.value.ProcessHandles;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 
@@ -30,13 +32,16 @@ final class ValueReader {
 	 */
 	static final int MAX_DEPTH = 32;
 
+	private final CodecContext context;
+
 	private final InstanceSerialization serialization;
 
 	private final KnownClasses classes;
 
-	ValueReader(InstanceSerialization serialization, KnownClasses classes) {
-		this.serialization = serialization;
-		this.classes = classes;
+	ValueReader(CodecContext context) {
+		this.context = context;
+		this.serialization = context.serialization();
+		this.classes = context.classes();
 	}
 
 	@Nullable Object read(byte[] bytes) {
@@ -64,7 +69,35 @@ final class ValueReader {
 			case ARRAY -> array(reader, depth);
 			case JDK_COLLECTION, JDK_MAP -> container(reader, depth);
 			case ENTRY -> new SimpleImmutableEntry<>(read(reader, depth + 1), read(reader, depth + 1));
+			case ADAPTED -> ValueAdapter.valueOf(reader.readString()).restore(content(reader, depth));
+			case JAVA_STREAM -> javaStream(reader, depth);
+			case JSON_TREE -> JsonTrees.assemble((List<?>) content(reader, depth));
+			case PROCESS_HANDLE -> handle(content(reader, depth));
 		};
+	}
+
+	private Object content(WireReader reader, int depth) {
+		Object content = read(reader, depth + 1);
+		if (content == null) {
+			throw new WireException("Value has no content");
+		}
+		return content;
+	}
+
+	private Object javaStream(WireReader reader, int depth) {
+		byte[] stream = reader.readBytes();
+		List<@Nullable Object> embedded = new ArrayList<>();
+		readInto(embedded, reader, depth);
+		return this.serialization
+			.initialize(JavaSerialization.read(stream, embedded, this.context.allowed(), this.classes));
+	}
+
+	private Object handle(Object description) {
+		ProcessHandles handles = this.context.handles();
+		if (handles == null) {
+			throw new UnreadableValueException("a reference to a process can only be read by its hub", null);
+		}
+		return handles.resolve(description);
 	}
 
 	private static ValueKind begin(WireReader reader, int depth) {
@@ -96,7 +129,7 @@ final class ValueReader {
 		boolean[] come = new boolean[values.length];
 		int count = reader.readCount();
 		for (int i = 0; i < count; i++) {
-			int index = parts.indexOf(reader.readString(), i);
+			int index = parts.indexOf(reader.readString(), come);
 			if (index < 0) {
 				skip(reader, depth + 1);
 			}
@@ -125,7 +158,15 @@ final class ValueReader {
 			case ENUM, TEXT -> skipStrings(reader, 2);
 			case LIST, SET -> skipAll(reader, depth, 1);
 			case MAP -> skipAll(reader, depth, 2);
-			case OPTIONAL -> skip(reader, depth + 1);
+			case OPTIONAL, JSON_TREE, PROCESS_HANDLE -> skip(reader, depth + 1);
+			case ADAPTED -> {
+				skipStrings(reader, 1);
+				skip(reader, depth + 1);
+			}
+			case JAVA_STREAM -> {
+				reader.readBytes();
+				skipAll(reader, depth, 1);
+			}
 			case ENTRY -> {
 				skip(reader, depth + 1);
 				skip(reader, depth + 1);

@@ -3,11 +3,12 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
+import java.io.Externalizable;
 import java.io.IOException;
-import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,7 @@ import com.hazelcast.core.ManagedContext;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
+import com.hazelcast.internal.serialization.impl.AbstractSerializationService;
 import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
 import com.hazelcast.internal.serialization.impl.HeapData;
 import com.hazelcast.internal.serialization.impl.InternalGenericRecord;
@@ -34,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  * alone knows the internal one.
  */
 final class InstanceSerialization {
+
+	private static final int PORTABLE = -1;
+
+	private static final int DATA_SERIALIZABLE = -2;
 
 	private static final int COMPACT = -55;
 
@@ -52,6 +58,11 @@ final class InstanceSerialization {
 
 	private final ConfiguredTypes configured;
 
+	/**
+	 * Whether Hazelcast writes a Java stream without changing it.
+	 */
+	private final boolean plainJavaStreams;
+
 	InstanceSerialization(HazelcastInstance instance) {
 		this((InternalSerializationService) ((SerializationServiceSupport) instance).getSerializationService(),
 				instance.getConfig(), schemas(instance));
@@ -60,6 +71,8 @@ final class InstanceSerialization {
 	InstanceSerialization(InternalSerializationService serialization, Config config, @Nullable SharedSchemas schemas) {
 		this.impatient = (schemas != null) ? service(config, schemas) : serialization;
 		this.serialization = serialization;
+		this.plainJavaStreams = !config.getSerializationConfig().isEnableCompression()
+				&& config.getSerializationConfig().isEnableSharedObject();
 		this.filter = config.getSerializationConfig().getJavaSerializationFilterConfig();
 		this.configured = ConfiguredTypes.of(config.getSerializationConfig(), config.getClassLoader());
 	}
@@ -98,38 +111,45 @@ final class InstanceSerialization {
 	}
 
 	/**
-	 * Serialize a value, unless a member {@link SharedSchemas#isPending lacks its
-	 * schema}.
+	 * Serialize a value in Compact, unless a member {@link SharedSchemas#isPending lacks
+	 * its schema}.
 	 */
 	byte[] toBytesIfShared(Object value) {
-		return this.serialization.isCompactSerializable(value)
-				? Objects.requireNonNull(this.impatient.<Data>toData(value).toByteArray()) : toBytes(value);
+		return Objects.requireNonNull(this.impatient.<Data>toData(value).toByteArray());
 	}
 
 	byte[] toBytes(Object value) {
-		Class<?> type = value.getClass();
-		if ((type.isHidden() || type.isSynthetic()) && !(value instanceof Serializable)) {
-			throw new IllegalArgumentException("No other node knows its class");
-		}
-		Data data = this.serialization.toData(value);
-		boolean java = data.getType() == JAVA_SERIALIZABLE || data.getType() == JAVA_EXTERNALIZABLE;
-		if (java && !isAllowed(type.getName())) {
-			throw new IllegalArgumentException("It is Serializable, and other nodes may not deserialize it: "
-					+ "do not implement Serializable, or add it to the classes that may be deserialized");
-		}
-		return Objects.requireNonNull(data.toByteArray());
+		return Objects.requireNonNull(this.serialization.<Data>toData(value).toByteArray());
 	}
 
-	boolean isAllowed(String type) {
-		if (this.filter == null) {
-			return true;
+	/**
+	 * Return the bytes of a value that has been written by Java serialization already.
+	 */
+	byte[] toBytes(Object value, byte[] javaStream) {
+		if (value instanceof Externalizable || !this.plainJavaStreams) {
+			return toBytes(value);
 		}
-		if (this.filter.getBlacklist().isListed(type)) {
-			return false;
+		return ByteBuffer.allocate(HeapData.DATA_OFFSET + javaStream.length)
+			.putInt(HeapData.TYPE_OFFSET, JAVA_SERIALIZABLE)
+			.put(HeapData.DATA_OFFSET, javaStream)
+			.array();
+	}
+
+	@Nullable JavaSerializationFilterConfig filter() {
+		return this.filter;
+	}
+
+	Serializer serializerOf(Class<?> type) {
+		int id = ((AbstractSerializationService) this.serialization).serializerForClass(type, false).getTypeId();
+		if (id > 0 || id == PORTABLE || id == DATA_SERIALIZABLE || isConfigured(type)
+				|| GenericRecord.class.isAssignableFrom(type)) {
+			return Serializer.CONFIGURED;
 		}
-		boolean all = this.filter.isDefaultsDisabled() && this.filter.getWhitelist().isEmpty();
-		boolean byDefault = !this.filter.isDefaultsDisabled() && (type.startsWith("java") || type.startsWith("["));
-		return all || byDefault || this.filter.getWhitelist().isListed(type);
+		return switch (id) {
+			case COMPACT -> Serializer.COMPACT;
+			case JAVA_SERIALIZABLE, JAVA_EXTERNALIZABLE -> Serializer.JAVA;
+			default -> Serializer.BUILT_IN;
+		};
 	}
 
 	/**
@@ -164,9 +184,18 @@ final class InstanceSerialization {
 		}
 	}
 
-	private Object initialize(Object value) {
+	Object initialize(Object value) {
 		ManagedContext context = this.serialization.getManagedContext();
 		return (context != null) ? context.initialize(value) : value;
+	}
+
+	/**
+	 * The kinds of serializers that Hazelcast chooses from.
+	 */
+	enum Serializer {
+
+		BUILT_IN, CONFIGURED, JAVA, COMPACT
+
 	}
 
 	/**

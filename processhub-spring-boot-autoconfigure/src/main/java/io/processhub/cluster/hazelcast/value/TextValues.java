@@ -3,33 +3,24 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.cluster.hazelcast;
+package io.processhub.cluster.hazelcast.value;
 
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-import tools.jackson.databind.json.JsonMapper;
-
 import io.processhub.wire.WireException;
 
 /**
- * Values that a stored state may have, but neither Hazelcast nor their fields can carry.
- * They travel as text.
+ * The optional numbers of the JDK, which are written as text.
  */
 final class TextValues {
-
-	private static final String JSON_NODES = "tools.jackson.databind.node.";
 
 	private TextValues() {
 	}
 
-	/**
-	 * Return whether a value is one of them.
-	 */
-	static boolean isOne(Object value) {
-		return value instanceof OptionalInt || value instanceof OptionalLong || value instanceof OptionalDouble
-				|| value.getClass().getName().startsWith(JSON_NODES);
+	static boolean contains(Class<?> type) {
+		return type == OptionalInt.class || type == OptionalLong.class || type == OptionalDouble.class;
 	}
 
 	static String write(Object value) {
@@ -39,10 +30,8 @@ final class TextValues {
 		if (value instanceof OptionalLong number) {
 			return number.isPresent() ? Long.toString(number.getAsLong()) : "";
 		}
-		if (value instanceof OptionalDouble number) {
-			return number.isPresent() ? Double.toString(number.getAsDouble()) : "";
-		}
-		return value.toString();
+		OptionalDouble number = (OptionalDouble) value;
+		return number.isPresent() ? Double.toString(number.getAsDouble()) : "";
 	}
 
 	static Object read(Class<?> type, String text) {
@@ -55,24 +44,10 @@ final class TextValues {
 		if (type == OptionalDouble.class) {
 			return text.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(Double.parseDouble(text));
 		}
-		if (!type.getName().startsWith(JSON_NODES)) {
+		if (!JsonTrees.isNode(type)) {
 			throw new WireException(type.getName() + " does not travel as text");
 		}
-		return Trees.read(text);
-	}
-
-	/**
-	 * Only loaded where Jackson is there.
-	 */
-	private static final class Trees {
-
-		private Trees() {
-		}
-
-		static Object read(String json) {
-			return JsonMapper.shared().readTree(json);
-		}
-
+		return JsonTrees.parse(text);
 	}
 
 }

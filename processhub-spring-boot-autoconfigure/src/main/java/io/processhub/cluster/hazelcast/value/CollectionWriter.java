@@ -1,0 +1,184 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.value;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Writes arrays, collections and maps, each element by its run-time class.
+ *
+ * @param values writes the elements
+ * @param out takes the bytes
+ * @param context the collaborators of the codec
+ * @param brief whether the shortest encoding is needed
+ */
+record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext context, boolean brief) {
+
+	void writeEntry(Map.Entry<?, ?> entry) {
+		this.out.begin(ValueKind.ENTRY, entry);
+		this.out.inside(entry, true, () -> {
+			writeField("key", entry.getKey());
+			writeField("value", entry.getValue());
+		});
+	}
+
+	void writeArray(@Nullable Object[] array) {
+		boolean builtIn = array instanceof String[] || (this.brief && array.getClass() == Object[].class);
+		if (builtIn && areScalars(Arrays.asList(array))) {
+			this.out.writeData(this.context.serialization().toBytes(array));
+			return;
+		}
+		this.out.begin(ValueKind.ARRAY, array).writeString(array.getClass().getComponentType().getName());
+		this.out.inside(array, array.length > 0, () -> writeElements(array));
+	}
+
+	void writePlain(Object value) {
+		this.out.begin((value instanceof Map) ? ValueKind.MAP : (value instanceof Set) ? ValueKind.SET : ValueKind.LIST,
+				value);
+		boolean empty = (value instanceof Map<?, ?> map) ? map.isEmpty() : ((Collection<?>) value).isEmpty();
+		this.out.inside(value, !empty, () -> writeContent(value));
+	}
+
+	/**
+	 * Write a collection as one of the {@link JdkContainers}.
+	 */
+	void writeContainer(Object value, Class<?> container) {
+		Comparator<?> comparator = JdkContainers.comparator(value);
+		if (this.brief && comparator == null && value.getClass() == container && hasOnlyScalars(value)) {
+			this.out.writeData(this.context.serialization().toBytes(value));
+			return;
+		}
+		this.out.begin((value instanceof Map) ? ValueKind.JDK_MAP : ValueKind.JDK_COLLECTION, value)
+			.writeString(container.getName());
+		this.out.inside(value, true, () -> {
+			writeField("comparator", comparator);
+			writeContent(value);
+		});
+	}
+
+	/**
+	 * Write a list, set or map whose class cannot be created elsewhere as the closest
+	 * class of the JDK.
+	 */
+	void writeSubstitute(Object value) {
+		Field added = PlainCollections.findAddedField(value);
+		if (added != null) {
+			throw Refusals.addedField(added);
+		}
+		if (ValueTypes.isSorted(value.getClass())) {
+			writeContainer(value, (value instanceof Map) ? TreeMap.class : TreeSet.class);
+		}
+		else {
+			writePlain(value);
+		}
+	}
+
+	/**
+	 * Return whether a class is a list, set or map of a library, for which the elements
+	 * are enough if its fields cannot be written.
+	 */
+	boolean isSubstitutable(Class<?> type) {
+		return ValueTypes.isListSetOrMap(type) && !this.context.allowed().isListed(type.getName());
+	}
+
+	/**
+	 * Check that a receiver can assign the substitute of a collection to its field.
+	 */
+	static void checkDeclared(@Nullable Object value, Type declared, ValueTypes types) {
+		if (value == null) {
+			return;
+		}
+		Class<?> raw = TypeFit.raw(declared);
+		if (ClassParts.isOfApplication(raw)) {
+			Form form = types.of(value.getClass()).form();
+			boolean substituted = form == Form.LIBRARY_COLLECTION || form == Form.SORTED_VIEW;
+			if (substituted && (Modifier.isAbstract(raw.getModifiers()) || Arrays.stream(raw.getDeclaredConstructors())
+				.noneMatch((constructor) -> constructor.getParameterCount() == 0))) {
+				throw Refusals.notAsDeclared(value.getClass(), raw);
+			}
+		}
+	}
+
+	private void writeContent(Object value) {
+		// A snapshot, because a concurrent collection can change its size
+		if (value instanceof Map<?, ?> map) {
+			List<@Nullable Object> entries = new ArrayList<>(2 * map.size());
+			map.forEach((key, each) -> {
+				entries.add(key);
+				entries.add(each);
+			});
+			writeEntries(entries);
+		}
+		else {
+			writeElements(((Collection<?>) value).toArray());
+		}
+	}
+
+	private void writeElements(@Nullable Object[] elements) {
+		this.out.writer().writeInt(elements.length);
+		for (int i = 0; i < elements.length; i++) {
+			try {
+				this.values.write(elements[i]);
+			}
+			catch (ValueRefusedException ex) {
+				throw ex.inElement(i);
+			}
+		}
+	}
+
+	private void writeEntries(List<@Nullable Object> keysAndValues) {
+		this.out.writer().writeInt(keysAndValues.size() / 2);
+		for (int i = 0; i < keysAndValues.size(); i += 2) {
+			try {
+				this.values.write(keysAndValues.get(i));
+				this.values.write(keysAndValues.get(i + 1));
+			}
+			catch (ValueRefusedException ex) {
+				throw ex.inEntry(keysAndValues.get(i));
+			}
+		}
+	}
+
+	private void writeField(String name, @Nullable Object value) {
+		try {
+			this.values.write(value);
+		}
+		catch (ValueRefusedException ex) {
+			throw ex.inField(name);
+		}
+	}
+
+	private boolean hasOnlyScalars(Object value) {
+		return (value instanceof Map<?, ?> map) ? areScalars(map.keySet()) && areScalars(map.values())
+				: areScalars((Collection<?>) value);
+	}
+
+	private boolean areScalars(Collection<?> elements) {
+		for (Object each : elements) {
+			if (each != null && !((each instanceof String text) ? ValueAdapter.isWellFormed(text)
+					: this.context.types().of(each.getClass()).form() == Form.SCALAR)) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+}

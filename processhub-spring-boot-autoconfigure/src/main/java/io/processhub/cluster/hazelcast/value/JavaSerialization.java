@@ -1,0 +1,171 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.value;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InvalidClassException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Java serialization of the {@link AllowedClasses}. Every other object in the graph, such
+ * as a record in a subclass of {@code ArrayList}, is replaced by a placeholder and
+ * written by the codec beside the stream.
+ */
+final class JavaSerialization {
+
+	private JavaSerialization() {
+	}
+
+	static Result write(Object value, AllowedClasses allowed) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+		try (Output output = new Output(bytes, value, allowed)) {
+			output.writeObject(value);
+			output.flush();
+			return new Result(bytes.toByteArray(), output.embedded, output.listed, output.forbidden);
+		}
+		catch (IOException | RuntimeException ex) {
+			throw Refusals.failed(value.getClass(), ex);
+		}
+		catch (StackOverflowError ex) {
+			throw Refusals.tooDeep(value.getClass());
+		}
+	}
+
+	static Object read(byte[] bytes, List<@Nullable Object> embedded, AllowedClasses allowed, KnownClasses classes) {
+		try (Input input = new Input(bytes, embedded, allowed, classes)) {
+			return input.readObject();
+		}
+		catch (IOException | ClassNotFoundException ex) {
+			throw new IllegalArgumentException(ex);
+		}
+	}
+
+	/**
+	 * A serialized object.
+	 *
+	 * @param bytes the stream
+	 * @param embedded the objects that the stream has placeholders for
+	 * @param listed whether Hazelcast's filter accepts all classes in the stream
+	 * @param forbidden a class in the stream that other nodes would reject, if any
+	 */
+	record Result(byte[] bytes, List<Object> embedded, boolean listed, @Nullable Class<?> forbidden) {
+
+		/**
+		 * Return whether Hazelcast can read the stream without this codec.
+		 */
+		boolean isSelfContained() {
+			return this.listed && this.embedded.isEmpty();
+		}
+
+	}
+
+	/**
+	 * Stands for an embedded object in a stream. The name of this class is part of the
+	 * format.
+	 *
+	 * @param index the position among the embedded objects
+	 */
+	record Placeholder(int index) implements Serializable {
+
+	}
+
+	private static final class Output extends ObjectOutputStream {
+
+		private final Object root;
+
+		private final AllowedClasses allowed;
+
+		private final List<Object> embedded = new ArrayList<>();
+
+		private boolean listed = true;
+
+		private @Nullable Class<?> forbidden;
+
+		Output(OutputStream out, Object root, AllowedClasses allowed) throws IOException {
+			super(out);
+			this.root = root;
+			this.allowed = allowed;
+			enableReplaceObject(true);
+		}
+
+		@Override
+		protected Object replaceObject(Object value) {
+			Class<?> type = value.getClass();
+			// A nested proxy may be the client of a process
+			if (value == this.root || (this.allowed.isSerializable(type) && !Proxy.isProxyClass(type))) {
+				return value;
+			}
+			this.embedded.add(value);
+			return new Placeholder(this.embedded.size() - 1);
+		}
+
+		@Override
+		protected void annotateClass(Class<?> type) {
+			if (!this.allowed.isListed(type.getName())) {
+				this.listed = false;
+				this.forbidden = this.allowed.isAllowed(type) ? this.forbidden : type;
+			}
+		}
+
+	}
+
+	private static final class Input extends ObjectInputStream {
+
+		private final List<@Nullable Object> embedded;
+
+		private final AllowedClasses allowed;
+
+		private final KnownClasses classes;
+
+		private final List<Class<?>> exceptions = new ArrayList<>();
+
+		Input(byte[] bytes, List<@Nullable Object> embedded, AllowedClasses allowed, KnownClasses classes)
+				throws IOException {
+			super(new ByteArrayInputStream(bytes));
+			this.embedded = embedded;
+			this.allowed = allowed;
+			this.classes = classes;
+			enableResolveObject(true);
+		}
+
+		@Override
+		protected Class<?> resolveClass(ObjectStreamClass description) throws IOException {
+			String name = description.getName();
+			Class<?> type = name.equals(Placeholder.class.getName()) ? Placeholder.class : this.classes.named(name);
+			// The superclasses of an exception follow it in the stream
+			if (!this.allowed.isAllowed(type) && this.exceptions.stream().noneMatch(type::isAssignableFrom)) {
+				throw new InvalidClassException("Resolving class " + name + " is not allowed");
+			}
+			if (Throwable.class.isAssignableFrom(type)) {
+				this.exceptions.add(type);
+			}
+			return type;
+		}
+
+		@Override
+		protected Class<?> resolveProxyClass(String[] interfaces) throws IOException {
+			throw new InvalidClassException("Resolving a proxy class is not allowed");
+		}
+
+		@Override
+		protected @Nullable Object resolveObject(Object value) {
+			return (value instanceof Placeholder placeholder) ? this.embedded.get(placeholder.index()) : value;
+		}
+
+	}
+
+}

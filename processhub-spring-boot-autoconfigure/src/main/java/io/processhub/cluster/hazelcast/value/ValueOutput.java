@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.value;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.wire.WireWriter;
+
+/**
+ * The bytes of one value while it is written, with the objects that enclose the current
+ * part. Not thread-safe.
+ */
+final class ValueOutput {
+
+	private final WireWriter writer = new WireWriter(128);
+
+	private final VisitedObjects visited = new VisitedObjects();
+
+	private final List<Object> enclosing = new ArrayList<>(0);
+
+	private final boolean olderNodes;
+
+	private boolean cyclic;
+
+	ValueOutput(boolean olderNodes) {
+		this.olderNodes = olderNodes;
+	}
+
+	WireWriter writer() {
+		return this.writer;
+	}
+
+	VisitedObjects visited() {
+		return this.visited;
+	}
+
+	/**
+	 * Return whether a part that was refused may still be sent as older nodes expect it.
+	 */
+	boolean mayWriteAsBefore() {
+		return this.olderNodes && !this.cyclic;
+	}
+
+	/**
+	 * Begin a value.
+	 * @param value the value, for the refusal
+	 */
+	WireWriter begin(ValueKind kind, Object value) {
+		if (this.olderNodes && kind.needsProtocol6()) {
+			throw Refusals.olderNodes(value.getClass());
+		}
+		return this.writer.writeByte(kind.ordinal());
+	}
+
+	void writeNull() {
+		this.writer.writeByte(ValueKind.NULL.ordinal());
+	}
+
+	/**
+	 * Write bytes in the format of Hazelcast.
+	 */
+	void writeData(byte[] data) {
+		this.writer.writeByte(ValueKind.OBJECT.ordinal()).writeBytes(data);
+		checkSize();
+	}
+
+	void checkSize() {
+		if (this.writer.size() > PayloadCodec.MAX_SIZE) {
+			throw new ValueWriter.TooLargeException();
+		}
+	}
+
+	/**
+	 * Write the parts of an object, one level deeper.
+	 */
+	void inside(Object value, boolean hasParts, Runnable parts) {
+		for (Object each : this.enclosing) {
+			if (each == value) {
+				this.cyclic = true;
+				throw Refusals.cycle(value.getClass());
+			}
+		}
+		if (hasParts && this.enclosing.size() >= ValueReader.MAX_DEPTH) {
+			throw Refusals.tooDeep(value.getClass());
+		}
+		this.enclosing.add(value);
+		try {
+			parts.run();
+		}
+		finally {
+			this.enclosing.remove(this.enclosing.size() - 1);
+		}
+	}
+
+}

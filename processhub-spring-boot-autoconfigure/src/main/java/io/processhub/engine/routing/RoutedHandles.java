@@ -1,0 +1,79 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.routing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessReference;
+import io.processhub.ProcessSpec;
+import io.processhub.client.ProcessAddress;
+import io.processhub.client.ProcessProxy;
+import io.processhub.value.ProcessHandles;
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Sends the clients and references of a hub as the addresses of their processes. A
+ * description is a list of the id, the replica, the spec and the timeout, followed for a
+ * proxy by its interface and whether it is a client.
+ *
+ * @param hub the hub id
+ * @param sender supplies the sender of this node, which is created after the codec
+ * @since 0.1.0
+ */
+public record RoutedHandles(String hub, Supplier<MessageSender> sender) implements ProcessHandles {
+
+	private static final int ADDRESS_SIZE = 4;
+
+	private static final String PASS_THE_ID = "Pass the id of the process instead";
+
+	@Override
+	public @Nullable Object describe(Object value) {
+		if (value instanceof EngineReference reference) {
+			return describe(ProcessReference.class, reference.hub(), reference.address());
+		}
+		ProcessProxy proxy = ProcessProxy.of(value);
+		if (proxy == null) {
+			return null;
+		}
+		List<@Nullable Object> description = describe(proxy.type(), proxy.target().hub(), proxy.target().address());
+		description.add(proxy.type());
+		description.add(proxy.isClient());
+		return description;
+	}
+
+	private List<@Nullable Object> describe(Class<?> type, String hub, @Nullable ProcessAddress address) {
+		if (address == null) {
+			throw new ValueRefusedException(type, "it sends durable messages from this node", PASS_THE_ID);
+		}
+		if (!hub.equals(this.hub)) {
+			throw new ValueRefusedException(type, "it belongs to the hub '%s', not to '%s'".formatted(hub, this.hub),
+					PASS_THE_ID);
+		}
+		return new ArrayList<>(Arrays.<@Nullable Object>asList(address.id(), address.replica(), address.creation(),
+				address.timeout()));
+	}
+
+	@Override
+	public Object resolve(Object description) {
+		List<?> parts = (List<?>) description;
+		ProcessAddress address = new ProcessAddress((String) parts.get(0), (Integer) parts.get(1),
+				(ProcessSpec) parts.get(2), (Duration) parts.get(3));
+		if (parts.size() == ADDRESS_SIZE) {
+			return this.sender.get()
+				.reference(address.id(), Objects.requireNonNullElse(address.replica(), Parcel.ANY_REPLICA));
+		}
+		return ProcessProxy.create((Class<?>) parts.get(ADDRESS_SIZE), new RoutedTarget(this.sender.get(), address),
+				(Boolean) parts.get(ADDRESS_SIZE + 1));
+	}
+
+}

@@ -1,0 +1,34 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.value;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts clients and references of processes, which are bound to a node, to values that
+ * a codec can send, and back. Thread-safe.
+ *
+ * @since 0.1.0
+ */
+public interface ProcessHandles {
+
+	/**
+	 * Return the description of a client or a reference.
+	 * @param value any object
+	 * @return a value that a codec can send, or {@code null} if the object is neither a
+	 * client nor a reference
+	 * @throws ValueRefusedException if the object cannot be used on another node
+	 */
+	@Nullable Object describe(Object value);
+
+	/**
+	 * Create a client or a reference that is bound to this node.
+	 * @param description the result of {@link #describe} on any node of the hub
+	 * @return the client or reference
+	 */
+	Object resolve(Object description);
+
+}
