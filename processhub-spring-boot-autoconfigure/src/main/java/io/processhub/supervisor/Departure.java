@@ -49,7 +49,7 @@ final class Departure {
 			}
 			closed = this.instance == null || this.instance.isClosed();
 			if (this.instance != null && this.instance.isRunnable()) {
-				// It may have come up after it was told to be suspended
+				// The loop may have started after the suspension was requested
 				this.instance.close();
 			}
 		}
@@ -119,7 +119,9 @@ final class Departure {
 			release(closed, batch, snapshot);
 			return;
 		}
-		RetainedState retained = batch.canWait() ? RetainedState.of(closed, capture.reason()) : null;
+		// A write-through process would restart from its last save anyway
+		RetainedState retained = (batch.canWait() && !this.persistence.gatesOutput())
+				? RetainedState.of(closed, capture.reason()) : null;
 		if (retained == null) {
 			release(closed, batch, withoutState(capture.reason(), capture.failure()));
 			return;
@@ -164,6 +166,13 @@ final class Departure {
 
 	private Snapshot withoutState(String reason, @Nullable Throwable cause) {
 		reportLoss(reason, cause);
+		Snapshot persisted;
+		synchronized (this.cell) {
+			persisted = this.persistence.stateAfterCrash();
+		}
+		if (persisted != null) {
+			return persisted;
+		}
 		// An empty handover leaves the checkpoint and its reminders in place
 		return this.persistence.canFallBackToCheckpoint() ? Snapshot.EMPTY : this.persistence.snapshot(null);
 	}

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.util.Assert;
 
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessUnavailableException;
@@ -223,6 +225,30 @@ class BlockedMovesTests {
 		assertThat(output.getAll().lines().filter((line) -> line.contains("ERROR")))
 			.singleElement(InstanceOfAssertFactories.STRING)
 			.contains("process '" + this.id + "'", "is lost", CAUSE);
+	}
+
+	@Test
+	void shutdownMovesTheLastSaveOfAProcessThatFailsToExportItsState() {
+		AtomicBoolean failing = new AtomicBoolean();
+		this.cluster.instances = (member) -> () -> new ShelfProcess(member) {
+
+			@Override
+			public List<Object> handoverState() {
+				Assert.state(!failing.getAndSet(false), "Told to fail");
+				return super.handoverState();
+			}
+
+		};
+		this.cluster.durability = Durability.CLUSTER;
+		this.owner = this.cluster.join("m1");
+		this.other = this.cluster.join("m2");
+		this.id = this.cluster.startOn(this.owner);
+		this.shelf = this.other.hub.client(Shelf.class, this.id);
+		this.cluster.await(this.shelf.add("a"));
+		failing.set(true);
+		this.cluster.leave(this.owner);
+		assertThat(failing).isFalse();
+		assertOn(this.other, 1);
 	}
 
 	@Test

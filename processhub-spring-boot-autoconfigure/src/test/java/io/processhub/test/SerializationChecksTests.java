@@ -119,6 +119,16 @@ class SerializationChecksTests {
 	}
 
 	@Test
+	void processWhoseInitialStateCannotBeCopiedStartsWithAWarning(CapturedOutput output) {
+		this.runner.withUserConfiguration(RingProcess.class).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			hub.start(ProcessSpec.of("ring", "ring")).join().orThrow();
+			assertThat(output).contains("process 'ring': its state cannot be copied");
+			assertThat(hub.stateProblems().reasons()).containsOnlyKeys("ring");
+		});
+	}
+
+	@Test
 	void verifiedCallPassesCopies() {
 		this.verifying.run((context) -> {
 			List<String> list = new ArrayList<>(List.of("a"));
@@ -192,6 +202,18 @@ class SerializationChecksTests {
 
 		private void writeObject(ObjectOutputStream stream) throws IOException {
 			throw new IOException("Never writable");
+		}
+
+	}
+
+	@HubProcess("ring")
+	static class RingProcess {
+
+		@ProcessState
+		private Link link = new Link();
+
+		RingProcess() {
+			this.link.next = this.link;
 		}
 
 	}

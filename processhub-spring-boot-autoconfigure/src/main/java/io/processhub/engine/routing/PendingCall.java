@@ -135,12 +135,6 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	 */
 	PendingCall copying() {
 		this.copying = true;
-		try {
-			payload();
-		}
-		catch (ProcessHubException ex) {
-			fail(ex);
-		}
 		return this;
 	}
 
@@ -255,6 +249,15 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	 * Route the call on the caller's thread.
 	 */
 	void route() {
+		if (this.copying) {
+			try {
+				payload();
+			}
+			catch (ProcessHubException ex) {
+				fail(ex);
+				return;
+			}
+		}
 		this.caller = Thread.currentThread();
 		try {
 			this.router.route(this, true);
