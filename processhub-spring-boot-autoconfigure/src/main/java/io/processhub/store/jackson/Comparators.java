@@ -43,7 +43,7 @@ final class Comparators {
 
 	/**
 	 * Return whether another comparator agrees with the present order of a container.
-	 * That tells apart most comparators of one class, such as those of
+	 * This distinguishes most comparators of one class, such as those of
 	 * {@code Comparator.comparing}.
 	 */
 	@SuppressWarnings("unchecked")
@@ -59,7 +59,7 @@ final class Comparators {
 				.allMatch((sign) -> sign < 0 || (heap && sign == 0));
 		}
 		catch (RuntimeException ex) {
-			// It consults other fields of its owner, which cannot be checked here
+			// The comparator needs other fields of its owner, so it cannot be checked
 			return true;
 		}
 	}

@@ -24,6 +24,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.CreatorProperty;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
@@ -117,6 +118,11 @@ final class HintDeserializer extends DelegatingDeserializer {
 			IntStream.range(0, boxed.length).forEach((i) -> numbers[i] = boxed[i]);
 			return numbers;
 		}
+		if (JsonNode.class.isAssignableFrom(handledType()) && json.currentToken().isStructStart()) {
+			try (JsonParser plain = HintedParser.withoutParts(json).asParserOnFirstToken(context)) {
+				return super.deserialize(plain, context);
+			}
+		}
 		if (handledType() == Object.class && logicalType() == LogicalType.Untyped
 				&& json.currentToken().isStructStart()) {
 			return readElements(json, context);
@@ -134,6 +140,9 @@ final class HintDeserializer extends DelegatingDeserializer {
 		}
 		String[] words = part.hint().split(" ", 2);
 		String detail = (words.length > 1) ? words[1] : null;
+		if (admitsOnlyItself() && !words[0].equals(this.declared.getRawClass().getName())) {
+			return deserialize(json, context);
+		}
 		Class<?> standard = ContainerKind.standard(words[0]);
 		Class<?> type = (standard != null) ? standard
 				: this.mappers.allowed().find(words[0], this.declared.getRawClass());
@@ -157,6 +166,14 @@ final class HintDeserializer extends DelegatingDeserializer {
 		Object value = json.hasToken(JsonToken.VALUE_NULL) ? reader.getNullValue(context)
 				: reader.deserialize(json, context);
 		return actual.isContainerType() ? remember(value, context) : value;
+	}
+
+	/**
+	 * Return whether the class of a hint is irrelevant, and therefore need not exist.
+	 */
+	private boolean admitsOnlyItself() {
+		return (this.declared.isFinal() && !this.declared.isArrayType() && !this.declared.isPrimitive())
+				|| this.declared.isTypeOrSubTypeOf(JsonNode.class);
 	}
 
 	private ContainerKind kind(Class<?> type, @Nullable String detail) {

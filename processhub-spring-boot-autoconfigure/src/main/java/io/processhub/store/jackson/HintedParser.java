@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.util.TokenBuffer;
 
@@ -33,6 +34,33 @@ final class HintedParser {
 		json.nextToken();
 		copy(json, hints, tokens);
 		return tokens;
+	}
+
+	/**
+	 * Copy the current value with the JSON of each {@link Part} in its place.
+	 */
+	static TokenBuffer withoutParts(JsonParser json) {
+		TokenBuffer tokens = TokenBuffer.forGeneration();
+		copyWithoutParts(json, tokens);
+		return tokens;
+	}
+
+	private static void copyWithoutParts(JsonParser json, TokenBuffer target) {
+		int depth = 0;
+		do {
+			JsonToken token = json.currentToken();
+			if (token == JsonToken.VALUE_EMBEDDED_OBJECT && json.getEmbeddedObject() instanceof Part part) {
+				copyWithoutParts(part.tokens().asParserOnFirstToken(ObjectReadContext.empty()), target);
+			}
+			else if (token == JsonToken.PROPERTY_NAME) {
+				target.writeName(json.currentName().replace(KEY_MARK, ""));
+			}
+			else {
+				target.copyCurrentEvent(json);
+			}
+			depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+		}
+		while (depth > 0 && json.nextToken() != null);
 	}
 
 	private static void copy(JsonParser json, TypeHints.@Nullable Node node, TokenBuffer target) {

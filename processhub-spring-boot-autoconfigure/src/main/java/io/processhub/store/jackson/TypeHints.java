@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The table of what the JSON of a value does not say: run-time classes, comparators and
- * exact values. It maps each hint to the JSON pointers of the parts that it applies to.
+ * The information that the JSON of a value lacks: run-time classes, comparators and exact
+ * values. It maps each hint to the JSON pointers of the parts that it applies to.
  * <p>
  * A hint is the name of a class, optionally followed by a space and a detail, or one of
  * {@link #NULL} and {@link #FILL}. Pointers have three extensions: {@code ~#2} is the

@@ -131,7 +131,7 @@ final class Samples {
 	}
 
 	/**
-	 * What Lombok makes of {@code @Value @Builder}.
+	 * A class as Lombok's {@code @Value @Builder} generates it.
 	 */
 	static final class Line {
 

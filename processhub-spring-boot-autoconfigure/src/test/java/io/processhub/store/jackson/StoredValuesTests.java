@@ -34,6 +34,7 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import org.springframework.core.io.ClassPathResource;
@@ -60,6 +61,7 @@ import static io.processhub.store.jackson.Samples.type;
 import static io.processhub.store.jackson.Samples.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * The bytes of the default codec. What is in {@code values.properties} is in databases,
@@ -144,6 +146,16 @@ class StoredValuesTests {
 				field(type(Map.class, String.class, Object.class)));
 		assertRead(json, field(type(TreeMap.class, String.class, BigDecimal.class)),
 				holding(new TreeMap<>(Map.of("a", BigDecimal.ONE))));
+	}
+
+	@Test
+	void upgradeReadsAStateWhoseClassIsGone() {
+		byte[] json = "{\"part\":{\"code\":\"A\"},\"@types\":{\"shop.Gone\":[\"/part\"]}}\r \n"
+			.getBytes(StandardCharsets.UTF_8);
+		assertThatThrownBy(() -> this.codec.read(json, field(Ticket.class))).hasMessageContaining("shop.Gone");
+		assertRead(json, type(Samples.Box.class, Sku.class), new Samples.Box<>(null));
+		assertRead(json, field(Sku.class), holding(new Sku("A")));
+		assertRead(json, JsonNode.class, JsonMapper.shared().readTree("{\"part\":{\"code\":\"A\"}}"));
 	}
 
 	private void assertRead(byte[] json, Type type, Object expected) {
