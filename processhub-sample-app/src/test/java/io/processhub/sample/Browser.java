@@ -97,6 +97,14 @@ final class Browser implements AutoCloseable {
 		this.driver.get(url);
 	}
 
+	/**
+	 * Run a script in the page.
+	 * @param script the script
+	 */
+	void execute(String script) {
+		this.driver.executeScript(script);
+	}
+
 	WebElement find(String selector) {
 		return this.driver.findElement(By.cssSelector(selector));
 	}
