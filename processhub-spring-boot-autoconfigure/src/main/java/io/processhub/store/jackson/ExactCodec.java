@@ -175,7 +175,8 @@ final class ExactCodec implements KeyModule.KeyCodec {
 		boolean split = type instanceof NamedValues named && named.types().size() > 1;
 		try (JsonParser json = parsers.apply(reader)) {
 			TokenBuffer tokens = HintedParser.merge(json, split ? tree.withoutHint() : tree);
-			return new DocumentReader(reader, (unused) -> tokens.asParser()).read(type, document.named());
+			return new DocumentReader(reader, (unused) -> tokens.asParser(json.objectReadContext())).read(type,
+					document.named());
 		}
 	}
 

@@ -56,7 +56,12 @@ final class Mappers {
 		this.hinted = SingletonSupplier.of(() -> currentBuilder().addModule(new HintModule(this)).build());
 	}
 
-	private static JsonMapper.Builder builder(AnnotationIntrospector annotations) {
+	/**
+	 * Create a builder with the settings that all mappers share.
+	 * @param fallbacks the modules that act after those of the class path, which may
+	 * reject what another module has changed, as Kotlin's does
+	 */
+	private static JsonMapper.Builder builder(AnnotationIntrospector annotations, JacksonModule... fallbacks) {
 		// Whatever can be written must be readable
 		StreamReadConstraints unlimited = StreamReadConstraints.builder()
 			.maxNumberLength(Integer.MAX_VALUE)
@@ -65,6 +70,7 @@ final class Mappers {
 			.build();
 		return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(unlimited).build())
 			.annotationIntrospector(annotations)
+			.addModules(fallbacks)
 			.findAndAddModules()
 			.addModules(new ContainerModule(), new SingletonModule())
 			.changeDefaultVisibility((visibility) -> visibility.withFieldVisibility(Visibility.ANY)
@@ -81,9 +87,9 @@ final class Mappers {
 	}
 
 	private JsonMapper.Builder currentBuilder() {
-		return builder(new PlainParts())
-			.addModules(new AllocationModule(), new SurrogateModule(), new KeyModule(this.released, this.keys),
-					new EnumModule(), this.modules.forwardingModule())
+		return builder(new PlainParts(), new AllocationModule())
+			.addModules(new SurrogateModule(), new KeyModule(this.released, this.keys), new EnumModule(),
+					this.modules.forwardingModule())
 			.disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING);
 	}
 

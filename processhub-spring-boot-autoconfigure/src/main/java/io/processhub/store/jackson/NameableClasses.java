@@ -26,6 +26,9 @@ final class NameableClasses {
 	private static final Set<String> WRAPPERS = Set.of(Optional.class.getName(), AtomicReference.class.getName(),
 			JsonNode.class.getName());
 
+	private static final Set<String> KOTLIN = Set.of("kotlin.Pair", "kotlin.Triple",
+			"kotlin.comparisons.NaturalOrderComparator", "kotlin.comparisons.ReverseOrderComparator");
+
 	private final List<String> prefixes;
 
 	private final @Nullable ClassLoader classLoader;
@@ -69,7 +72,8 @@ final class NameableClasses {
 			String component = name.startsWith("[L") ? name.substring(2, name.length() - 1) : name.substring(1);
 			return find(component, declared.isArray() ? declared.getComponentType() : Object.class).arrayType();
 		}
-		if (WRAPPERS.contains(name) || Surrogate.isKnown(name) || this.prefixes.stream().anyMatch(name::startsWith)) {
+		if (WRAPPERS.contains(name) || KOTLIN.contains(name) || Surrogate.isKnown(name)
+				|| this.prefixes.stream().anyMatch(name::startsWith)) {
 			return load(name, declared);
 		}
 		if (name.startsWith("java.")) {

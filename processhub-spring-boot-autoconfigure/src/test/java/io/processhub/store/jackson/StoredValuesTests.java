@@ -141,6 +141,12 @@ class StoredValuesTests {
 	}
 
 	@Test
+	void deserializerCanReadThroughItsParserBesideHints() {
+		Delegating value = new Delegating(new Sku("A"), 1L);
+		assertRead(this.codec.write(value, Delegating.class), Delegating.class, value);
+	}
+
+	@Test
 	void hintIsIgnoredWhenTheDeclaredTypeHasChanged() {
 		byte[] json = this.codec.write(holding(new ConcurrentHashMap<>(Map.of("a", 1L))),
 				field(type(Map.class, String.class, Object.class)));
@@ -183,6 +189,18 @@ class StoredValuesTests {
 	}
 
 	record Labelled(@JsonDeserialize(using = ByLabel.class) Status status, Size size) {
+	}
+
+	record Delegating(@JsonDeserialize(using = ByParser.class) Sku sku, Object hinted) {
+	}
+
+	static final class ByParser extends ValueDeserializer<Sku> {
+
+		@Override
+		public Sku deserialize(JsonParser parser, DeserializationContext context) {
+			return parser.readValueAs(Sku.class);
+		}
+
 	}
 
 	enum Size {
