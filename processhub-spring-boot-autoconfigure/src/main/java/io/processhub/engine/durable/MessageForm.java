@@ -27,6 +27,7 @@ import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.MethodInvocation;
+import io.processhub.value.ValueRefusedException;
 
 /**
  * Turns durable messages into JSON for the store, and back. Only classes that the process
@@ -77,7 +78,14 @@ final class MessageForm {
 		if (value == null) {
 			return "null";
 		}
-		byte[] json = this.checked.write(value, type);
+		byte[] json;
+		try {
+			json = this.checked.write(value, type);
+		}
+		catch (ValueRefusedException ex) {
+			throw new IllegalArgumentException(
+					"it has a parameter of the type %s. %s".formatted(type.getTypeName(), ex.getMessage()), ex);
+		}
 		Assert.isTrue(
 				this.codec.isExact() || value instanceof Iterable<?> || value instanceof Map<?, ?>
 						|| classOf(value).isInstance(this.codec.read(json, type)),
