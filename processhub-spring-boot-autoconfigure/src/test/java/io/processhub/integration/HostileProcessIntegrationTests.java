@@ -268,10 +268,10 @@ class HostileProcessIntegrationTests {
 	 */
 	@Test
 	void statesThatCannotBeHandedOverBlockTheirMoves(CapturedOutput output) {
-		List<String> ids = IntStream.range(0, 20)
-			.mapToObj((i) -> startOn((i % 2 == 0) ? here : there, TestHubs.HOSTILE))
-			.toList();
+		List<String> ids = IntStream.range(0, 20).mapToObj((i) -> idOn((i % 2 == 0) ? here : there)).toList();
 		for (int i = 0; i < ids.size(); i++) {
+			// A short shutdown timeout could expire during the export
+			here.start(ProcessSpec.of(ids.get(i), TestHubs.HOSTILE)).join().orThrow();
 			here.call(ids.get(i), (i % 4 < 2) ? Order.KEEP_TOO_MUCH : Order.KEEP_A_THREAD).join();
 		}
 		TestHubs.Node third = HUBS.startNode();
