@@ -83,13 +83,13 @@ final class ProcessTypes {
 			ListableBeanFactory beanFactory) {
 		Map<String, ProcessType> types = new LinkedHashMap<>(beans.types());
 		if (codec != null) {
-			beans.states().forEach((name, state) -> check(name, state, codec));
 			beans.states()
 				.forEach(
 						(name, state) -> types.computeIfPresent(name,
 								(key, type) -> type.storedAs(new JsonStateSerializer(codec, state,
 										beans.arguments().getOrDefault(name, Object.class),
 										upgrade(state, beanFactory)))));
+			types.values().forEach(ProcessTypes::checkJsonTypes);
 		}
 		types.values()
 			.stream()
@@ -104,26 +104,35 @@ final class ProcessTypes {
 	}
 
 	/**
-	 * Report the parts of a state that could not be read back, which would otherwise be
-	 * found when a process moves.
+	 * Report the parts of a state or an argument that could not be read back from JSON,
+	 * which would otherwise be found when a process moves.
 	 */
-	private static void check(String type, Type state, StoreCodec codec) {
-		if (state instanceof NamedValues fields) {
+	private static void checkJsonTypes(ProcessType type) {
+		JsonStateSerializer json = type.states().json();
+		if (json == null) {
+			return;
+		}
+		StoreCodec codec = json.codec();
+		boolean exactlyStored = type.isStored() && codec.isExact();
+		if (exactlyStored) {
+			codec.check(json.argumentType());
+		}
+		if (json.stateType() instanceof NamedValues fields) {
 			try {
 				codec.check(fields);
 			}
 			catch (RuntimeException ex) {
 				throw new HubConfigurationException("",
-						"The @ProcessState fields of the process type '%s' cannot be its state. %s".formatted(type,
-								ErrorText.message(ex)),
+						"The @ProcessState fields of the process type '%s' cannot be its state. %s"
+							.formatted(type.name(), ErrorText.message(ex)),
 						("Give the field in %s another type, such as a record, or name the classes of an interface "
 								+ "with @JsonTypeInfo.")
 							.formatted(fields.owner().getName()),
 						ex);
 			}
 		}
-		else if (codec.isExact()) {
-			codec.check(state);
+		else if (exactlyStored) {
+			codec.check(json.stateType());
 		}
 	}
 

@@ -154,7 +154,9 @@ public final class HubProcessScanner {
 		ProxyTargets targets = new ProxyTargets(methods.userClass());
 		ProcessType onWorkers = new ProcessType(type, annotation.restart(),
 				duration(beanName, "shutdownTimeout", annotation.shutdownTimeout(), hub), resolve(annotation.tag()),
-				new PrototypeInstanceFactory(this.beanFactory, beanName, targets), methods.handlers(targets, hub, type))
+				new PrototypeInstanceFactory(this.beanFactory, beanName, targets,
+						SendableTypes.ofInstances(annotation, methods.stateType(fields))),
+				methods.handlers(targets, hub, type))
 			.continuing(annotation.onError());
 		ProcessType processType = annotation.callerRuns() ? onWorkers.runByCallers() : onWorkers;
 		Durability durability = methods.durability(hub, annotation.durable(), fields);

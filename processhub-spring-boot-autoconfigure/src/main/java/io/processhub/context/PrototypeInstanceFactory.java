@@ -5,6 +5,8 @@
 
 package io.processhub.context;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -13,6 +15,7 @@ import org.springframework.core.NestedExceptionUtils;
 import io.processhub.context.InjectedContext.MissingContextException;
 import io.processhub.process.ProcessContext;
 import io.processhub.supervisor.ProcessType.InstanceFactory;
+import io.processhub.supervisor.handler.DeclaredValue;
 
 /**
  * Makes each instance of a process type a new bean, and destroys it as one.
@@ -25,15 +28,24 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 
 	private final ProxyTargets targets;
 
+	private final List<DeclaredValue> declaredValues;
+
 	/**
 	 * Whether the class is known to need its context.
 	 */
 	private volatile boolean contextual;
 
-	PrototypeInstanceFactory(ConfigurableBeanFactory beanFactory, String beanName, ProxyTargets targets) {
+	PrototypeInstanceFactory(ConfigurableBeanFactory beanFactory, String beanName, ProxyTargets targets,
+			List<DeclaredValue> declaredValues) {
 		this.beanFactory = beanFactory;
 		this.beanName = beanName;
 		this.targets = targets;
+		this.declaredValues = declaredValues;
+	}
+
+	@Override
+	public List<DeclaredValue> declaredValues() {
+		return this.declaredValues;
 	}
 
 	@Override

@@ -5,22 +5,28 @@
 
 package io.processhub.context;
 
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.core.ResolvableType;
 
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.store.NamedValues;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.handler.DeclaredValue;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Warns at startup about handler methods whose declared types can never be sent between
- * nodes. That is no error, because such methods work on one node.
+ * Warns at startup about declared types that can never be sent between nodes. That is no
+ * error, because such types work on one node.
  *
  * @since 0.1.0
  */
@@ -34,14 +40,14 @@ public final class SendableTypes {
 	}
 
 	/**
-	 * Check the parameters, replies and stream items of process types.
+	 * Check the arguments, state, parameters, replies and stream items of process types.
 	 * @param hub the hub id
 	 * @param types the process types
 	 * @param codec serializes as the hub does
 	 */
 	public static void check(String hub, Collection<ProcessType> types, PayloadCodec codec) {
 		for (ProcessType type : types) {
-			for (DeclaredValue value : type.handlers().declaredValues()) {
+			for (DeclaredValue value : declaredValues(type)) {
 				try {
 					codec.check(resolve(value.type(), 0).getType());
 				}
@@ -51,6 +57,23 @@ public final class SendableTypes {
 				}
 			}
 		}
+	}
+
+	private static List<DeclaredValue> declaredValues(ProcessType type) {
+		return Stream.concat(type.factory().declaredValues().stream(), type.handlers().declaredValues().stream())
+			.toList();
+	}
+
+	/**
+	 * Return the argument and the state of a process type, unless they are JSON.
+	 */
+	static List<DeclaredValue> ofInstances(HubProcess annotation, Type state) {
+		if (annotation.durable() == Durability.STORE) {
+			return List.of();
+		}
+		DeclaredValue argument = new DeclaredValue("the argument", ResolvableType.forClass(annotation.argumentType()));
+		return (state instanceof NamedValues) ? List.of(argument)
+				: List.of(argument, new DeclaredValue("the state", ResolvableType.forType(state)));
 	}
 
 	/**

@@ -23,6 +23,7 @@ import io.processhub.state.Reminder;
 import io.processhub.state.ReminderMessage;
 import io.processhub.state.StateAccess;
 import io.processhub.state.StateSerializer;
+import io.processhub.supervisor.handler.DeclaredValue;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.value.PeerVersions;
 
@@ -229,6 +230,14 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 		 */
 		default @Nullable Object prepare() throws Exception {
 			return create();
+		}
+
+		/**
+		 * Return the values that a new instance receives and that are serialized like
+		 * messages.
+		 */
+		default List<DeclaredValue> declaredValues() {
+			return List.of();
 		}
 
 		/**
