@@ -6,9 +6,14 @@
 package io.processhub.value;
 
 import java.util.Comparator;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.PriorityBlockingQueue;
 
 import org.jspecify.annotations.Nullable;
@@ -24,11 +29,12 @@ public final class SortedContainers {
 	}
 
 	/**
-	 * Return the comparator of a container.
-	 * @param container any object
+	 * Return the comparator of a container, or of the container inside its wrappers.
+	 * @param value any object
 	 * @return the comparator, or {@code null} if there is none or it is the natural order
 	 */
-	public static @Nullable Comparator<?> comparatorOf(@Nullable Object container) {
+	public static @Nullable Comparator<?> comparatorOf(@Nullable Object value) {
+		Object container = (value != null) ? ContainerWrapper.innermost(value) : null;
 		Comparator<?> order = null;
 		if (container instanceof SortedMap<?, ?> map) {
 			order = map.comparator();
@@ -43,6 +49,18 @@ public final class SortedContainers {
 			order = queue.comparator();
 		}
 		return (order != Comparator.naturalOrder()) ? order : null;
+	}
+
+	/**
+	 * Return the class that takes the place of a sorted view.
+	 * @param type the class of a sorted set or map
+	 * @return a public class that implements the same interfaces of the JDK
+	 */
+	public static Class<?> standardClass(Class<?> type) {
+		if (ConcurrentMap.class.isAssignableFrom(type)) {
+			return ConcurrentSkipListMap.class;
+		}
+		return Map.class.isAssignableFrom(type) ? TreeMap.class : TreeSet.class;
 	}
 
 }

@@ -37,6 +37,12 @@ final class MessageForm {
 
 	private static final int MAX_SIZE = 1 << 20;
 
+	/**
+	 * The JSON of a {@code null} argument. The space distinguishes it from the JSON of an
+	 * empty {@code Optional}.
+	 */
+	private static final String NULL = " null";
+
 	private final JsonStateSerializer checked;
 
 	private final StoreCodec codec;
@@ -76,7 +82,7 @@ final class MessageForm {
 
 	private String writeArgument(@Nullable Object value, Type type) {
 		if (value == null) {
-			return "null";
+			return NULL;
 		}
 		byte[] json;
 		try {
@@ -130,7 +136,8 @@ final class MessageForm {
 	}
 
 	private @Nullable Object value(Json json, int index, Type type) {
-		return this.codec.read(json.values().get(index).getBytes(StandardCharsets.UTF_8), type);
+		String value = json.values().get(index);
+		return value.equals(NULL) ? null : this.codec.read(value.getBytes(StandardCharsets.UTF_8), type);
 	}
 
 	private static List<Type> parameterTypes(MethodInvocation call, Class<?> through) {

@@ -17,7 +17,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -25,7 +28,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.logging.ErrorText;
 import io.processhub.supervisor.handler.DeclaredCollections;
+import io.processhub.value.ValueRefusedException;
 
 /**
  * The fields of an exception whose values Java cannot serialize whole, such as a list of
@@ -36,6 +41,17 @@ import io.processhub.supervisor.handler.DeclaredCollections;
  * @param values the values
  */
 record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
+
+	private static final Log logger = LogFactory.getLog(ExceptionFields.class);
+
+	private static final ClassValue<Set<String>> WARNED = new ClassValue<>() {
+
+		@Override
+		protected Set<String> computeValue(Class<?> type) {
+			return ConcurrentHashMap.newKeySet();
+		}
+
+	};
 
 	/**
 	 * Serialize fields separately from their exception.
@@ -53,11 +69,20 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 					serialized.put(field.getName(), codec.encode(value));
 				}
 				catch (RuntimeException | Error ex) {
-					// The exception is worth more than this
+					warnOnce(field, ex);
 				}
 			}
 		}
 		return new ExceptionFields(serialized, values);
+	}
+
+	private static void warnOnce(Field field, Throwable failure) {
+		if (WARNED.get(field.getDeclaringClass()).add(field.getName())) {
+			ValueRefusedException refusal = ValueRefusedException.find(failure);
+			logger.warn("Callers on other nodes get a %s whose field '%s' is null: %s".formatted(
+					field.getDeclaringClass().getName(), field.getName(),
+					ErrorText.message((refusal != null) ? refusal.inField(field.getName()) : failure)));
+		}
 	}
 
 	private static List<Field> fields(Class<?> type) {
@@ -86,7 +111,7 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 		return value instanceof String || ClassUtils.isPrimitiveWrapper(value.getClass());
 	}
 
-	private static boolean isSerializable(Object value) {
+	static boolean isSerializable(Object value) {
 		try (StrictStream stream = new StrictStream()) {
 			stream.writeObject(value);
 			return true;
@@ -97,13 +122,14 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	}
 
 	/**
-	 * Clear these fields in a copy of the exception. A stream cannot recognize the values
-	 * that replace themselves when they are serialized.
+	 * Clear these fields in a copy of the exception, and give the others their original
+	 * values, which copying may have changed.
 	 */
-	void clear(Throwable thrown, Object copy) {
+	void prepare(Throwable thrown, Object copy) {
 		for (Field field : fields(thrown.getClass())) {
-			if (this.values.contains(get(field, thrown)) && field.getDeclaringClass().isInstance(copy)) {
-				ReflectionUtils.setField(field, copy, null);
+			if (field.getDeclaringClass().isInstance(copy)) {
+				Object value = get(field, thrown);
+				ReflectionUtils.setField(field, copy, this.values.contains(value) ? null : value);
 			}
 		}
 	}

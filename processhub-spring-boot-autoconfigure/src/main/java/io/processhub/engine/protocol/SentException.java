@@ -10,7 +10,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
-import java.io.Serializable;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ConfigurableObjectInputStream;
 
-import io.processhub.MessageSerializationException;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.ErrorText;
 import io.processhub.wire.WireReader;
@@ -59,7 +57,7 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 			try {
 				exception = accepting.encode(bare(known, fields));
 			}
-			catch (MessageSerializationException ex) {
+			catch (IOException | RuntimeException ex) {
 				fields = ExceptionFields.of(known, codec, true);
 				exception = accepting.encode(bare(known, fields));
 			}
@@ -84,7 +82,7 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 		Object copy = new ConfigurableObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()),
 				thrown.getClass().getClassLoader())
 			.readObject();
-		fields.clear(thrown, copy);
+		fields.prepare(thrown, copy);
 		return copy;
 	}
 
@@ -157,8 +155,6 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 
 		private final ExceptionFields fields;
 
-		private int replaced;
-
 		BareStream(OutputStream out, Throwable thrown, ExceptionFields fields) throws IOException {
 			super(out);
 			this.fields = fields;
@@ -177,10 +173,9 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 			if (value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Throwable) {
 				return new ArrayList<>();
 			}
-			if (!(value instanceof Serializable)) {
-				// An element of a collection that comes another way, and may neither lack
-				// nor repeat one
-				return "not sent " + this.replaced++;
+			if (!(value instanceof Throwable) && !ExceptionFields.isSerializable(value)) {
+				// Such as the serialized form of a collection that is sent separately
+				return null;
 			}
 			if (!(value instanceof Throwable) || value == this.thrown) {
 				return value;

@@ -9,24 +9,28 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.Hashtable;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.Vector;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +53,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 import org.springframework.util.LinkedMultiValueMap;
 
+import io.processhub.value.ContainerViews;
+import io.processhub.value.ContainerWrapper;
 import io.processhub.value.SortedContainers;
 
 /**
@@ -58,8 +64,9 @@ import io.processhub.value.SortedContainers;
  * @param type the class that is created when the container is read
  * @param comparator its comparator, or {@code null} if it has none or the natural one
  * @param capacity the capacity of a bounded queue, otherwise 0
+ * @param wrappers the wrappers around that container, the outermost first
  */
-record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capacity) {
+record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capacity, List<ContainerWrapper> wrappers) {
 
 	static final ContainerKind LIST = new ContainerKind(ArrayList.class, null, 0);
 
@@ -86,9 +93,7 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 					ArrayDeque::new, ConcurrentHashMap::new, ConcurrentHashMap::newKeySet, ConcurrentLinkedQueue::new,
 					ConcurrentLinkedDeque::new, CopyOnWriteArrayList::new, CopyOnWriteArraySet::new,
 					LinkedTransferQueue::new, DelayQueue::new, IdentityHashMap::new, LinkedCaseInsensitiveMap::new,
-					LinkedMultiValueMap::new, () -> Collections.synchronizedList(new ArrayList<>()),
-					() -> Collections.synchronizedSet(new LinkedHashSet<>()),
-					() -> Collections.synchronizedMap(new LinkedHashMap<>()))
+					LinkedMultiValueMap::new, Vector::new, Stack::new, Hashtable::new, Properties::new)
 			.forEach((supplier) -> add((order, capacity) -> supplier.get()));
 		BY_NAME.put(EnumSet.class.getName(), EnumSet.class);
 		BY_NAME.put(EnumMap.class.getName(), EnumMap.class);
@@ -101,6 +106,10 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 		add((order, capacity) -> new ArrayBlockingQueue<>(capacity));
 		add((order, capacity) -> new LinkedBlockingQueue<>((capacity > 0) ? capacity : Integer.MAX_VALUE));
 		add((order, capacity) -> new LinkedBlockingDeque<>((capacity > 0) ? capacity : Integer.MAX_VALUE));
+	}
+
+	ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capacity) {
+		this(type, comparator, capacity, List.of());
 	}
 
 	private static void add(Factory factory) {
@@ -116,7 +125,14 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 		return BY_NAME.get(name);
 	}
 
-	static ContainerKind of(Object container) {
+	static ContainerKind of(Object value) {
+		Object container = ContainerViews.resolve(value);
+		ContainerWrapper wrapper = ContainerWrapper.of(container);
+		if (wrapper != null) {
+			ContainerKind inner = of(wrapper.unwrap(container));
+			return new ContainerKind(inner.type, inner.comparator, inner.capacity,
+					Stream.concat(Stream.of(wrapper), inner.wrappers.stream()).toList());
+		}
 		ContainerKind kind = BY_CLASS.get(container.getClass());
 		if (kind.isPlain()) {
 			return kind;
@@ -150,7 +166,7 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 
 	private static Class<?> standardClass(Class<?> type) {
 		if (Map.class.isAssignableFrom(type)) {
-			return SortedMap.class.isAssignableFrom(type) ? TreeMap.class : LinkedHashMap.class;
+			return SortedMap.class.isAssignableFrom(type) ? SortedContainers.standardClass(type) : LinkedHashMap.class;
 		}
 		if (Set.class.isAssignableFrom(type)) {
 			return SortedSet.class.isAssignableFrom(type) ? TreeSet.class : LinkedHashSet.class;
@@ -169,6 +185,20 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 		return this == LIST || this == SET || this == MAP;
 	}
 
+	/**
+	 * Return the class of the outermost container.
+	 */
+	Class<?> outerType() {
+		return this.wrappers.isEmpty() ? this.type : this.wrappers.get(0).type();
+	}
+
+	/**
+	 * Return whether this is the kind of a class, without any wrapper.
+	 */
+	boolean is(Class<?> type) {
+		return this.type == type && this.wrappers.isEmpty();
+	}
+
 	boolean isStandard() {
 		return FACTORIES.containsKey(this.type);
 	}
@@ -181,8 +211,8 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	 * Return the nearest kind that needs no class of the application.
 	 */
 	ContainerKind withoutSubclass() {
-		return isSubclass(this.type)
-				? new ContainerKind(classify(jdkSuperclass(this.type)).type, this.comparator, this.capacity) : this;
+		return isSubclass(this.type) ? new ContainerKind(classify(jdkSuperclass(this.type)).type, this.comparator,
+				this.capacity, this.wrappers) : this;
 	}
 
 	/**
@@ -191,11 +221,12 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	 */
 	boolean isLike(@Nullable ContainerKind other) {
 		return other != null && this.type == other.type && this.capacity == other.capacity
-				&& Comparators.areAlike(this.comparator, other.comparator);
+				&& this.wrappers.equals(other.wrappers) && Comparators.areAlike(this.comparator, other.comparator);
 	}
 
 	/**
-	 * Create a standard container with the content of a list or a map.
+	 * Create a standard container, without its wrappers, with the content of a list or a
+	 * map.
 	 */
 	@SuppressWarnings("unchecked")
 	Object create(Object content) {

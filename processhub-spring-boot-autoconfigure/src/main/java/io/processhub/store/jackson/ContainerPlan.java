@@ -10,16 +10,21 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
+
+import io.processhub.value.ContainerProbes;
+import io.processhub.value.ContainerViews;
+import io.processhub.value.ContainerWrapper;
 
 /**
  * The plan for a collection or a map. It compares the {@link ContainerKind kind} of the
@@ -37,6 +42,8 @@ final class ContainerPlan extends Plan {
 	private final Slot content;
 
 	private final @Nullable KeyPlan keys;
+
+	private final boolean ofEnum;
 
 	private final boolean mutable;
 
@@ -60,6 +67,7 @@ final class ContainerPlan extends Plan {
 		JavaType[] parameters = DataTypes.containerParameters(plans.mappers().current().getTypeFactory(),
 				(this.nameable && !type.isContainerType()) ? plans.specialize(type, found) : type, map);
 		this.content = plans.slot(parameters[map ? 1 : 0], slot.annotated());
+		this.ofEnum = parameters[0].getRawClass().isEnum();
 		this.keys = map ? new KeyPlan(parameters[0], plans.mappers()) : null;
 		boolean restoresFields = subclass || (type.hasRawClass(found) && !NameableClasses.isJdk(found)
 				&& ContainerKind.standard(found.getName()) == null);
@@ -75,7 +83,11 @@ final class ContainerPlan extends Plan {
 
 	void inspect(Object value, Position position, Inspection inspection, @Nullable InitialContainer initial) {
 		try {
-			boolean filled = keepKind(value, position, inspection, initial);
+			ContainerKind kind = kindOf(value, position, inspection);
+			boolean filled = keepKind(kind, value, position, inspection, initial);
+			if (kind.type() == IdentityHashMap.class) {
+				checkIdentities(value, position, inspection);
+			}
 			if (filled && initial != null && initial.ofProcess()) {
 				inspection.filled(value);
 			}
@@ -95,17 +107,38 @@ final class ContainerPlan extends Plan {
 		}
 	}
 
+	private ContainerKind kindOf(Object value, Position position, Inspection inspection) {
+		ContainerKind kind = ContainerKind.of(value);
+		Comparator<?> order = kind.comparator();
+		if (order != null && ContainerViews.hasFixedOrder(value) && !SortedSet.class.isAssignableFrom(this.declared)
+				&& Comparators.name(order, this.allowed) == null) {
+			inspection.warnings().withoutComparator(position);
+			return (value instanceof Map) ? ContainerKind.MAP : ContainerKind.SET;
+		}
+		return kind;
+	}
+
+	private static void checkIdentities(Object value, Position position, Inspection inspection) {
+		Collection<?> keys = elements(value);
+		if (new HashSet<>(keys).size() < keys.size()) {
+			throw new Doubt("it has keys that are equal but not identical", "Use a HashMap whose keys are ids")
+				.refuse(value, position, null);
+		}
+		if (!keys.stream().allMatch(Enum.class::isInstance)) {
+			inspection.warnings().identities(position);
+		}
+	}
+
 	/**
 	 * Record what is needed to restore the kind of a container.
 	 * @return whether the elements will be added to the initial container
 	 */
-	private boolean keepKind(Object value, Position position, Inspection inspection,
+	private boolean keepKind(ContainerKind kind, Object value, Position position, Inspection inspection,
 			@Nullable InitialContainer initial) {
-		ContainerKind kind = ContainerKind.of(value);
 		boolean likeInitial = initial != null && kind.isLike(initial.kind())
 				&& Comparators.agrees(initial.kind().comparator(), value);
 		boolean filled = initial != null && initial.alwaysFilled();
-		if (filled ? likeInitial && readsElements(kind, value) : readsAs(kind, value)) {
+		if (filled ? likeInitial && readsElements(kind, value) : readsAs(kind)) {
 			return filled;
 		}
 		String hint = describe(kind, value);
@@ -125,17 +158,9 @@ final class ContainerPlan extends Plan {
 	/**
 	 * Return whether the declared type reads a container as the same kind.
 	 */
-	private boolean readsAs(ContainerKind kind, Object value) {
+	private boolean readsAs(ContainerKind kind) {
 		ContainerKind read = this.readAs;
-		if (read == null || kind.isLike(read)) {
-			return read != null && kind.comparator() == read.comparator();
-		}
-		if (read.isOfEnums()) {
-			return kind.isPlain() && !(value instanceof LinkedHashMap || value instanceof LinkedHashSet)
-					&& isInOrdinalOrder(value);
-		}
-		return (kind == ContainerKind.LIST && read.type() == LinkedList.class)
-				|| (kind.type() == LinkedList.class && this.declared == List.class);
+		return read != null && kind.isLike(read) && kind.comparator() == read.comparator();
 	}
 
 	/**
@@ -171,13 +196,19 @@ final class ContainerPlan extends Plan {
 	 * Return the hint for a kind, or {@code null} if no hint can restore it.
 	 */
 	private @Nullable String describe(ContainerKind kind, Object value) {
+		String inner = this.declared.isAssignableFrom(kind.outerType()) ? describeInner(kind, value) : null;
+		return (inner == null || kind.wrappers().isEmpty()) ? inner
+				: kind.wrappers()
+					.stream()
+					.map(ContainerWrapper::name)
+					.collect(Collectors.joining(" ", "", " " + inner));
+	}
+
+	private @Nullable String describeInner(ContainerKind kind, Object value) {
 		String name = kind.type().getName();
 		Comparator<?> comparator = kind.comparator();
-		if (!this.declared.isAssignableFrom(kind.type())) {
-			return null;
-		}
 		if (kind.isOfEnums()) {
-			return name;
+			return (this.ofEnum || !elements(value).isEmpty()) ? name : describeEmpty(name, value);
 		}
 		if (!kind.isStandard()) {
 			return (this.nameable && kind.type() == value.getClass() && comparator == null) ? name : null;
@@ -187,6 +218,15 @@ final class ContainerPlan extends Plan {
 			return (order != null) ? name + " " + order : null;
 		}
 		return (kind.capacity() > 0) ? name + " " + kind.capacity() : name;
+	}
+
+	/**
+	 * Describe an {@code EnumSet} or an {@code EnumMap} whose enum is neither declared
+	 * nor evident from its elements.
+	 */
+	private @Nullable String describeEmpty(String name, Object value) {
+		Class<?> type = ContainerProbes.enumTypeOf(value);
+		return this.allowed.canName(type, Object.class) ? name + " " + type.getName() : null;
 	}
 
 	private void visitElements(Collection<?> elements, Position position, Inspection inspection) {
@@ -216,11 +256,6 @@ final class ContainerPlan extends Plan {
 		for (Map.Entry<?, ?> entry : entries.entrySet()) {
 			Object key = entry.getKey();
 			boolean named = keys.inspect(key, position, index, inspection);
-			if (entries instanceof IdentityHashMap && !(key instanceof Enum)) {
-				throw new Doubt("its keys are compared by identity, and will be other objects",
-						"Use a HashMap whose keys are ids")
-					.refuse(entries, position, null);
-			}
 			if (!this.content.isExact()) {
 				inspection.visit(this.content, entry.getValue(),
 						position.child(named ? Position.Step.NAMED_ENTRY : Position.Step.ENTRY, key, index));

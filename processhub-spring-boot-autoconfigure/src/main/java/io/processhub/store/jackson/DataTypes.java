@@ -199,6 +199,7 @@ final class DataTypes {
 	 */
 	static boolean isNeverData(Class<?> type) {
 		return NameableClasses.isJdk(type) && !type.isPrimitive() && !type.isArray() && !Scalars.anyIs(type)
+				&& Surrogate.of(type) == null
 				&& Stream
 					.of(Collection.class, Map.class, Enum.class, Record.class, Optional.class, AtomicReference.class)
 					.noneMatch((kind) -> kind.isAssignableFrom(type) || type.isAssignableFrom(kind))

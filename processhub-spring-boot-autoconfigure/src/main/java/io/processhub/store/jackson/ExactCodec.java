@@ -91,7 +91,7 @@ final class ExactCodec implements KeyModule.KeyCodec {
 			return bytes;
 		}
 		catch (JacksonException ex) {
-			throw Doubt.OLDER_NODES.refuse(root.type().getTypeName(), Position.ROOT.resolve(ex), ex);
+			throw Doubt.OLDER_NODES.refuse(root.typeAt(ex).getTypeName(), Position.ROOT.resolve(ex), ex);
 		}
 		catch (ValueRefusedException ex) {
 			// A value that cannot be kept in any form is refused for that reason
@@ -138,7 +138,7 @@ final class ExactCodec implements KeyModule.KeyCodec {
 			read = read(bytes, root.type());
 		}
 		catch (RuntimeException ex) {
-			throw inspection.explain(ex, Position.ROOT, root.type().getTypeName(), Doubt.CHANGED);
+			throw inspection.explain(ex, Position.ROOT, root.typeAt(ex).getTypeName(), Doubt.CHANGED);
 		}
 		ReadBackComparison comparison = new ReadBackComparison(this.plans, inspection);
 		for (RootPart part : root.parts()) {
@@ -207,6 +207,18 @@ final class ExactCodec implements KeyModule.KeyCodec {
 	}
 
 	private record Root(Type type, List<RootPart> parts, Warnings warnings) {
+
+		/**
+		 * Return the declared type of the part that Jackson has failed to read.
+		 */
+		Type typeAt(RuntimeException failure) {
+			if (this.type instanceof NamedValues named && failure instanceof JacksonException jackson
+					&& !jackson.getPath().isEmpty()) {
+				return named.types().getOrDefault(jackson.getPath().get(0).getPropertyName(), named);
+			}
+			return this.type;
+		}
+
 	}
 
 }

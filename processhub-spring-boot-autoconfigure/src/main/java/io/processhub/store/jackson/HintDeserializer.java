@@ -6,14 +6,9 @@
 package io.processhub.store.jackson;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -33,6 +28,8 @@ import tools.jackson.databind.type.LogicalType;
 import tools.jackson.databind.type.TypeFactory;
 
 import org.springframework.util.ClassUtils;
+
+import io.processhub.value.ContainerWrapper;
 
 /**
  * Reads a part as its {@link TypeHints hint} says, and any other part as its declared
@@ -131,7 +128,10 @@ final class HintDeserializer extends DelegatingDeserializer {
 	}
 
 	private @Nullable Object readContent(JsonParser json, DeserializationContext context) {
-		return this.declared.isReferenceType() ? super.deserialize(json, context) : deserialize(json, context);
+		Object value = this.declared.isReferenceType() ? super.deserialize(json, context) : deserialize(json, context);
+		// This parser stays on its part, which must not apply to a later null
+		context.setAttribute(NULL_PART, null);
+		return value;
 	}
 
 	private @Nullable Object read(HintedParser.Part part, JsonParser json, DeserializationContext context) {
@@ -143,16 +143,18 @@ final class HintDeserializer extends DelegatingDeserializer {
 		if (admitsOnlyItself() && !words[0].equals(this.declared.getRawClass().getName())) {
 			return deserialize(json, context);
 		}
-		Class<?> standard = ContainerKind.standard(words[0]);
+		ContainerWrapper wrapper = ContainerWrapper.named(words[0]);
+		Class<?> standard = (wrapper != null) ? wrapper.type() : ContainerKind.standard(words[0]);
 		Class<?> type = (standard != null) ? standard
 				: this.mappers.allowed().find(words[0], this.declared.getRawClass());
 		if (!ClassUtils.isAssignable(this.declared.getRawClass(), type)) {
 			return deserialize(json, context);
 		}
 		if (standard != null) {
-			ContainerKind kind = kind(standard, detail);
-			Object content = readElements(json, context);
-			return remember(kind.isOfEnums() ? ofEnums(content, context) : kind.create(content), context);
+			JavaType key = DataTypes.containerParameters(context.getTypeFactory(), this.declared,
+					json.hasToken(JsonToken.START_OBJECT))[0];
+			return remember(new ContainerHints(this.mappers.allowed(), key.getRawClass()).create(part.hint(),
+					readElements(json, context)), context);
 		}
 		Scalars.Scalar scalar = Scalars.named(words[0]);
 		if (detail != null && (scalar != null || type.isEnum())) {
@@ -174,26 +176,6 @@ final class HintDeserializer extends DelegatingDeserializer {
 	private boolean admitsOnlyItself() {
 		return (this.declared.isFinal() && !this.declared.isArrayType() && !this.declared.isPrimitive())
 				|| this.declared.isTypeOrSubTypeOf(JsonNode.class);
-	}
-
-	private ContainerKind kind(Class<?> type, @Nullable String detail) {
-		boolean bounded = detail != null && Character.isDigit(detail.charAt(0));
-		return new ContainerKind(type,
-				(detail != null && !bounded) ? Comparators.named(detail, this.mappers.allowed()) : null,
-				bounded ? Integer.parseInt(Objects.requireNonNull(detail)) : 0);
-	}
-
-	@SuppressWarnings({ "unchecked", "rawtypes" })
-	private Object ofEnums(Object content, DeserializationContext context) {
-		Class element = DataTypes.containerParameters(context.getTypeFactory(), this.declared,
-				content instanceof Map)[0]
-			.getRawClass();
-		if (content instanceof Map map) {
-			return !map.isEmpty() ? new EnumMap(map) : element.isEnum() ? new EnumMap(element) : map;
-		}
-		Collection elements = (Collection) content;
-		return !elements.isEmpty() ? EnumSet.copyOf(elements)
-				: element.isEnum() ? EnumSet.noneOf(element) : new LinkedHashSet<>();
 	}
 
 	private Object readElements(JsonParser json, DeserializationContext context) {

@@ -167,7 +167,8 @@ final class Inspection {
 		Position position = (failure instanceof JacksonException jackson) ? part.resolve(jackson) : part;
 		ValueRefusedException nested = ValueRefusedException.find(failure);
 		if (nested != null) {
-			return position.locate(nested);
+			return ((failure.getCause() instanceof KeyModule.RefusedKeyException key) ? key.mapAt(position) : position)
+				.locate(nested);
 		}
 		String path = position.pattern();
 		return ((this.doubts != null) ? this.doubts.values().stream() : Stream.<Doubted>empty())

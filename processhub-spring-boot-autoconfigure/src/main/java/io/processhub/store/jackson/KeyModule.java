@@ -6,6 +6,7 @@
 package io.processhub.store.jackson;
 
 import java.lang.reflect.Modifier;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -138,8 +139,33 @@ final class KeyModule extends SimpleModule {
 				generator.writeName(this.codec.writeKey(key, this.type));
 			}
 			catch (ValueRefusedException ex) {
-				throw ex.inEntry(key);
+				throw new RefusedKeyException(key, ex);
 			}
+		}
+
+	}
+
+	/**
+	 * Carries the refusal of a key through Jackson, which adds the key to its path for
+	 * some maps only.
+	 */
+	static final class RefusedKeyException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		private final String name;
+
+		RefusedKeyException(Object key, ValueRefusedException refusal) {
+			super(refusal.inEntry(key));
+			this.name = String.valueOf(key);
+		}
+
+		/**
+		 * Return the position of the map, given the position at which Jackson has failed.
+		 */
+		Position mapAt(Position position) {
+			boolean entry = position.step() == Position.Step.NAMED_ENTRY && this.name.equals(position.label());
+			return entry ? Objects.requireNonNull(position.parent()) : position;
 		}
 
 	}

@@ -10,6 +10,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Calendar;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.type.TypeFactory;
 
 import io.processhub.value.ValueRefusedException;
@@ -94,9 +96,13 @@ final class KeyPlan {
 	}
 
 	private boolean isReadBack(Object key, boolean releasedForm) {
+		if (key instanceof Collection || key instanceof Map || key instanceof Calendar || key instanceof JsonNode) {
+			// Their equals ignores the class, the ordering or the zone
+			return false;
+		}
 		Object copy = this.mappers.copy(new LinkedHashMap<>(Map.of(key, 0)), this.singleton, releasedForm);
 		Object read = (copy instanceof Map<?, ?> map) ? map.keySet().iterator().next() : null;
-		return read != null && read.getClass() == key.getClass() && key.equals(read) && !(key instanceof Calendar);
+		return read != null && read.getClass() == key.getClass() && key.equals(read);
 	}
 
 }

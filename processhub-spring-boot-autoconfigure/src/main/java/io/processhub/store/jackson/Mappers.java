@@ -89,7 +89,7 @@ final class Mappers {
 	private JsonMapper.Builder currentBuilder() {
 		return builder(new PlainParts(), new AllocationModule())
 			.addModules(new SurrogateModule(), new KeyModule(this.released, this.keys), new EnumModule(),
-					this.modules.forwardingModule())
+					new EmptyBytesModule(), this.modules.forwardingModule())
 			.disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING);
 	}
 

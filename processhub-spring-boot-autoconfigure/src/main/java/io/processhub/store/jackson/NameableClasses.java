@@ -78,7 +78,7 @@ final class NameableClasses {
 		}
 		if (name.startsWith("java.")) {
 			Class<?> type = load(name, declared);
-			if (type.isEnum() || type.isInterface() || type == Number.class) {
+			if (type.isEnum() || type.isInterface() || Scalars.anyIs(type)) {
 				return type;
 			}
 		}

@@ -202,15 +202,13 @@ final class Plans {
 		return Plan.of((value, position, inspection) -> {
 			inspection.hint(position, same ? null : found.getName());
 			Object inner = DataTypes.content(value);
-			if (inner != null) {
-				Position inside = position.child(Position.Step.CONTENT, null, 0);
-				if (inner instanceof Optional || inner instanceof NullNode) {
-					// Without a hint, its null would be read as an empty outer reference
-					inspection.hint(inside,
-							(content.type().isJavaLangObject()) ? null : content.type().getRawClass().getName());
-				}
-				inspection.visit(content, inner, inside);
+			Position inside = position.child(Position.Step.CONTENT, null, 0);
+			if (inner instanceof Optional || inner instanceof NullNode) {
+				// Without a hint, its null would be read as an empty outer reference
+				inspection.hint(inside,
+						(content.type().isJavaLangObject()) ? null : content.type().getRawClass().getName());
 			}
+			inspection.visit(content, inner, inside);
 		});
 	}
 

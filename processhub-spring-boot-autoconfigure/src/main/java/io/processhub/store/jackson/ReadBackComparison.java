@@ -7,14 +7,13 @@ package io.processhub.store.jackson;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,7 @@ import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -38,6 +38,7 @@ import tools.jackson.databind.util.ClassUtil;
 
 import org.springframework.util.ReflectionUtils;
 
+import io.processhub.value.ContainerViews;
 import io.processhub.value.SortedContainers;
 import io.processhub.value.ValueRefusedException;
 
@@ -123,6 +124,7 @@ final class ReadBackComparison {
 			return false;
 		}
 		return type == Object.class || value instanceof Lock || value instanceof ReadWriteLock
+				|| value instanceof StampedLock
 				|| (DataTypes.hasFormOfItsOwn(typeOf(value)) && hasSameJson(value, read));
 	}
 
@@ -182,7 +184,8 @@ final class ReadBackComparison {
 			return false;
 		}
 		ContainerKind kind = ContainerKind.of(value);
-		if (this.inspection.isFilled(value) || kind.isPlain() || kind.type() == LinkedList.class) {
+		if (this.inspection.isFilled(value) || kind.isPlain() || kind.is(LinkedList.class)
+				|| (ContainerViews.hasFixedOrder(value) && ContainerKind.of(read).isPlain())) {
 			return true;
 		}
 		Comparator<?> order = SortedContainers.comparatorOf(read);
@@ -214,20 +217,10 @@ final class ReadBackComparison {
 			return false;
 		}
 		if (elements instanceof Set || elements instanceof PriorityQueue || elements instanceof PriorityBlockingQueue) {
-			Set<Object> candidates = new LinkedHashSet<>(read);
-			Map<Object, Object> equal = new HashMap<>();
-			read.forEach((element) -> equal.put(element, element));
-			int index = 0;
-			for (Object element : elements) {
-				Position inside = position.element(index++);
-				if (elements instanceof Set && equal.containsKey(element)) {
-					compare(element, equal.get(element), inside, doubt);
-				}
-				else if (!equal.containsKey(element)) {
-					candidates.remove(match(element, candidates, inside, doubt));
-				}
-			}
-			return true;
+			List<Part> parts = new ArrayList<>();
+			elements.forEach((element) -> parts.add(new Part(element, null, position.element(parts.size()))));
+			return hasSameParts(parts, read.stream().map((element) -> new Part(element, null, position)).toList(),
+					doubt);
 		}
 		Iterator<?> others = read.iterator();
 		int index = 0;
@@ -241,32 +234,48 @@ final class ReadBackComparison {
 		if (entries.size() != read.size()) {
 			return false;
 		}
-		Map<Object, Object> values = new LinkedHashMap<>(read);
-		int index = 0;
-		for (Map.Entry<?, ?> entry : entries.entrySet()) {
-			Position inside = position.child(Position.Step.ENTRY, entry.getKey(), index++);
-			Object key = values.containsKey(entry.getKey()) ? entry.getKey()
-					: match(entry.getKey(), values.keySet(), inside, doubt);
-			compare(entry.getValue(), values.remove(key), inside, doubt);
-		}
-		return true;
+		return hasSameParts(partsOf(entries, position), partsOf(read, position), doubt);
+	}
+
+	private static List<Part> partsOf(Map<?, ?> map, Position position) {
+		List<Part> parts = new ArrayList<>();
+		map.forEach((key, value) -> parts
+			.add(new Part(key, value, position.child(Position.Step.ENTRY, key, parts.size()))));
+		return parts;
 	}
 
 	/**
-	 * Find the counterpart of an element or a key that is not equal to any candidate.
+	 * Compare parts in any order. A part is compared with the copy whose key is equal,
+	 * and otherwise with all copies that are left.
 	 */
-	private @Nullable Object match(@Nullable Object value, Set<Object> candidates, Position position, Doubt doubt) {
-		ValueRefusedException first = null;
-		for (Object candidate : candidates) {
-			try {
-				compare(value, candidate, position, doubt);
-				return candidate;
+	private boolean hasSameParts(List<Part> parts, List<Part> copies, Doubt doubt) {
+		Map<@Nullable Object, List<Part>> byKey = new LinkedHashMap<>();
+		copies.forEach((copy) -> byKey.computeIfAbsent(copy.key(), (key) -> new ArrayList<>(1)).add(copy));
+		List<Part> unequal = new ArrayList<>();
+		for (Part part : parts) {
+			List<Part> equal = byKey.get(part.key());
+			if (equal != null && equal.size() == 1) {
+				compareParts(part, equal.remove(0), doubt);
 			}
-			catch (ValueRefusedException ex) {
-				first = (first != null) ? first : ex;
+			else {
+				unequal.add(part);
 			}
 		}
-		throw (first != null) ? first : doubt.refuse(value, position, null);
+		Counterparts<Part> counterparts = new Counterparts<>(byKey.values().stream().flatMap(List::stream).toList(),
+				(part, copy) -> compareParts(part, copy, doubt));
+		return unequal.stream().allMatch(counterparts::pair);
+	}
+
+	private void compareParts(Part part, Part copy, Doubt doubt) {
+		compare(part.key(), copy.key(), part.position(), doubt);
+		compare(part.value(), copy.value(), part.position(), doubt);
+	}
+
+	/**
+	 * An entry of a map, or an element as a key without a value.
+	 */
+	private record Part(@Nullable Object key, @Nullable Object value, Position position) {
+
 	}
 
 }

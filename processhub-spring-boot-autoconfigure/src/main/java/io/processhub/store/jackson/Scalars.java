@@ -90,9 +90,7 @@ final class Scalars {
 		add(Timestamp.class, (time) -> (time.getNanos() % 1_000_000 != 0 || millisIfRemote(time) != null)
 				? time.toInstant().toString() : null, (detail) -> Timestamp.from(Instant.parse(detail)));
 		add(GregorianCalendar.class, Scalars::describe, Scalars::calendar);
-		add(Pattern.class,
-				(pattern) -> (pattern.flags() != 0 || pattern.pattern().isBlank()) ? pattern.flags() + " " + pattern
-						: null,
+		add(Pattern.class, Scalars::describe,
 				(detail) -> Pattern.compile(detail.split(" ", 2)[1], Integer.parseInt(detail.split(" ", 2)[0])));
 		add(Path.class, (path) -> path.isAbsolute() ? null : path.toString(), Path::of);
 		add(File.class,
@@ -176,6 +174,11 @@ final class Scalars {
 
 	private static boolean hasExactTag(Locale locale) {
 		return Locale.forLanguageTag(locale.toLanguageTag()).equals(locale);
+	}
+
+	private static @Nullable String describe(Pattern pattern) {
+		int flags = PatternFlags.of(pattern);
+		return (flags != 0 || pattern.pattern().isBlank()) ? flags + " " + pattern : null;
 	}
 
 	private static String describe(GregorianCalendar calendar) {

@@ -5,6 +5,7 @@
 
 package io.processhub.store.jackson;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -26,8 +27,15 @@ import org.springframework.util.ClassUtils;
 record Surrogate(Class<?> type, List<Class<?>> implementations, Class<?> form, UnaryOperator<Object> writer,
 		UnaryOperator<Object> reader) {
 
-	private static final List<Surrogate> ALL = ClassUtils.isPresent("org.springframework.data.domain.Page",
-			Surrogate.class.getClassLoader()) ? SpringDataSurrogates.all() : List.of();
+	private static final List<Surrogate> ALL = all();
+
+	private static List<Surrogate> all() {
+		List<Surrogate> all = new ArrayList<>(List.of(RandomForm.surrogate()));
+		if (ClassUtils.isPresent("org.springframework.data.domain.Page", Surrogate.class.getClassLoader())) {
+			all.addAll(SpringDataSurrogates.all());
+		}
+		return List.copyOf(all);
+	}
 
 	/**
 	 * Return the surrogate for the class of a value.

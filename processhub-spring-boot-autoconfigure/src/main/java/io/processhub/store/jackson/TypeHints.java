@@ -20,10 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
  * values. It maps each hint to the JSON pointers of the parts that it applies to.
  * <p>
  * A hint is the name of a class, optionally followed by a space and a detail, or one of
- * {@link #NULL} and {@link #FILL}. Pointers have three extensions: {@code ~#2} is the
- * value of the third member of an object, {@code ~k2} is its key, whose hint is a whole
- * document, and {@code ~v} is the content of an {@code Optional}. This is a stored
- * format.
+ * {@link #NULL} and {@link #FILL}. The names of its wrappers precede the hint of a
+ * container. Pointers have three extensions: {@code ~#2} is the value of the third member
+ * of an object, {@code ~k2} is its key, whose hint is a whole document, and {@code ~v} is
+ * the content of an {@code Optional}. This is a stored format.
  */
 final class TypeHints {
 

@@ -49,6 +49,23 @@ final class Warnings {
 		}
 	}
 
+	void withoutComparator(Position position) {
+		if (isNew("comparator", position)) {
+			logger.warn(
+					("'%s' of %s is a view whose comparator cannot be stored. It is read back in its present order, but "
+							+ "compares its keys with equals. Use an enum constant as the comparator")
+						.formatted(position.pattern(), this.typeName));
+		}
+	}
+
+	void identities(Position position) {
+		if (isNew("identities", position)) {
+			logger.warn(("'%s' of %s compares its keys by identity, but they will be other objects when they are read "
+					+ "back. Use a HashMap or a HashSet of ids")
+				.formatted(position.pattern(), this.typeName));
+		}
+	}
+
 	void unusable(ValueRefusedException refusal) {
 		logger.warn("A value of %s cannot be stored or moved unless this part is null: %s".formatted(this.typeName,
 				refusal.getMessage()));

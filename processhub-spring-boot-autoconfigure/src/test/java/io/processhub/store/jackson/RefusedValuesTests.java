@@ -8,6 +8,7 @@ package io.processhub.store.jackson;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
@@ -105,17 +108,19 @@ class RefusedValuesTests {
 						"part", "return a record"),
 				arguments(Seat.class, new Seat(1, ""), new Seat(1, (Runnable) () -> {
 				}), "part.label", "transient"),
-				arguments(type(Map.class, String.class, Object.class), Map.of(), Map.of("dice", new Random()),
+				arguments(type(Map.class, String.class, Object.class), Map.of(), Map.of("dice", new SecureRandom()),
 						"part[dice]", "transient"),
 				arguments(Exception.class, null, new IllegalStateException(), "part", "record"),
-				arguments(Random.class, null, new Random(), "part", "transient"),
+				arguments(Random.class, new Random(), new SecureRandom(), "part", "transient"),
 				arguments(type(Map.class, Seat.class, String.class), Map.of(new Seat(1, ""), ""),
 						Map.of(new Seat(1, anonymous), ""), "part[*].label", "named class"),
 				arguments(Shape.class, new Circle(1), new Square(1), "part", "@JsonSubTypes"),
 				arguments(type(Set.class, String.class), new TreeSet<>(),
 						new TreeSet<>(Comparator.comparing(String::length)), "part", "comparator"),
-				arguments(type(Map.class, String.class, String.class), Map.of(), put(new IdentityHashMap<>(), "a", "b"),
-						"part", "HashMap"),
+				arguments(type(Map.class, String.class, String.class), Map.of(),
+						put(put(new IdentityHashMap<>(), "a", "b"), new String("a"), "c"), "part", "HashMap"),
+				arguments(type(SortedSet.class, String.class), new TreeSet<>(),
+						new TreeMap<>(Comparator.comparing(String::length)).keySet(), "part", "comparator"),
 				arguments(Doubled.class, new Doubled(0), new Doubled(1), "part.cents", "only assigns"),
 				arguments(Checked.class, new Checked(1), negative, "part", "only assigns"),
 				arguments(Guarded.class, null, new Guarded("a", "b"), "part.lock", "constructor without parameters"),

@@ -12,13 +12,19 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,6 +35,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
@@ -37,6 +44,8 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.data.domain.Page;
@@ -52,6 +61,7 @@ import io.processhub.store.jackson.Samples.Reduced;
 import io.processhub.store.jackson.Samples.Sku;
 import io.processhub.store.jackson.Samples.Status;
 import io.processhub.store.jackson.Samples.Ticket;
+import io.processhub.value.ValueComparison;
 import io.processhub.value.ValueRefusedException;
 
 import static io.processhub.store.jackson.Samples.field;
@@ -68,6 +78,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * and must open in every later version. The entries named {@code released} were written
  * by the release before hints, and that release has read the entries named {@code mixed}.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class StoredValuesTests {
 
 	private final StoreCodec codec = new JacksonStoreCodec(List.of("io.processhub.store"), null, List::of);
@@ -80,6 +91,14 @@ class StoredValuesTests {
 				Timestamp.from(Instant.parse("2026-01-02T03:04:05.123456Z")), Optional.of(BigDecimal.TEN), null,
 				JsonNodeFactory.instance.objectNode().put("amount", new BigDecimal("1.10")),
 				new PageImpl<>(List.of(new Sku("B")), PageRequest.of(1, 1, Sort.by("code")), 9));
+	}
+
+	static Wrapped wrapped() {
+		Random dice = new Random(1);
+		dice.nextGaussian();
+		return new Wrapped(put(put(new LinkedHashMap<>(16, 0.75f, true), "a", 1), "b", 2),
+				Collections.synchronizedMap(put(put(new TreeMap<>(String.CASE_INSENSITIVE_ORDER), "B", 1), "a", 2)),
+				with(Collections.newSetFromMap(new ConcurrentHashMap<>()), "a"), EnumSet.noneOf(Status.class), dice);
 	}
 
 	static Ordinary ordinary() {
@@ -100,6 +119,30 @@ class StoredValuesTests {
 	}
 
 	@Test
+	void wrappersAndRandomOpen() throws IOException {
+		assertThat(ValueComparison.difference(wrapped(), this.codec.read(stored("wrapped"), Wrapped.class))).isNull();
+		assertThat(this.codec.write(wrapped(), Wrapped.class)).isEqualTo(stored("wrapped"));
+	}
+
+	@Test
+	void viewWithALambdaIsStoredInItsPresentOrder(CapturedOutput output) {
+		Type type = field(type(Set.class, String.class));
+		Set<String> view = Collections
+			.unmodifiableSet(with(new TreeSet<>(Comparator.comparing(String::length)), "aa", "b"));
+		assertRead(this.codec.write(holding(view), type), type, holding(with(new LinkedHashSet<>(), "b", "aa")));
+		this.codec.write(holding(view), type);
+		assertThat(output.getAll()).containsOnlyOnce("is a view whose comparator cannot be stored");
+	}
+
+	@Test
+	void identityMapIsStoredWithAWarning(CapturedOutput output) {
+		Type type = field(type(Map.class, String.class, String.class));
+		Object state = holding(put(new IdentityHashMap<>(), "a", "b"));
+		assertRead(this.codec.write(state, type), type, state);
+		assertThat(output).contains("compares its keys by identity");
+	}
+
+	@Test
 	void valueThatWasExactKeepsItsBytes() throws IOException {
 		assertThat(this.codec.write(ordinary(), Ordinary.class)).isEqualTo(stored("released-ordinary"));
 		assertThat(this.mixed.write(ordinary(), Ordinary.class)).isEqualTo(stored("released-ordinary"));
@@ -109,7 +152,7 @@ class StoredValuesTests {
 	void labelOpensAlthoughItIsTheNameOfAnotherConstant() throws IOException {
 		Type type = field(type(Map.class, Status.class, Status.class));
 		assertRead(stored("released-labels"), type, holding(new EnumMap<>(Map.of(Status.OPEN, Status.CLOSED))));
-		byte[] names = this.codec.write(holding(Map.of(Status.CLOSED, Status.OPEN)), type);
+		byte[] names = this.codec.write(holding(new EnumMap<>(Map.of(Status.CLOSED, Status.OPEN))), type);
 		assertThat(names).asString().isEqualToIgnoringWhitespace("{\"part\":{\"CLOSED\":\"OPEN\"}}");
 		assertRead(names, type, holding(new EnumMap<>(Map.of(Status.CLOSED, Status.OPEN))));
 	}
@@ -183,6 +226,11 @@ class StoredValuesTests {
 
 	record Ordinary(String name, DayOfWeek day, List<Sku> skus, Map<String, Object> extras, Optional<Instant> since,
 			Ticket ticket) {
+	}
+
+	record Wrapped(Map<String, Integer> recent, Map<String, Integer> headers, Set<String> seen, Object flags,
+			Random dice) {
+
 	}
 
 	record Rolling(List<Status> history, Ticket ticket, Map<String, Object> extras) {

@@ -20,8 +20,11 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
-import com.hazelcast.internal.nio.InstanceCreationUtil;
+import com.hazelcast.shaded.org.objenesis.ObjenesisStd;
+import com.hazelcast.shaded.org.objenesis.instantiator.ObjectInstantiator;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The parts of a class by which its objects travel: the components of a record, or the
@@ -196,10 +199,34 @@ abstract sealed class ClassParts {
 
 		private final @Nullable KotlinDefaults defaults;
 
+		private final @Nullable Constructor<?> constructor;
+
+		/**
+		 * Creates objects without a constructor. Hazelcast's shared cache of these finds
+		 * classes by name, and so confuses those of two class loaders, as after a restart
+		 * by DevTools.
+		 */
+		private final Supplier<ObjectInstantiator<?>> allocator;
+
 		private OfFields(Class<?> type) {
 			super(type, fields(type));
+			this.allocator = SingletonSupplier.of(() -> new ObjenesisStd(false).getInstantiatorOf(type));
+			this.constructor = Arrays.stream(type.getDeclaredConstructors())
+				.filter((each) -> each.getParameterCount() == 0 && each.trySetAccessible())
+				.findFirst()
+				.orElse(null);
 			this.only = super.parts.isEmpty() ? KotlinDefaults.only(type) : null;
 			this.defaults = KotlinDefaults.of(type, super.parts);
+		}
+
+		private Object instantiate() {
+			try {
+				return (this.constructor != null) ? this.constructor.newInstance() : this.allocator.get().newInstance();
+			}
+			catch (ReflectiveOperationException ex) {
+				// A constructor that only exists for a framework may throw an exception
+				return this.allocator.get().newInstance();
+			}
 		}
 
 		private static List<Part> fields(Class<?> type) {
@@ -225,8 +252,7 @@ abstract sealed class ClassParts {
 			}
 			try {
 				int given = (this.defaults != null) ? this.defaults.needed(come) : 0;
-				Object made = (this.defaults != null && given > 0) ? this.defaults.make(values, come)
-						: InstanceCreationUtil.createNewInstance(super.type);
+				Object made = (this.defaults != null && given > 0) ? this.defaults.make(values, come) : instantiate();
 				for (int i = given; i < values.length; i++) {
 					Field field = super.parts.get(i).field();
 					if (field != null && come.test(i)) {

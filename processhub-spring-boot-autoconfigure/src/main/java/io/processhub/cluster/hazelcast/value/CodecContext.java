@@ -18,25 +18,27 @@ import io.processhub.value.ProcessHandles;
  * @param classes the classes of values, and their parts
  * @param types the forms of classes
  * @param compact decides whether Compact serialization preserves an object
+ * @param enumSets caches the serialized forms of enum sets
  * @param warnings logs values that do not arrive exactly
  * @param allowed the classes that Java deserialization may create
  * @param peers reports whether the hub has older nodes
  * @param handles converts clients and references, or {@code null} outside a hub
  */
 record CodecContext(InstanceSerialization serialization, KnownClasses classes, ValueTypes types, CompactProof compact,
-		ValueWarnings warnings, AllowedClasses allowed, PeerVersions peers, @Nullable ProcessHandles handles) {
+		EnumSets enumSets, ValueWarnings warnings, AllowedClasses allowed, PeerVersions peers,
+		@Nullable ProcessHandles handles) {
 
 	static CodecContext of(String hub, InstanceSerialization serialization, @Nullable ClassLoader classLoader) {
-		KnownClasses classes = new KnownClasses(classLoader);
 		AllowedClasses allowed = new AllowedClasses(serialization.filter());
 		ValueTypes types = new ValueTypes(serialization, allowed);
-		return new CodecContext(serialization, classes, types, new CompactProof(types, classes), new ValueWarnings(hub),
-				allowed, PeerVersions.CURRENT, null);
+		KnownClasses classes = new KnownClasses(classLoader, types);
+		return new CodecContext(serialization, classes, types, new CompactProof(types, classes), new EnumSets(),
+				new ValueWarnings(hub), allowed, PeerVersions.CURRENT, null);
 	}
 
 	CodecContext with(AllowedClasses allowed, PeerVersions peers, @Nullable ProcessHandles handles) {
-		return new CodecContext(this.serialization, this.classes, this.types, this.compact, this.warnings, allowed,
-				peers, handles);
+		return new CodecContext(this.serialization, this.classes, this.types, this.compact, this.enumSets,
+				this.warnings, allowed, peers, handles);
 	}
 
 }

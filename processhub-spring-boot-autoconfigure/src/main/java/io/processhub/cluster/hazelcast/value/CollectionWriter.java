@@ -8,18 +8,15 @@ package io.processhub.cluster.hazelcast.value;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.value.SortedContainers;
 import io.processhub.value.ValueRefusedException;
 
 /**
@@ -84,7 +81,7 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 			throw Refusals.addedField(added);
 		}
 		if (ValueTypes.isSorted(value.getClass())) {
-			writeContainer(value, (value instanceof Map) ? TreeMap.class : TreeSet.class);
+			writeContainer(value, SortedContainers.standardClass(value.getClass()));
 		}
 		else {
 			writePlain(value);
@@ -120,12 +117,10 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 	private void writeContent(Object value) {
 		// A snapshot, because a concurrent collection can change its size
 		if (value instanceof Map<?, ?> map) {
-			List<@Nullable Object> entries = new ArrayList<>(2 * map.size());
-			map.forEach((key, each) -> {
-				entries.add(key);
-				entries.add(each);
-			});
-			writeEntries(entries);
+			writeEntries(map.entrySet().toArray());
+		}
+		else if (value instanceof Set<?> set) {
+			this.out.asKey(() -> writeElements(set.toArray()));
 		}
 		else {
 			writeElements(((Collection<?>) value).toArray());
@@ -144,15 +139,16 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 		}
 	}
 
-	private void writeEntries(List<@Nullable Object> keysAndValues) {
-		this.out.writer().writeInt(keysAndValues.size() / 2);
-		for (int i = 0; i < keysAndValues.size(); i += 2) {
+	private void writeEntries(Object[] entries) {
+		this.out.writer().writeInt(entries.length);
+		for (Object each : entries) {
+			Map.Entry<?, ?> entry = (Map.Entry<?, ?>) each;
 			try {
-				this.values.write(keysAndValues.get(i));
-				this.values.write(keysAndValues.get(i + 1));
+				this.out.asKey(() -> this.values.write(entry.getKey()));
+				this.values.write(entry.getValue());
 			}
 			catch (ValueRefusedException ex) {
-				throw ex.inEntry(keysAndValues.get(i));
+				throw ex.inEntry(entry.getKey());
 			}
 		}
 	}

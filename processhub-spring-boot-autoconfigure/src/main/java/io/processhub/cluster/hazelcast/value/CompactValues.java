@@ -67,7 +67,7 @@ final class CompactValues {
 	}
 
 	Object read(InternalGenericRecord from) {
-		ClassParts type = this.classes.parts(this.classes.named(typeName(from)));
+		ClassParts type = this.classes.received(typeName(from));
 		@Nullable Object[] values = new @Nullable Object[type.parts().size()];
 		boolean[] come = new boolean[values.length];
 		for (int i = 0; i < values.length; i++) {
@@ -96,7 +96,8 @@ final class CompactValues {
 	}
 
 	private static @Nullable Object any(InternalGenericRecord from, String name) {
-		return ((AbstractGenericRecord) from).readAny(name);
+		Object value = ((AbstractGenericRecord) from).readAny(name);
+		return (value != null) ? TypeFit.unshared(value) : null;
 	}
 
 	private @Nullable Object @Nullable [] objects(InternalGenericRecord from, String name) {

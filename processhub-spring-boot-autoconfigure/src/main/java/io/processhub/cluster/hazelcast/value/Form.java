@@ -5,6 +5,8 @@
 
 package io.processhub.cluster.hazelcast.value;
 
+import io.processhub.value.ContainerWrapper;
+
 /**
  * How the objects of a class are written.
  */
@@ -29,6 +31,12 @@ enum Form {
 	 * An unsorted list, set or map of which only the kind and the iteration order matter.
 	 */
 	PLAIN_COLLECTION,
+
+	/**
+	 * A container whose class is that of a plain collection, but which has a
+	 * {@link ContainerWrapper} or is a view of a container that is not plain.
+	 */
+	WRAPPED,
 
 	/**
 	 * A sorted or concurrent collection or a queue among the {@link JdkContainers}.

@@ -15,8 +15,11 @@ import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +38,9 @@ final class JavaSerialization {
 		try (Output output = new Output(bytes, value, allowed)) {
 			output.writeObject(value);
 			output.flush();
-			return new Result(bytes.toByteArray(), output.embedded, output.listed, output.forbidden);
+			Result result = new Result(bytes.toByteArray(), output.embedded, output.listed, output.forbidden);
+			return output.embedded.stream().anyMatch(JsonTrees::isSerializedForm)
+					? withOriginalTrees(result, output, bytes) : result;
 		}
 		catch (IOException | RuntimeException ex) {
 			throw Refusals.failed(value.getClass(), ex);
@@ -43,6 +48,34 @@ final class JavaSerialization {
 		catch (StackOverflowError ex) {
 			throw Refusals.tooDeep(value.getClass());
 		}
+	}
+
+	/**
+	 * Replace the serialized forms of trees, which lack the types of numbers, by the
+	 * trees themselves. A stream only reveals which object it has replaced by writing the
+	 * same back reference for both.
+	 */
+	private static Result withOriginalTrees(Result result, Output output, ByteArrayOutputStream bytes)
+			throws IOException {
+		List<Object> embedded = new ArrayList<>(result.embedded());
+		Map<ByteBuffer, Integer> indexes = new HashMap<>();
+		for (int i = 0; i < embedded.size(); i++) {
+			indexes.put(writeAgain(output.placeholders.get(i), output, bytes), i);
+		}
+		for (Object tree : ObjectPaths.findAll(output.root, (part) -> JsonTrees.isNode(part.getClass()))) {
+			Integer index = indexes.get(writeAgain(tree, output, bytes));
+			if (index != null) {
+				embedded.set(index, tree);
+			}
+		}
+		return new Result(result.bytes(), embedded, result.listed(), result.forbidden());
+	}
+
+	private static ByteBuffer writeAgain(Object value, Output output, ByteArrayOutputStream bytes) throws IOException {
+		bytes.reset();
+		output.writeObject(value);
+		output.flush();
+		return ByteBuffer.wrap(bytes.toByteArray());
 	}
 
 	static Object read(byte[] bytes, List<@Nullable Object> embedded, AllowedClasses allowed, KnownClasses classes) {
@@ -91,6 +124,8 @@ final class JavaSerialization {
 
 		private final List<Object> embedded = new ArrayList<>();
 
+		private final List<Placeholder> placeholders = new ArrayList<>();
+
 		private boolean listed = true;
 
 		private @Nullable Class<?> forbidden;
@@ -109,8 +144,10 @@ final class JavaSerialization {
 			if (value == this.root || (this.allowed.isSerializable(type) && !Proxy.isProxyClass(type))) {
 				return value;
 			}
+			Placeholder placeholder = new Placeholder(this.embedded.size());
 			this.embedded.add(value);
-			return new Placeholder(this.embedded.size() - 1);
+			this.placeholders.add(placeholder);
+			return placeholder;
 		}
 
 		@Override

@@ -45,6 +45,14 @@ final class JsonTrees {
 		return type.getName().startsWith(NODES) && JsonNodes.isNode(type);
 	}
 
+	/**
+	 * Return whether an object is the text by which a tree replaces itself in Java
+	 * serialization.
+	 */
+	static boolean isSerializedForm(Object value) {
+		return value.getClass().getName().equals(NODES + "NodeSerialization");
+	}
+
 	static boolean isExactAsText(Object tree) {
 		return JsonNodes.isExactAsText((JsonNode) tree, 0);
 	}

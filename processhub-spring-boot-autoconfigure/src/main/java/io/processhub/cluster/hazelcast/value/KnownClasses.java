@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.ClassUtils;
 
 /**
@@ -22,8 +23,13 @@ final class KnownClasses {
 
 	private final Map<Class<?>, ClassParts> parts = new ConcurrentHashMap<>();
 
-	KnownClasses(@Nullable ClassLoader classLoader) {
+	private final Map<String, ClassParts> received = new ConcurrentHashMap<>();
+
+	private final ValueTypes types;
+
+	KnownClasses(@Nullable ClassLoader classLoader, ValueTypes types) {
 		this.classLoader = classLoader;
+		this.types = types;
 	}
 
 	/**
@@ -48,6 +54,24 @@ final class KnownClasses {
 
 	ClassParts parts(Class<?> type) {
 		return this.parts.computeIfAbsent(type, ClassParts::of);
+	}
+
+	/**
+	 * Return the parts of a class that another node has named. Creating an object from
+	 * its fields must not bypass the filter for Java deserialization.
+	 */
+	ClassParts received(String name) {
+		ClassParts known = this.received.get(name);
+		if (known == null) {
+			Class<?> type = named(name);
+			if (!this.types.mayBeCreatedFromParts(type)) {
+				throw new UnreadableValueException(
+						"class " + name + " is Serializable, and not among the classes that may be deserialized", null);
+			}
+			known = parts(type);
+			this.received.put(name, known);
+		}
+		return known;
 	}
 
 }

@@ -48,7 +48,7 @@ record LegacyForms(ValueWriter values, ValueOutput out, CodecContext context) {
 		if (form == Form.JSON_TREE) {
 			this.values.writeText(value, value.toString());
 		}
-		else if (PlainCollections.wasPlain(valueClass) || hasAddedField(value, form)) {
+		else if (form == Form.WRAPPED || PlainCollections.wasPlain(valueClass) || hasAddedField(value, form)) {
 			collections.writePlain(value);
 		}
 		else if (form == Form.JAVA && value instanceof Map.Entry<?, ?> entry

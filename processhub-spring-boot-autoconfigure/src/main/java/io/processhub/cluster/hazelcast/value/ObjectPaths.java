@@ -18,12 +18,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
 
 import io.processhub.ProcessReference;
+import io.processhub.value.SortedContainers;
 import io.processhub.value.ValueRefusedException;
 
 /**
@@ -66,6 +68,23 @@ final class ObjectPaths {
 		return paths;
 	}
 
+	/**
+	 * Return the outermost parts of a value that match a condition.
+	 */
+	static List<Object> findAll(Object root, Predicate<Object> condition) {
+		List<Object> found = new ArrayList<>();
+		Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+		Deque<Object> queue = new ArrayDeque<>(List.of(root));
+		while (!queue.isEmpty()) {
+			children(queue.removeFirst(), (segment, child) -> {
+				if (child != null && !(child instanceof ProcessReference) && seen.add(child)) {
+					(condition.test(child) ? found : queue).add(child);
+				}
+			});
+		}
+		return found;
+	}
+
 	private static void children(Object value, BiConsumer<String, @Nullable Object> child) {
 		ClassTraits.ownFields(value.getClass())
 			.filter((field) -> !Modifier.isTransient(field.getModifiers()) && field.trySetAccessible())
@@ -74,7 +93,7 @@ final class ObjectPaths {
 			// Iterating would load a lazy association
 			return;
 		}
-		child.accept(".comparator", JdkContainers.comparator(value));
+		child.accept(".comparator", SortedContainers.comparatorOf(value));
 		if (value instanceof Map<?, ?> map) {
 			map.forEach((key, each) -> {
 				String segment = ValueRefusedException.entrySegment(key);

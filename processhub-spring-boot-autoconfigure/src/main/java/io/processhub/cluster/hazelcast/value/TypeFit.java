@@ -136,6 +136,14 @@ final class TypeFit {
 						? raw(parameterized.getActualTypeArguments()[index]) : null;
 	}
 
+	/**
+	 * Replace the empty array that Hazelcast shares between all values, because a set or
+	 * a map would keep only one occurrence of it.
+	 */
+	static Object unshared(Object value) {
+		return (value instanceof byte[] bytes && bytes.length == 0) ? new byte[0] : value;
+	}
+
 	static Class<?> raw(Type type) {
 		if (type instanceof Class<?> known) {
 			return known;

@@ -5,6 +5,7 @@
 
 package io.processhub.cluster.hazelcast.value;
 
+import io.processhub.value.ContainerWrapper;
 import io.processhub.wire.WireException;
 
 /**
@@ -82,7 +83,12 @@ enum ValueKind {
 	/**
 	 * The description of a client or a reference of a process.
 	 */
-	PROCESS_HANDLE;
+	PROCESS_HANDLE,
+
+	/**
+	 * The name of a {@link ContainerWrapper} and the container inside it.
+	 */
+	WRAPPED;
 
 	private static final ValueKind[] KINDS = values();
 

@@ -27,6 +27,8 @@ final class ValueOutput {
 
 	private boolean cyclic;
 
+	private int keyDepth;
+
 	ValueOutput(boolean olderNodes) {
 		this.olderNodes = olderNodes;
 	}
@@ -95,6 +97,23 @@ final class ValueOutput {
 		finally {
 			this.enclosing.remove(this.enclosing.size() - 1);
 		}
+	}
+
+	/**
+	 * Write the key of a map or the elements of a set.
+	 */
+	void asKey(Runnable key) {
+		this.keyDepth++;
+		try {
+			key.run();
+		}
+		finally {
+			this.keyDepth--;
+		}
+	}
+
+	boolean isInKey() {
+		return this.keyDepth > 0;
 	}
 
 }

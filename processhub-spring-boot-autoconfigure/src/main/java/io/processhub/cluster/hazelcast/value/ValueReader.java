@@ -17,6 +17,7 @@ import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.value.ContainerWrapper;
 import io.processhub.value.ProcessHandles;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
@@ -58,7 +59,7 @@ final class ValueReader {
 	private @Nullable Object read(WireReader reader, int depth) {
 		return switch (begin(reader, depth)) {
 			case NULL -> null;
-			case OBJECT -> this.serialization.toObject(reader.readBytes(), this.classes);
+			case OBJECT -> this.context.enumSets().read(reader.readBytes(), this::toObject);
 			case ENUM -> constant(this.classes.named(reader.readString()), reader.readString());
 			case LIST -> readInto(new ArrayList<>(), reader, depth);
 			case SET -> readInto(new LinkedHashSet<>(), reader, depth);
@@ -73,7 +74,12 @@ final class ValueReader {
 			case JAVA_STREAM -> javaStream(reader, depth);
 			case JSON_TREE -> JsonTrees.assemble((List<?>) content(reader, depth));
 			case PROCESS_HANDLE -> handle(content(reader, depth));
+			case WRAPPED -> ContainerWrapper.valueOf(reader.readString()).wrap(content(reader, depth));
 		};
+	}
+
+	private Object toObject(byte[] bytes) {
+		return TypeFit.unshared(this.serialization.toObject(bytes, this.classes));
 	}
 
 	private Object content(WireReader reader, int depth) {
@@ -124,7 +130,7 @@ final class ValueReader {
 	}
 
 	private Object parts(WireReader reader, int depth) {
-		ClassParts parts = this.classes.parts(this.classes.named(reader.readString()));
+		ClassParts parts = this.classes.received(reader.readString());
 		@Nullable Object[] values = new @Nullable Object[parts.parts().size()];
 		boolean[] come = new boolean[values.length];
 		int count = reader.readCount();
@@ -159,7 +165,7 @@ final class ValueReader {
 			case LIST, SET -> skipAll(reader, depth, 1);
 			case MAP -> skipAll(reader, depth, 2);
 			case OPTIONAL, JSON_TREE, PROCESS_HANDLE -> skip(reader, depth + 1);
-			case ADAPTED -> {
+			case ADAPTED, WRAPPED -> {
 				skipStrings(reader, 1);
 				skip(reader, depth + 1);
 			}

@@ -5,6 +5,7 @@
 
 package io.processhub.cluster.hazelcast.value;
 
+import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -64,6 +65,14 @@ final class ValueTypes {
 	ValueType of(Class<?> type) {
 		ValueType known = this.types.get(type);
 		return (known != null) ? known : this.types.computeIfAbsent(type, this::analyze);
+	}
+
+	/**
+	 * Return whether a writer of any release may send a class by its parts.
+	 */
+	boolean mayBeCreatedFromParts(Class<?> type) {
+		return type.isRecord() || !Serializable.class.isAssignableFrom(type) || isLibraryValue(type)
+				|| this.allowed.isListed(type.getName()) || of(type).form() == Form.PARTS;
 	}
 
 	private ValueType analyze(Class<?> type) {

@@ -31,6 +31,8 @@ final class ValueWarnings {
 
 	private final Set<Class<?>> changed = ConcurrentHashMap.newKeySet();
 
+	private final Set<String> comparators = ConcurrentHashMap.newKeySet();
+
 	ValueWarnings(String hub) {
 		this.hub = hub;
 	}
@@ -74,6 +76,16 @@ final class ValueWarnings {
 			logger.warn(
 					"A %s may arrive changed, as in the earlier release that some nodes of hub '%s' run. Otherwise: %s"
 						.formatted(type.getTypeName(), this.hub, refusal.getMessage()));
+		}
+	}
+
+	/**
+	 * Warn about a view that is sent in its present order.
+	 */
+	void withoutComparator(Object view, ValueRefusedException refusal) {
+		if (this.comparators.add(refusal.getTypeName())) {
+			logger.warn("A %s in hub '%s' arrives in its present order, but compares its keys with equals: %s"
+				.formatted(view.getClass().getTypeName(), this.hub, refusal.getMessage()));
 		}
 	}
 

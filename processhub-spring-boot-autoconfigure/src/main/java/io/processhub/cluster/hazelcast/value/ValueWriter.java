@@ -7,6 +7,7 @@ package io.processhub.cluster.hazelcast.value;
 
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,12 +62,18 @@ final class ValueWriter {
 	}
 
 	/**
-	 * Return the form of a value. Only the key set of a {@code ConcurrentHashMap} needs
-	 * more than its class: it is a concurrent set if it supports additions.
+	 * Return the form of a value. Only plain collections need more than their class: the
+	 * key set of a {@code ConcurrentHashMap} is a concurrent set if it supports
+	 * additions, and a wrapper can hide any container.
 	 */
 	static Form formOf(Object value, ValueType type) {
-		return (value instanceof ConcurrentHashMap.KeySetView<?, ?> keys && keys.getMappedValue() != null) ? Form.JAVA
-				: type.form();
+		if (type.form() != Form.PLAIN_COLLECTION) {
+			return type.form();
+		}
+		if (value instanceof ConcurrentHashMap.KeySetView<?, ?> keys && keys.getMappedValue() != null) {
+			return Form.JAVA;
+		}
+		return WrapperWriter.isWrapped(value) ? Form.WRAPPED : Form.PLAIN_COLLECTION;
 	}
 
 	void write(@Nullable Object value) {
@@ -109,7 +116,9 @@ final class ValueWriter {
 			case ARRAY -> collections().writeArray((Object[]) value);
 			case PLAIN_COLLECTION -> collections().writePlain(value);
 			case CONTAINER -> collections().writeContainer(value, value.getClass());
-			case SORTED_VIEW, LIBRARY_COLLECTION -> collections().writeSubstitute(value);
+			case WRAPPED -> wrappers().writeWrapped(value);
+			case SORTED_VIEW -> wrappers().writeView(value, () -> collections().writeSubstitute(value));
+			case LIBRARY_COLLECTION -> collections().writeSubstitute(value);
 			case CONFIGURED -> writeConfigured(value, type);
 			case PARTS -> writeObject(value);
 			case JAVA -> writeSerializable(value, type);
@@ -127,6 +136,10 @@ final class ValueWriter {
 
 	private CollectionWriter collections() {
 		return new CollectionWriter(this, this.out, this.context, this.brief);
+	}
+
+	private WrapperWriter wrappers() {
+		return new WrapperWriter(this, this.out, collections(), this.context.warnings());
 	}
 
 	private void writeByHazelcast(Object value) {
@@ -181,7 +194,8 @@ final class ValueWriter {
 		}
 		catch (HazelcastSerializationException ex) {
 			// A global serializer need not support every class
-			if (!type.byFields() || this.context.serialization().isConfigured(value.getClass())) {
+			if (!type.byFields() || this.context.serialization().isConfigured(value.getClass())
+					|| !this.context.types().mayBeCreatedFromParts(value.getClass())) {
 				throw ex;
 			}
 			writeParts(value);
@@ -234,15 +248,17 @@ final class ValueWriter {
 	}
 
 	void writeParts(Object value) {
-		List<ClassParts.Part> parts = this.context.classes().parts(value.getClass()).parts();
+		ClassParts type = this.context.classes().parts(value.getClass());
+		List<ClassParts.Part> parts = type.parts();
 		this.out.begin(ValueKind.RECORD, value).writeString(value.getClass().getName()).writeInt(parts.size());
 		this.out.inside(value, !parts.isEmpty(), () -> {
-			for (ClassParts.Part part : parts) {
+			for (int i = 0; i < parts.size(); i++) {
+				ClassParts.Part part = parts.get(i);
 				this.out.writer().writeString(part.name());
 				try {
 					Object content = part.of(value);
 					CollectionWriter.checkDeclared(content, part.type(), this.context.types());
-					write(content);
+					wrappers().writePart(value, type, i, content);
 				}
 				catch (ValueRefusedException ex) {
 					throw ex.inField(part.name());
@@ -253,9 +269,18 @@ final class ValueWriter {
 
 	private void writeSerializable(Object value, ValueType type) {
 		Class<?> valueClass = value.getClass();
+		byte[] known = (value instanceof EnumSet<?> set) ? this.context.enumSets().bytesOf(set) : null;
+		if (known != null) {
+			this.out.writeData(known);
+			return;
+		}
 		JavaSerialization.Result stream = JavaSerialization.write(value, this.context.allowed());
 		if (stream.isSelfContained()) {
-			this.out.writeData(this.context.serialization().toBytes(value, stream.bytes()));
+			byte[] bytes = this.context.serialization().toBytes(value, stream.bytes());
+			if (value instanceof EnumSet<?> set) {
+				this.context.enumSets().remember(set, bytes);
+			}
+			this.out.writeData(bytes);
 		}
 		else if (type.byFields()) {
 			writeParts(value);

@@ -5,13 +5,21 @@
 
 package io.processhub.cluster.hazelcast.value;
 
+import java.io.Serializable;
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.time.Month;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 
@@ -39,6 +47,7 @@ import io.processhub.cluster.hazelcast.value.SampleValues.Line;
 import io.processhub.cluster.hazelcast.value.SampleValues.Price;
 import io.processhub.cluster.hazelcast.value.SampleValues.Priced;
 import io.processhub.cluster.hazelcast.value.SampleValues.Request;
+import io.processhub.value.ValueComparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,6 +92,42 @@ class ExactValuesTests {
 		TreeMap<String, String> map = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		map.putAll(Map.of("A", "1", "z", "2"));
 		assertThat(copy(new Request(map.headMap("m"))).headers()).hasSize(1).containsKey("a");
+	}
+
+	@Test
+	void lambdaComparatorThatTheConstructorOfARecordAppliesIsKept() {
+		Ranking ranking = new Ranking(Set.of("aaa", "b"));
+		assertThat(ValueComparison.difference(ranking, copy(ranking))).isNull();
+	}
+
+	@Test
+	void serializableLambdaComparatorIsKept() {
+		Set<String> names = new TreeSet<>(
+				(Comparator<String> & Serializable) (one, other) -> one.length() - other.length());
+		names.add("aa");
+		Set<String> copy = copy(names);
+		copy.add("b");
+		assertThat(copy).containsExactly("b", "aa");
+	}
+
+	@Test
+	void viewWithALambdaComparatorArrivesInItsPresentOrder(CapturedOutput output) {
+		TreeMap<String, Integer> map = new TreeMap<>(Comparator.comparing(String::length));
+		map.putAll(Map.of("aa", 1, "b", 2));
+		assertThat(copy(map.keySet())).containsExactly("b", "aa");
+		assertThat(copy(Collections.unmodifiableMap(map)).keySet()).containsExactly("b", "aa");
+		assertThat(output.getAll()).containsOnlyOnce("arrives in its present order");
+	}
+
+	@Test
+	void enumSetsThatAreReadFromTheCacheAreIndependent() {
+		EnumSet<DayOfWeek> days = EnumSet.of(DayOfWeek.MONDAY);
+		copy(days).add(DayOfWeek.TUESDAY);
+		copy(days).add(DayOfWeek.FRIDAY);
+		assertThat(copy(days)).containsExactly(DayOfWeek.MONDAY);
+		days.clear();
+		assertThat(EnumSet.complementOf(copy(days))).hasSize(7);
+		assertThat(EnumSet.complementOf(copy(EnumSet.noneOf(Month.class)))).hasSize(12);
 	}
 
 	@Test
@@ -149,6 +194,16 @@ class ExactValuesTests {
 	@SuppressWarnings("unchecked")
 	private <T> T copy(T value) {
 		return (T) this.codec.decode(this.codec.encode(value));
+	}
+
+	record Ranking(Set<String> names) {
+
+		Ranking {
+			Set<String> sorted = new TreeSet<>(Comparator.comparing(String::length));
+			sorted.addAll(names);
+			names = sorted;
+		}
+
 	}
 
 	record Link(int number, @Nullable Link next) {

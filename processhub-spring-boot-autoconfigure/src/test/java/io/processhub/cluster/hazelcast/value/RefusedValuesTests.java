@@ -8,11 +8,16 @@ package io.processhub.cluster.hazelcast.value;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Serializable;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -61,6 +66,9 @@ class RefusedValuesTests {
 		Object projection = new SpelAwareProxyProjectionFactory().createProjection(Summary.class, Map.of("name", "a"));
 		return Stream.of(Arguments.of(new Box(Map.of("k", List.of(1, new Thread()))), "content[k][1]", "transient"),
 				Arguments.of(new Tags(byLength), "tags.comparator", "enum constant"),
+				Arguments.of(new Tags(Collections.synchronizedSet(byLength)), "tags.comparator", "enum constant"),
+				Arguments.of(new SortedTags(new TreeMap<>(Comparator.comparing(String::length)).navigableKeySet()),
+						"tags.comparator", "enum constant"),
 				Arguments.of(parent, "children[0].parent", "return a record"),
 				Arguments.of(new PageImpl<>(List.of(projection)), "content[0]", "return a record"),
 				Arguments.of(new Box(new Basket("a", List.of("b", new Box(new Thread())))), "content[1].content",
@@ -100,6 +108,16 @@ class RefusedValuesTests {
 	}
 
 	@Test
+	void serializableClassIsOnlyCreatedFromItsFieldsIfItIsAllowed() {
+		byte[] bytes = this.codec.encode(new Envelope());
+		assertThat(ValueKind.of(bytes[0])).isEqualTo(ValueKind.RECORD);
+		assertThat(this.codec.decode(bytes)).isInstanceOf(Envelope.class);
+		PayloadCodec strict = HazelcastClusterCodec.create("hub", List.of(), null);
+		assertThatExceptionOfType(MessageSerializationException.class).isThrownBy(() -> strict.decode(bytes))
+			.withMessageContaining("Envelope is Serializable, and not among the classes that may be deserialized");
+	}
+
+	@Test
 	void declaredTypeThatCannotWorkIsRefused() {
 		assertThatExceptionOfType(ValueRefusedException.class)
 			.isThrownBy(() -> this.codec.check(new ParameterizedTypeReference<List<Upload<InputStream>>>() {
@@ -119,6 +137,18 @@ class RefusedValuesTests {
 	interface Summary {
 
 		String getName();
+
+	}
+
+	record SortedTags(SortedSet<String> tags) {
+
+	}
+
+	static class Envelope implements Serializable {
+
+		private static final long serialVersionUID = 1L;
+
+		final Object content = new Box(1);
 
 	}
 

@@ -155,6 +155,7 @@ final class SampleValues {
 		values.put("reference", new AtomicReference<>(LINE));
 		values.put("entry", new AbstractMap.SimpleEntry<>("a", LINE));
 		values.put("concurrent-set", new Box(List.of(concurrentSet, timestamp)));
+		values.put("synchronized-map", Collections.synchronizedMap(new TreeMap<>(Map.of("a", LINE))));
 		return values;
 	}
 

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -86,6 +88,7 @@ class ValueFormatTests {
 		byLength.addAll(List.of("aa", "b"));
 		return Stream.of(Arguments.of("a\ud83d", "a?"), Arguments.of(new Tags(byLength), "Tags[tags=[b, aa]]"),
 				Arguments.of(DecimalNode.valueOf(new BigDecimal("0.10000000000000000001")), "0.1"),
+				Arguments.of(Collections.synchronizedMap(new TreeMap<>(Map.of("a", 1))), "{a=1}"),
 				Arguments.of(new EnumMap<>(Map.of(Status.PAID, new Box(1))), "{PAID=Box[content=1]}"));
 	}
 

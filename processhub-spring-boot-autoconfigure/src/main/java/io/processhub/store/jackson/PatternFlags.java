@@ -1,0 +1,58 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the flags that a {@link Pattern} was compiled with. {@link Pattern#flags()} also
+ * reflects embedded flags, which apply to only a part of the expression.
+ */
+final class PatternFlags {
+
+	private PatternFlags() {
+	}
+
+	static int of(Pattern pattern) {
+		if (!pattern.pattern().contains("(?")) {
+			return pattern.flags();
+		}
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
+		try (ObjectOutputStream output = new WithoutExpression(bytes)) {
+			output.writeObject(pattern);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		// The documented serialized form ends with the flags and the expression
+		return ByteBuffer.wrap(bytes.toByteArray()).getInt(bytes.size() - Integer.BYTES - 1);
+	}
+
+	/**
+	 * Writes the one byte of {@code null} in place of the expression.
+	 */
+	private static final class WithoutExpression extends ObjectOutputStream {
+
+		WithoutExpression(ByteArrayOutputStream bytes) throws IOException {
+			super(bytes);
+			enableReplaceObject(true);
+		}
+
+		@Override
+		protected @Nullable Object replaceObject(Object value) {
+			return (value instanceof Pattern) ? value : null;
+		}
+
+	}
+
+}

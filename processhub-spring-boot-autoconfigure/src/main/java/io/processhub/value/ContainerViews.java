@@ -1,0 +1,99 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.value;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.springframework.util.LinkedCaseInsensitiveMap;
+
+/**
+ * Looks through the unmodifiable and the checked views of {@link Collections}. The codecs
+ * do not keep such a view, but they keep the behavior that shows through it.
+ *
+ * @since 0.1.0
+ */
+public final class ContainerViews {
+
+	private static final Map<Class<?>, View> VIEWS = new ConcurrentHashMap<>();
+
+	private ContainerViews() {
+	}
+
+	/**
+	 * Return the container that is kept in place of a view. For an unmodifiable set or
+	 * map, only the way in which the inner container finds its keys matters.
+	 * @param container any object
+	 * @return the inner container, or the argument if its elements are all that matters
+	 */
+	public static Object resolve(Object container) {
+		View view = viewOf(container.getClass());
+		if (view != View.UNMODIFIABLE && view != View.CHECKED) {
+			return container;
+		}
+		Object inner = resolve(ContainerProbes.delegateOf(container));
+		return (view == View.CHECKED || hasOwnLookup(ContainerWrapper.innermost(inner))) ? inner : container;
+	}
+
+	/**
+	 * Return whether nothing can be added to a container, and its type does not offer the
+	 * comparator. The present order of such a view is enough if the comparator cannot be
+	 * kept.
+	 * @param container any object
+	 * @return whether it is an unmodifiable set or map, or the key set of a sorted map
+	 */
+	public static boolean hasFixedOrder(Object container) {
+		View view = viewOf(container.getClass());
+		return view == View.UNMODIFIABLE || view == View.SORTED_KEYS;
+	}
+
+	static boolean delegates(Object container) {
+		View view = viewOf(container.getClass());
+		return view == View.UNMODIFIABLE || view == View.CHECKED;
+	}
+
+	private static View viewOf(Class<?> type) {
+		if (type.getClassLoader() != null) {
+			return View.NONE;
+		}
+		View known = VIEWS.get(type);
+		return (known != null) ? known : VIEWS.computeIfAbsent(type, View::of);
+	}
+
+	private static boolean hasOwnLookup(Object container) {
+		return container instanceof SortedSet || container instanceof SortedMap
+				|| container instanceof LinkedCaseInsensitiveMap || container instanceof IdentityHashMap
+				|| ContainerWrapper.of(container) == ContainerWrapper.ACCESS_ORDER;
+	}
+
+	private enum View {
+
+		NONE, UNMODIFIABLE, CHECKED, SORTED_KEYS;
+
+		static View of(Class<?> type) {
+			String name = type.getName();
+			boolean sorted = SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
+			if (sorted && name.startsWith("java.util.") && name.endsWith("$KeySet")) {
+				return SORTED_KEYS;
+			}
+			if (type.getEnclosingClass() != Collections.class) {
+				return NONE;
+			}
+			boolean keyed = Set.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+			if (name.contains("$Unmodifiable") && keyed && !sorted) {
+				return UNMODIFIABLE;
+			}
+			return name.contains("$Checked") ? CHECKED : NONE;
+		}
+
+	}
+
+}

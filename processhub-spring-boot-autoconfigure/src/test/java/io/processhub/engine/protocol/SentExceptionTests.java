@@ -1,0 +1,76 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.protocol;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.node.DecimalNode;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link SentException}.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class SentExceptionTests {
+
+	private final PayloadCodec codec = HazelcastClusterCodec.create("hub", List.of("io.processhub.engine.protocol."),
+			null);
+
+	@Test
+	void fieldThatIsRefusedArrivesAsNullWithOneWarning(CapturedOutput output) {
+		assertThat(send(List.of(new Thread()))).isNull();
+		assertThat(send(List.of(new Thread()))).isNull();
+		assertThat(output.getAll()).containsOnlyOnce("whose field 'detail' is null")
+			.contains("'detail[0]' (java.lang.Thread)");
+	}
+
+	@Test
+	void immutableCollectionOfSortedRecordsArrives() {
+		Object detail = List.of(new ConcurrentSkipListMap<>(Map.of("a", new Line(1))));
+		assertThat(send(detail)).isEqualTo(detail);
+	}
+
+	@Test
+	void treeKeepsItsNumbers() {
+		Object detail = DecimalNode.valueOf(new BigDecimal("0.10000000000000000001"));
+		assertThat(send(detail)).isEqualTo(detail);
+	}
+
+	private @Nullable Object send(Object detail) {
+		byte[] bytes = SentException.of(new RejectedException(detail), this.codec, "node").toBytes();
+		return ((RejectedException) SentException.read(bytes, this.codec, "id")).detail;
+	}
+
+	record Line(int count) {
+
+	}
+
+	static final class RejectedException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		final Object detail;
+
+		RejectedException(Object detail) {
+			this.detail = detail;
+		}
+
+	}
+
+}
