@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.store.StoreCodec;
+import io.processhub.supervisor.DurableDelivery.Content;
+import io.processhub.supervisor.handler.MessageHandlers;
+
+/**
+ * Gives tests of other packages the stored form of durable messages.
+ */
+public final class MessageFormFixture {
+
+	private final MessageForm form;
+
+	public MessageFormFixture(StoreCodec codec) {
+		this.form = new MessageForm(codec);
+	}
+
+	public byte[] write(Object message, @Nullable Class<?> through) {
+		return this.form.write(new Content(message, Map.of(), Map.of()), through);
+	}
+
+	public Object read(byte[] body, MessageHandlers handlers) {
+		return this.form.read(body, handlers).message();
+	}
+
+}
