@@ -60,11 +60,12 @@ final class GeneratedTypes {
 	GeneratedTypes(long seed, int roots) {
 		this.random = new Random(new java.util.SplittableRandom(seed).nextLong());
 		for (int i = 0; i < roots; i++) {
-			this.declared.add(switch ((i < 2) ? 0 : this.random.nextInt(9)) {
+			this.declared.add(switch ((i < 2) ? 0 : this.random.nextInt(10)) {
 				case 0 -> enumeration();
 				case 1 -> comparableRecord();
 				case 2 -> sealedHierarchy();
 				case 3 -> genericRecord();
+				case 9 -> ignoringRecord();
 				case 4, 5 -> record(name("Record"), "");
 				default -> classHierarchy();
 			});
@@ -183,6 +184,20 @@ final class GeneratedTypes {
 		List<Shape> parts = List.of(content, Shape.of("List", 0, (draw) -> ContainerShapes.elements(draw, content)));
 		return Shape.of(name + "<" + content.source() + ">", content.height() + 2,
 				(draw) -> construct(draw, name, parts));
+	}
+
+	/**
+	 * Declare a record with an ignored component, whose values are all of the kinds that
+	 * are kept.
+	 */
+	private Shape ignoringRecord() {
+		String name = name("Ignoring");
+		Shape leaf = oneOf(LeafShapes.ALL);
+		Shape ignored = oneOf(List.of(leaf, Shape.of("Object", 0, leaf.values()),
+				Shape.of("List<Object>", 1, (draw) -> ContainerShapes.elements(draw, leaf))));
+		declare("public record %s(int f0, @com.fasterxml.jackson.annotation.JsonIgnore %s f1) {}", name,
+				ignored.source());
+		return Shape.of(name, 2, (draw) -> construct(draw, name, List.of(LeafShapes.PRIMITIVES.get(0), ignored)));
 	}
 
 	private Shape sealedHierarchy() {

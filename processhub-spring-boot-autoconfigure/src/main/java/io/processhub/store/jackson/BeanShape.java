@@ -70,6 +70,16 @@ final class BeanShape {
 
 	private final List<Field> uninitialized;
 
+	/**
+	 * The fields that an annotation leaves out whatever their values are.
+	 */
+	private final List<Field> leftOut;
+
+	/**
+	 * The ignored properties that are stored if their values can be kept.
+	 */
+	private final Set<String> ignored;
+
 	private final boolean identified;
 
 	private final boolean mutable;
@@ -82,6 +92,7 @@ final class BeanShape {
 
 	private BeanShape(Class<?> type, BeanSerializerBase writer, @Nullable BeanDeserializerBase reader, Plans plans) {
 		this.creator = new CreatorCheck(reader, writer);
+		this.ignored = plans.mappers().ignoredProperties(type);
 		boolean symmetric = reader == null || (reader instanceof BeanDeserializer && !reader.hasAnySetter());
 		this.lenient = symmetric;
 		for (Iterator<PropertyWriter> each = writer.properties(); each.hasNext();) {
@@ -93,7 +104,7 @@ final class BeanShape {
 			this.properties.add(property(property, setter, plans));
 		}
 		this.visited = this.properties.stream()
-			.filter((property) -> property.slot() == null || !property.slot().isExact())
+			.filter((property) -> property.slot() == null || !property.slot().isExact() || isIgnored(property))
 			.toArray(Property[]::new);
 		List<Field> unwritten = DataTypes.allFields(type).filter((field) -> !isWritten(field)).toList();
 		this.shadowed = unwritten.stream()
@@ -105,6 +116,12 @@ final class BeanShape {
 		this.uninitialized = unwritten.stream()
 			.filter((field) -> allocated && !field.getType().isPrimitive()
 					&& !field.isAnnotationPresent(JsonBackReference.class) && field.trySetAccessible())
+			.toList();
+		boolean onlyFields = symmetric;
+		this.leftOut = unwritten.stream()
+			.filter((field) -> !Modifier.isTransient(field.getModifiers()) && !this.shadowed.contains(field)
+					&& (onlyFields || DataTypes.hasJacksonAnnotation(field.getAnnotations())) && isNoProperty(field)
+					&& field.trySetAccessible())
 			.toList();
 		this.identified = writer.usesObjectId();
 		this.mutable = DataTypes.fields(type).anyMatch((field) -> !Modifier.isFinal(field.getModifiers()));
@@ -178,6 +195,14 @@ final class BeanShape {
 			.anyMatch((member) -> member != null && field.equals(member.getMember()));
 	}
 
+	private boolean isNoProperty(Field field) {
+		return this.properties.stream().noneMatch((property) -> property.writer().getName().equals(field.getName()));
+	}
+
+	boolean isIgnored(Property property) {
+		return this.ignored.contains(property.writer().getName());
+	}
+
 	void inspect(Object value, Position position, Inspection inspection) {
 		if (this.identified) {
 			if (!inspection.enterOnce(value, position)) {
@@ -198,9 +223,52 @@ final class BeanShape {
 				throw Doubt.NO_CONSTRUCTOR.refuse(value, position.property(field.getName()), null);
 			}
 		}
+		inspection.open(value, position);
+		warnAboutLeftOutFields(value, position, inspection);
+		visitProperties(value, position, inspection);
+		inspection.close();
+	}
+
+	private void warnAboutLeftOutFields(Object value, Position position, Inspection inspection) {
+		for (Field field : this.leftOut) {
+			Object part = ReflectionUtils.getField(field, value);
+			boolean back = field.isAnnotationPresent(JsonBackReference.class);
+			if (part != null && !(back && inspection.isEnclosing(part))) {
+				inspection.warnings()
+					.leftOut(position.property(field.getName()),
+							back ? "the object that it refers back to does not contain it here"
+									: "its type is not data that JSON can hold");
+			}
+		}
+	}
+
+	/**
+	 * Return whether the value of an ignored property is stored, and warn if it is lost.
+	 */
+	private static boolean isKept(Object owner, Property property, @Nullable Object part, Position position,
+			Inspection inspection) {
+		String reason = inspection.isReleasedForm() ? "the value is written in the form of an earlier release"
+				: (property.slot() == null) ? "it has further annotations" : inspection.ignored()
+					.decide(owner, property.writer().getName(), part, property.slot().type(), inspection);
+		if (reason != null && part != null) {
+			inspection.warnings().leftOut(position, reason);
+		}
+		return reason == null;
+	}
+
+	private void visitProperties(Object value, Position position, Inspection inspection) {
 		for (Property property : this.visited) {
-			Object part = property.get(value);
 			Position inside = position.property(property.writer().getName());
+			Object part;
+			try {
+				part = property.get(value);
+			}
+			catch (IllegalStateException ex) {
+				throw Doubt.GETTER.refuse(value, inside, ex);
+			}
+			if (isIgnored(property) && !isKept(value, property, part, inside, inspection)) {
+				continue;
+			}
 			if (property.slot() != null) {
 				inspection.visit(property.slot(), part, inside, property.initial());
 			}

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -47,6 +48,11 @@ final class ContainerPlan extends Plan {
 
 	private final boolean mutable;
 
+	/**
+	 * Whether the class is a map or a set of a library, which may have rules of its own.
+	 */
+	private final boolean ofLibrary;
+
 	private final boolean nameable;
 
 	private final boolean hasOwnState;
@@ -62,6 +68,9 @@ final class ContainerPlan extends Plan {
 		this.readAs = (empty instanceof Map || empty instanceof Collection) ? ContainerKind.of(empty) : null;
 		this.mutable = ContainerKind.isMutable(found);
 		boolean subclass = ContainerKind.isSubclass(found);
+		this.ofLibrary = !NameableClasses.isJdk(found) && !List.class.isAssignableFrom(found) && this.mutable
+				&& !found.isInstance(empty)
+				&& Stream.of("org.hibernate.", "kotlin.").noneMatch(found.getName()::startsWith);
 		this.nameable = subclass && this.allowed.canName(found, this.declared)
 				&& plans.mappers().readOrNull(map ? "{}" : "[]", plans.specialize(type, found)) != null;
 		JavaType[] parameters = DataTypes.containerParameters(plans.mappers().current().getTypeFactory(),
@@ -138,6 +147,13 @@ final class ContainerPlan extends Plan {
 		boolean likeInitial = initial != null && kind.isLike(initial.kind())
 				&& Comparators.agrees(initial.kind().comparator(), value);
 		boolean filled = initial != null && initial.alwaysFilled();
+		if (this.ofLibrary && kind.isPlain() && !filled) {
+			if (initial != null && initial.ofProcess()) {
+				inspection.hint(position, TypeHints.FILL);
+				return true;
+			}
+			inspection.warnings().replacedByPlain(value, position);
+		}
 		if (filled ? likeInitial && readsElements(kind, value) : readsAs(kind)) {
 			return filled;
 		}

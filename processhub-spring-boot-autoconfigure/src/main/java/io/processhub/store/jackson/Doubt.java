@@ -6,6 +6,9 @@
 package io.processhub.store.jackson;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+import org.springframework.core.NestedExceptionUtils;
 
 import io.processhub.value.ValueRefusedException;
 
@@ -21,7 +24,7 @@ record Doubt(String reason, String remedy) {
 			"Use a record, or give the class a constructor that only assigns its fields");
 
 	static final Doubt OWN_FORM = new Doubt("its Jackson serializer and deserializer do not restore it",
-			"Make them symmetric, or use a record without them");
+			"Make them symmetric, add a @JsonCreator to a class with @JsonValue, or use a record without them");
 
 	static final Doubt NOT_DATA = new Doubt("it is not data that JSON can hold",
 			"Declare the field as transient, or keep a record with the data in its place");
@@ -31,10 +34,10 @@ record Doubt(String reason, String remedy) {
 
 	static final Doubt UNNAMED = new Doubt("its class differs from the declared type, and is anonymous or not allowed",
 			"Use a named class in a package of the application, or add its package to "
-					+ "processhub.cluster.deserialization.allowed-packages");
+					+ "processhub.cluster.deserialization.allowed-packages. If it is not data, declare the field as transient");
 
 	static final Doubt TYPE_ID = new Doubt("the @JsonTypeInfo of its declared type does not restore its class",
-			"List the class in @JsonSubTypes");
+			"List the class in @JsonSubTypes. With EXISTING_PROPERTY, annotate the getter of the type id with @JsonProperty");
 
 	static final Doubt SHADOWED = new Doubt("its class has a field with the same name as a field of a superclass",
 			"Rename one of the two fields");
@@ -43,7 +46,13 @@ record Doubt(String reason, String remedy) {
 			"Create it in the initializer of its field, or use an enum constant or a class without fields as the comparator");
 
 	static final Doubt CONTAINER = new Doubt("only the elements of a collection or a map are stored",
-			"Use a collection of the JDK, and put it into a record together with the other fields");
+			"Declare and use a collection of the JDK, or create this one in the initializer of its field. Put any other fields into a record");
+
+	static final Doubt TRANSIENT_CONTENT = new Doubt(
+			"its content is in transient fields that only Java serialization writes",
+			"Use collections of the JDK or a record, or register a JacksonModule for the class");
+
+	static final Doubt GETTER = new Doubt("its getter or accessor throws an exception", "Let it only return its field");
 
 	static final Doubt PROXY = new Doubt("it is a proxy, such as a lazy entity or a projection",
 			"Keep or return a record with the data in its place");
@@ -65,7 +74,11 @@ record Doubt(String reason, String remedy) {
 	}
 
 	ValueRefusedException refuse(String typeName, Position position, @Nullable Throwable cause) {
-		return position.locate(new ValueRefusedException("", typeName, this.reason, this.remedy, cause));
+		Throwable root = (cause != null) ? NestedExceptionUtils.getMostSpecificCause(cause) : null;
+		boolean ofApplication = root != null
+				&& !(root instanceof JacksonException || root instanceof ReflectiveOperationException);
+		return position.locate(new ValueRefusedException("", typeName,
+				ofApplication ? "%s (%s)".formatted(this.reason, root) : this.reason, this.remedy, cause));
 	}
 
 }

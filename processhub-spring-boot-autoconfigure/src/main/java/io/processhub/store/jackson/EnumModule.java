@@ -6,10 +6,13 @@
 package io.processhub.store.jackson;
 
 import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Field;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationContext;
@@ -24,6 +27,7 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.std.DelegatingSerializer;
 
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Supports the two forms of enums that have labels, that is, their own
@@ -46,8 +50,15 @@ final class EnumModule extends SimpleModule {
 	}
 
 	static Object constant(Class<?> type, String name) {
-		return find(type, name).orElseThrow(
-				() -> new IllegalStateException("The enum %s has no constant %s".formatted(type.getName(), name)));
+		return find(type, name).or(() -> constants(type).filter((constant) -> hasAlias(constant, name)).findFirst())
+			.orElseThrow(
+					() -> new IllegalStateException("The enum %s has no constant %s".formatted(type.getName(), name)));
+	}
+
+	private static boolean hasAlias(Enum<?> constant, String name) {
+		Field field = ReflectionUtils.findField(constant.getDeclaringClass(), constant.name());
+		JsonAlias alias = (field != null) ? field.getAnnotation(JsonAlias.class) : null;
+		return alias != null && List.of(alias.value()).contains(name);
 	}
 
 	private static Optional<Enum<?>> find(Class<?> type, String name) {

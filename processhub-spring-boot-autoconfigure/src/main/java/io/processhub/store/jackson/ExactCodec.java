@@ -101,8 +101,16 @@ final class ExactCodec implements KeyModule.KeyCodec {
 		}
 	}
 
+	private byte[] writeTrial(Object value, JavaType type, Inspection inspection) {
+		Root root = this.roots.computeIfAbsent(type, this::root);
+		return write(value, root, inspect(value, root, inspection));
+	}
+
 	private Inspection inspect(@Nullable Object value, Root root, boolean releasedForm) {
-		Inspection inspection = new Inspection(releasedForm, root.warnings());
+		return inspect(value, root, new Inspection(releasedForm, root.warnings(), new IgnoredParts(this::writeTrial)));
+	}
+
+	private Inspection inspect(@Nullable Object value, Root root, Inspection inspection) {
 		for (RootPart part : root.parts()) {
 			inspection.visit(part.slot(), part.of(value), part.position(), part.initial(value));
 		}

@@ -5,10 +5,12 @@
 
 package io.processhub.store.jackson;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -39,6 +41,18 @@ final class Inspection {
 
 	private final Map<Object, Position> seen = new IdentityHashMap<>(8);
 
+	private final IgnoredParts ignored;
+
+	/**
+	 * The objects with properties that contain the present part.
+	 */
+	private final List<Object> enclosing = new ArrayList<>();
+
+	/**
+	 * The number of those objects that enclose the value of a trial.
+	 */
+	private int outside;
+
 	private @Nullable Map<Object, Doubted> doubts;
 
 	private @Nullable Set<Object> filled;
@@ -49,9 +63,45 @@ final class Inspection {
 	 * Create a new {@code Inspection}.
 	 * @param releasedForm whether the JSON will be written as earlier releases wrote it
 	 */
-	Inspection(boolean releasedForm, Warnings warnings) {
+	Inspection(boolean releasedForm, Warnings warnings, IgnoredParts ignored) {
+		this.ignored = ignored;
 		this.releasedForm = releasedForm;
 		this.warnings = warnings;
+	}
+
+	/**
+	 * Create the inspection for a trial of a part, which must not refer to the objects
+	 * around it.
+	 */
+	Inspection forTrial() {
+		Inspection trial = new Inspection(false, Warnings.NONE, this.ignored);
+		trial.enclosing.addAll(this.enclosing);
+		trial.outside = this.enclosing.size();
+		return trial;
+	}
+
+	/**
+	 * Begin to visit the properties of an object.
+	 */
+	void open(Object value, Position position) {
+		for (int i = 0; i < this.outside; i++) {
+			if (this.enclosing.get(i) == value) {
+				throw Doubt.CYCLE.refuse(value, position, null);
+			}
+		}
+		this.enclosing.add(value);
+	}
+
+	void close() {
+		this.enclosing.remove(this.enclosing.size() - 1);
+	}
+
+	boolean isEnclosing(Object value) {
+		return this.enclosing.stream().anyMatch((each) -> each == value);
+	}
+
+	IgnoredParts ignored() {
+		return this.ignored;
 	}
 
 	void visit(Slot slot, @Nullable Object value, Position position) {

@@ -7,6 +7,7 @@ package io.processhub.store.jackson;
 
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
@@ -36,6 +37,8 @@ final class Mappers {
 	private final Supplier<JsonMapper> first = SingletonSupplier.of(() -> builder(new WholeParts()).build());
 
 	private final JsonMapper released = builder(new PlainParts()).build();
+
+	private final IgnoredPartsModule ignored = new IgnoredPartsModule(this.released);
 
 	private final NameableClasses allowed;
 
@@ -87,8 +90,8 @@ final class Mappers {
 	}
 
 	private JsonMapper.Builder currentBuilder() {
-		return builder(new PlainParts(), new AllocationModule())
-			.addModules(new SurrogateModule(), new KeyModule(this.released, this.keys), new EnumModule(),
+		return builder(this.ignored.introspector(), new AllocationModule()).filterProvider(this.ignored.filters())
+			.addModules(this.ignored, new SurrogateModule(), new KeyModule(this.released, this.keys), new EnumModule(),
 					new EmptyBytesModule(), this.modules.forwardingModule())
 			.disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING);
 	}
@@ -121,6 +124,10 @@ final class Mappers {
 	ObjectReader reader(boolean hinted, boolean enumNames) {
 		ObjectReader reader = (hinted ? this.hinted.get() : this.current).reader();
 		return enumNames ? reader : reader.with(EnumFeature.READ_ENUMS_USING_TO_STRING);
+	}
+
+	Set<String> ignoredProperties(Class<?> type) {
+		return this.ignored.namesOf(type);
 	}
 
 	NameableClasses allowed() {

@@ -34,7 +34,7 @@ import org.springframework.util.StringUtils;
  * those that give them another form for the web: a date without its time, a card number
  * with asterisks.
  */
-final class PlainParts extends WholeParts {
+class PlainParts extends WholeParts {
 
 	private static final long serialVersionUID = 1L;
 

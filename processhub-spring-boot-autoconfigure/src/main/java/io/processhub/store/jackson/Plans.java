@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.jsontype.TypeIdResolver;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.node.NullNode;
@@ -85,11 +86,29 @@ final class Plans {
 				return Plan.refusing(Doubt.PROXY);
 			}
 			TypeSerializer typeIds = typeIds(slot);
-			return (typeIds != null) ? withTypeId(slot, found, typeIds) : withoutTypeId(slot, found);
+			Plan plan = (typeIds != null) ? withTypeId(slot, found, typeIds) : withoutTypeId(slot, found);
+			return hasTransientContent(found) ? TransientContent.guard(found, plan) : plan;
 		}
 		catch (JacksonException | IllegalArgumentException ex) {
 			return Plan.doubting(Doubt.NOT_DATA);
 		}
+	}
+
+	private boolean hasTransientContent(Class<?> type) {
+		return !Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)
+				&& TransientContent.isPossibleIn(type)
+				&& !DataTypes.hasFormOfItsOwn(this.mappers.current().constructType(type))
+				&& !this.mappers.modules().handles(type) && !isRestoredByAccessors(type);
+	}
+
+	/**
+	 * Return whether annotated methods can write and restore the transient fields.
+	 */
+	private boolean isRestoredByAccessors(Class<?> type) {
+		BeanShape shape = shape(this.mappers.current().constructType(type));
+		return shape != null && shape.properties()
+			.stream()
+			.anyMatch((property) -> property.writer().getMember() instanceof AnnotatedMethod);
 	}
 
 	private static boolean isProxy(Class<?> type) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -139,7 +140,10 @@ final class ReadBackComparison {
 					String name = property.writer().getName();
 					JsonIgnoreProperties ignoring = property.writer().getAnnotation(JsonIgnoreProperties.class);
 					this.ignored = (ignoring != null) ? Set.copyOf(List.of(ignoring.value())) : Set.of();
-					if (!outer.contains(name)) {
+					if (outer.contains(name)) {
+						warnIfLost(property.get(value), property.get(read), position.property(name));
+					}
+					else if (!shape.isIgnored(property) || this.inspection.ignored().isKept(value, name)) {
 						compare(property.get(value), property.get(read), position.property(name), doubt);
 					}
 				}
@@ -156,6 +160,12 @@ final class ReadBackComparison {
 		}
 		compareFields(DataTypes.ownFields(type), value, read, position, doubt);
 		return !(value instanceof Enum);
+	}
+
+	private void warnIfLost(@Nullable Object value, @Nullable Object read, Position position) {
+		if (value != null && read == null) {
+			this.inspection.warnings().leftOut(position, "the enclosing property ignores it");
+		}
 	}
 
 	private void compareFields(List<Field> fields, Object value, Object read, Position position, Doubt doubt) {
@@ -190,6 +200,11 @@ final class ReadBackComparison {
 		}
 		Comparator<?> order = SortedContainers.comparatorOf(read);
 		if (!Comparators.areAlike(kind.comparator(), order) || !Comparators.agrees(order, value)) {
+			return false;
+		}
+		if (value instanceof Queue && !NameableClasses.isJdk(value.getClass())
+				&& !ContainerKind.isSubclass(value.getClass()) && !kind.isLike(ContainerKind.of(read))) {
+			// The queue of a library has rules of its own, such as a capacity
 			return false;
 		}
 		if (!kind.isLike(ContainerKind.of(read)) && !kind.isOfEnums()) {

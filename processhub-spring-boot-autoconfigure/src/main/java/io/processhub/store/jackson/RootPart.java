@@ -80,12 +80,14 @@ final class RootPart {
 			JavaType type = this.slot.type();
 			ObjectWriter writer = inspection.isReleasedForm() ? this.plans.mappers().released().writer().forType(type)
 					: this.writer;
+			if (!inspection.ignored().isEmpty()) {
+				writer = writer.withAttribute(IgnoredParts.class, inspection.ignored());
+			}
 			if (value == null || this.writtenAsDeclared || type.hasRawClass(value.getClass())) {
 				writer.writeValue(generator, value);
 			}
 			else {
-				this.plans.mappers()
-					.writing(inspection.isReleasedForm())
+				writer.forType(Subtype.class)
 					.writeValue(generator, new Subtype(value, this.plans.specialize(type, value.getClass())));
 			}
 		}

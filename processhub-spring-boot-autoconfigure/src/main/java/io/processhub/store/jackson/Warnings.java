@@ -25,6 +25,11 @@ final class Warnings {
 
 	private static final int MAX_PATHS = 100;
 
+	/**
+	 * Logs nothing.
+	 */
+	static final Warnings NONE = new Warnings(Object.class);
+
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
 	private final String typeName;
@@ -58,6 +63,24 @@ final class Warnings {
 		}
 	}
 
+	void leftOut(Position position, String reason) {
+		if (isNew("left out", position)) {
+			logger.warn(
+					("'%s' of %s is left out by a Jackson annotation and is not stored, because %s. Restore it yourself, and "
+							+ "declare the field as transient")
+						.formatted(position.pattern(), this.typeName, reason));
+		}
+	}
+
+	void replacedByPlain(Object value, Position position) {
+		if (isNew("replaced", position)) {
+			logger.warn(
+					("'%s' of %s is a %s, but is read back as a collection of the JDK, without any rules of that class. "
+							+ "Create it in the initializer of its field")
+						.formatted(position.pattern(), this.typeName, value.getClass().getName()));
+		}
+	}
+
 	void identities(Position position) {
 		if (isNew("identities", position)) {
 			logger.warn(("'%s' of %s compares its keys by identity, but they will be other objects when they are read "
@@ -72,7 +95,7 @@ final class Warnings {
 	}
 
 	private boolean isNew(String kind, Position position) {
-		return this.logged.size() < MAX_PATHS && this.logged.add(kind + position.pattern());
+		return this != NONE && this.logged.size() < MAX_PATHS && this.logged.add(kind + position.pattern());
 	}
 
 }

@@ -36,8 +36,14 @@ class WholeParts extends JacksonAnnotationIntrospector {
 
 	@Override
 	public boolean hasIgnoreMarker(MapperConfig<?> config, AnnotatedMember member) {
-		return super.hasIgnoreMarker(config, member)
-				&& !DataTypes.isData(config, type(member), member.getDeclaringClass());
+		return super.hasIgnoreMarker(config, member) && !isStored(config, type(member), member.getDeclaringClass());
+	}
+
+	/**
+	 * Return whether a property of a type is stored although it is marked as ignored.
+	 */
+	boolean isStored(MapperConfig<?> config, JavaType type, Class<?> owner) {
+		return DataTypes.isData(config, type, owner);
 	}
 
 	private static JavaType type(AnnotatedMember member) {
@@ -48,7 +54,7 @@ class WholeParts extends JacksonAnnotationIntrospector {
 	@Override
 	public @Nullable Boolean isIgnorableType(MapperConfig<?> config, AnnotatedClass type) {
 		Boolean ignorable = super.isIgnorableType(config, type);
-		return (ignorable != null) ? ignorable && !DataTypes.isData(config, type.getType(), Object.class) : null;
+		return (ignorable != null) ? ignorable && !isStored(config, type.getType(), Object.class) : null;
 	}
 
 	@Override
@@ -59,8 +65,10 @@ class WholeParts extends JacksonAnnotationIntrospector {
 		return JsonIgnoreProperties.Value.forIgnoredProperties(names.stream()
 			.filter((name) -> DataTypes.fields(owner)
 				.filter((field) -> isNamed(field, name))
-				.noneMatch((field) -> DataTypes.isData(config,
-						config.getTypeFactory().constructType(field.getGenericType()), owner)))
+				.map((field) -> config.getTypeFactory().constructType(field.getGenericType()))
+				// On a property, the annotation usually cuts a cycle
+				.noneMatch((field) -> (annotated instanceof AnnotatedClass) ? isStored(config, field, owner)
+						: DataTypes.isData(config, field, owner)))
 			.collect(Collectors.toSet()));
 	}
 

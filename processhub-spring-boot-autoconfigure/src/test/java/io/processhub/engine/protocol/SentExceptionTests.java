@@ -47,13 +47,21 @@ class SentExceptionTests {
 	}
 
 	@Test
+	void recordInAFieldAndInAListArrives() {
+		Line line = new Line(1);
+		byte[] bytes = SentException.of(new RejectedException(line, List.of(line)), this.codec, "node").toBytes();
+		assertThat(SentException.read(bytes, this.codec, "id")).hasFieldOrPropertyWithValue("detail", line)
+			.hasFieldOrPropertyWithValue("lines", List.of(line));
+	}
+
+	@Test
 	void treeKeepsItsNumbers() {
 		Object detail = DecimalNode.valueOf(new BigDecimal("0.10000000000000000001"));
 		assertThat(send(detail)).isEqualTo(detail);
 	}
 
 	private @Nullable Object send(Object detail) {
-		byte[] bytes = SentException.of(new RejectedException(detail), this.codec, "node").toBytes();
+		byte[] bytes = SentException.of(new RejectedException(detail, List.of()), this.codec, "node").toBytes();
 		return ((RejectedException) SentException.read(bytes, this.codec, "id")).detail;
 	}
 
@@ -67,7 +75,10 @@ class SentExceptionTests {
 
 		final Object detail;
 
-		RejectedException(Object detail) {
+		final List<Line> lines;
+
+		RejectedException(Object detail, List<Line> lines) {
+			this.lines = lines;
 			this.detail = detail;
 		}
 

@@ -17,6 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.LinkedCaseInsensitiveMap;
+
 import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
@@ -261,7 +263,9 @@ final class ValueWriter {
 					wrappers().writePart(value, type, i, content);
 				}
 				catch (ValueRefusedException ex) {
-					throw ex.inField(part.name());
+					// The map inside Spring's case-insensitive map is not part of the
+					// path
+					throw (value instanceof LinkedCaseInsensitiveMap) ? ex : ex.inField(part.name());
 				}
 			}
 		});

@@ -1,0 +1,105 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+
+import org.springframework.util.ReflectionUtils;
+
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Decides, for one write, which values of ignored properties are stored. Earlier releases
+ * left out an ignored property unless its declared type was certain to be data. Its value
+ * is now stored if a trial shows that it can be kept, and is otherwise treated as
+ * transient. Not thread-safe.
+ */
+final class IgnoredParts {
+
+	/**
+	 * Bounds the copies of a graph whose objects refer to each other many times.
+	 */
+	private static final int MAX_SIZE = 1 << 20;
+
+	private static final String KEPT = "";
+
+	private final Trial trial;
+
+	/**
+	 * The reason why each property of an object is left out, or {@link #KEPT}.
+	 */
+	private @Nullable Map<Object, Map<String, String>> verdicts;
+
+	IgnoredParts(Trial trial) {
+		this.trial = trial;
+	}
+
+	/**
+	 * Decide about a property.
+	 * @return the reason why it is left out, or {@code null} if it is stored
+	 */
+	@Nullable String decide(Object owner, String name, @Nullable Object value, JavaType type, Inspection inspection) {
+		this.verdicts = (this.verdicts != null) ? this.verdicts : new IdentityHashMap<>();
+		Map<String, String> ofOwner = this.verdicts.computeIfAbsent(owner, (key) -> new HashMap<>(4));
+		String verdict = ofOwner.get(name);
+		if (verdict == null) {
+			verdict = (value != null) ? judge(value, type, inspection) : KEPT;
+			ofOwner.put(name, verdict);
+		}
+		return verdict.equals(KEPT) ? null : verdict;
+	}
+
+	private String judge(Object value, JavaType type, Inspection inspection) {
+		if (inspection.isEnclosing(value)) {
+			return "it refers back to an object that contains it";
+		}
+		if (isUnloaded(value)) {
+			return "it is a lazy association that has not been loaded";
+		}
+		try {
+			return (this.trial.write(value, type, inspection.forTrial()).length <= MAX_SIZE) ? KEPT
+					: "it takes more than 1 MB";
+		}
+		catch (ValueRefusedException ex) {
+			return (ex.getPath().isEmpty() ? "" : "of its part '%s': ".formatted(ex.getPath())) + ex.getReason();
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			return "it cannot be written (%s)".formatted(ex);
+		}
+	}
+
+	private static boolean isUnloaded(Object value) {
+		Method initialized = value.getClass().getName().startsWith("org.hibernate.")
+				? ReflectionUtils.findMethod(value.getClass(), "wasInitialized") : null;
+		return initialized != null && Boolean.FALSE.equals(ReflectionUtils.invokeMethod(initialized, value));
+	}
+
+	boolean isKept(Object owner, String name) {
+		Map<String, String> ofOwner = (this.verdicts != null) ? this.verdicts.get(owner) : null;
+		return ofOwner != null && KEPT.equals(ofOwner.get(name));
+	}
+
+	boolean isEmpty() {
+		return this.verdicts == null;
+	}
+
+	/**
+	 * Writes a value as a document of its own.
+	 */
+	@FunctionalInterface
+	interface Trial {
+
+		byte[] write(Object value, JavaType type, Inspection inspection);
+
+	}
+
+}
