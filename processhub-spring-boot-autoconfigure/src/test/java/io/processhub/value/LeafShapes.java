@@ -88,7 +88,12 @@ final class LeafShapes {
 			sortable(ZonedDateTime.class, LeafShapes::zoned), sortable(Year.class, (draw) -> Year.from(zoned(draw))),
 			sortable(YearMonth.class, (draw) -> YearMonth.from(zoned(draw))));
 
-	private static final List<Shape> DATES = List.of(sortable(Timestamp.class, (draw) -> Timestamp.from(instant(draw))),
+	/**
+	 * A timestamp never has the time of another date, because their {@code equals} is not
+	 * symmetric.
+	 */
+	private static final List<Shape> DATES = List.of(
+			sortable(Timestamp.class, (draw) -> Timestamp.from(instant(draw).plusSeconds(7))),
 			sortable(java.sql.Date.class, (draw) -> new java.sql.Date(instant(draw).toEpochMilli())),
 			sortable(Time.class, (draw) -> new Time(instant(draw).toEpochMilli())),
 			leaf(Date.class, (draw) -> Date.from(instant(draw))));

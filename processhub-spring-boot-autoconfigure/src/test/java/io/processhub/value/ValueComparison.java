@@ -335,6 +335,8 @@ public final class ValueComparison {
 				((Map<Object, Object>) container).put(first, ((Map<?, ?>) container).remove(first));
 			}
 			else {
+				// Fails before anything is removed if the set does not support additions
+				((Set<Object>) container).add(first);
 				((Set<?>) container).remove(first);
 				((Set<Object>) container).add(first);
 			}

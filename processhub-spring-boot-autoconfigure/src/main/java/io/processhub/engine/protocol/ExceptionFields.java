@@ -171,6 +171,9 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 			if (value instanceof Throwable) {
 				throw new IOException("It has an exception");
 			}
+			if (value.getClass().getName().startsWith("tools.jackson.databind.node.")) {
+				throw new IOException("It has a tree, whose serialized form is not exact");
+			}
 			return value;
 		}
 

@@ -28,6 +28,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.StampedLock;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
@@ -231,7 +232,9 @@ final class ReadBackComparison {
 		if (elements.size() != read.size()) {
 			return false;
 		}
-		if (elements instanceof Set || elements instanceof PriorityQueue || elements instanceof PriorityBlockingQueue) {
+		Class<?> inner = ContainerKind.of(elements).type();
+		if (Stream.of(Set.class, Map.class, PriorityQueue.class, PriorityBlockingQueue.class)
+			.anyMatch((unordered) -> unordered.isInstance(elements) || unordered.isAssignableFrom(inner))) {
 			List<Part> parts = new ArrayList<>();
 			elements.forEach((element) -> parts.add(new Part(element, null, position.element(parts.size()))));
 			return hasSameParts(parts, read.stream().map((element) -> new Part(element, null, position)).toList(),

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -55,8 +56,9 @@ class SentExceptionTests {
 	}
 
 	@Test
-	void treeKeepsItsNumbers() {
-		Object detail = DecimalNode.valueOf(new BigDecimal("0.10000000000000000001"));
+	void treeKeepsItsNumbersAndNames() {
+		Object detail = JsonNodeFactory.instance.objectNode()
+			.set("\ud83d", DecimalNode.valueOf(new BigDecimal("0.10000000000000000001")));
 		assertThat(send(detail)).isEqualTo(detail);
 	}
 
