@@ -75,7 +75,7 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 			}
 			SSLEngineResult result = unwrap();
 			if (result.getStatus() == Status.CLOSED) {
-				this.link.close("the peer has ended TLS");
+				this.link.ended();
 				return discard();
 			}
 			if (result.bytesProduced() > 0) {

@@ -133,10 +133,28 @@ final class TlsLink {
 	void fail(SSLException failure) {
 		String reason = NodeTls.reason(failure);
 		if (noteFailure(reason)) {
-			CompletableFuture.delayedExecutor(ALERT_TIME.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-				.execute(() -> close(reason));
-			this.channel.outboundPipeline().wakeup();
+			closeAfterAlert(reason);
 		}
+	}
+
+	/**
+	 * Close the connection because its engine is closed. During the handshake, the
+	 * outbound handler may have caused that, and may still have to send its alert.
+	 */
+	void ended() {
+		String reason = "the peer has ended TLS";
+		if (this.admitted.isDone()) {
+			close(reason);
+		}
+		else {
+			closeAfterAlert(reason);
+		}
+	}
+
+	private void closeAfterAlert(String reason) {
+		CompletableFuture.delayedExecutor(ALERT_TIME.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+			.execute(() -> close(reason));
+		this.channel.outboundPipeline().wakeup();
 	}
 
 	private void refuse(String reason) {
