@@ -357,6 +357,18 @@
 
 	<profiles>
 		<profile>
+			<!-- A build without tests does not download the Kotlin compiler. -->
+			<id>integration-tests</id>
+			<activation>
+				<property>
+					<name>!skipTests</name>
+				</property>
+			</activation>
+			<modules>
+				<module>processhub-integration-tests</module>
+			</modules>
+		</profile>
+		<profile>
 			<!-- "mvn -Pdemo" builds what the sample application needs, and runs it. -->
 			<id>demo</id>
 			<properties>
