@@ -5,16 +5,25 @@
 
 package io.processhub.test;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import org.junit.jupiter.api.Test;
 
+import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.FilterType;
+import org.springframework.context.annotation.Import;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
 
 import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessSpec;
 import io.processhub.annotation.HubProcess;
+import io.processhub.examples.counter.CounterApplication;
+import io.processhub.test.SerializationChecksTests.Box;
+import io.processhub.test.SerializationChecksTests.BoxProcess;
 import io.processhub.test.slice.SliceApplication;
 import io.processhub.test.slice.SliceBeans.Alterer;
 import io.processhub.test.slice.SliceBeans.AnyComponent;
@@ -71,6 +80,20 @@ class ProcessHubTestTests {
 		assertThat(context(OnSystemTime.class).getBeanNamesForType(ManualTime.class)).isEmpty();
 	}
 
+	@Test
+	void localCallsPassCopiesIfSerializationIsVerified() throws Exception {
+		List<String> value = new ArrayList<>(List.of("a"));
+		assertThat(echo(ByReference.class, value)).isSameAs(value);
+		assertThat(echo(Verified.class, value)).isEqualTo(value).isNotSameAs(value);
+		assertThat(echo(VerifiedApplication.class, value)).isEqualTo(value).isNotSameAs(value);
+	}
+
+	private static Object echo(Class<?> testClass, Object value) throws Exception {
+		return context(testClass).getBean(ProcessHubOperations.class)
+			.client(Box.class, ProcessSpec.of("box", "box"))
+			.echo(value);
+	}
+
 	private static ApplicationContext context(Class<?> testClass) throws Exception {
 		return new TestContextManager(testClass).getTestContext().getApplicationContext();
 	}
@@ -84,6 +107,27 @@ class ProcessHubTestTests {
 	@ProcessHubTest
 	@ContextConfiguration(classes = SliceApplication.class)
 	static class AsPlain {
+
+	}
+
+	@ProcessHubTest
+	@ContextConfiguration(classes = SliceApplication.class)
+	@Import(BoxProcess.class)
+	static class ByReference {
+
+	}
+
+	@ProcessHubTest(verifySerialization = true)
+	@ContextConfiguration(classes = SliceApplication.class)
+	@Import(BoxProcess.class)
+	static class Verified {
+
+	}
+
+	@SpringBootTest(classes = CounterApplication.class)
+	@AutoConfigureTestProcessHub(verifySerialization = true)
+	@Import(BoxProcess.class)
+	static class VerifiedApplication {
 
 	}
 
