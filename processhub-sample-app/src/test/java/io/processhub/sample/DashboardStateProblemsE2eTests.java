@@ -5,6 +5,7 @@
 
 package io.processhub.sample;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,13 +14,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.http.HttpStatus;
+
+import io.processhub.unserializable.BoardController;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the banner of the dashboard about state that cannot be handed over.
+ * Tests that dashboard, health and meters show a state that cannot be handed over.
  */
 @Tag("browser")
 @Tag("slow")
@@ -28,13 +32,18 @@ class DashboardStateProblemsE2eTests {
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	@RegisterExtension
-	static final SampleCluster cluster = new SampleCluster("256m", "--processhub.node-name={name}");
+	static final SampleCluster cluster = new SampleCluster("256m", "--processhub.node-name={name}",
+			"--spring.main.sources=" + BoardController.class.getName());
+
+	@TempDir
+	static Path classes;
 
 	private static Browser browser;
 
 	@BeforeAll
 	static void openBrowser() {
 		browser = Browser.start();
+		cluster.use(() -> UnpackedSample.present().withPackageOf(BoardController.class, classes));
 		cluster.ensureNodes(1);
 	}
 
@@ -50,23 +59,30 @@ class DashboardStateProblemsE2eTests {
 		SampleNode shown = cluster.node(0);
 		browser.open(shown.address() + "/processhub", "light");
 		awaitTexts("#connection", "Live");
-		// No process of the sample has such a state, so the events of the node get one
-		browser.execute(
-				"""
-						window.parse = JSON.parse;
-						JSON.parse = (text) => ({ ...parse(text), stateProblems: { count: 12, reasons: { "twin-1": "a <b>cycle</b>" } } });
-						""");
-		shown.post("/api/devices/flawed").expect(HttpStatus.CREATED);
+		shown.post("/board/thread").expect(HttpStatus.OK);
 		awaitTexts("#state-problems summary",
-				"The state of 12 processes on %s cannot be handed over, and may be lost when the node stops."
+				"The state of 1 process on %s cannot be handed over, and may be lost when the node stops."
 					.formatted(shown.name()));
 		browser.find("#state-problems summary").click();
-		awaitTexts("#state-problems li", "twin-1: a <b>cycle</b>");
+		assertThat(browser.texts("#state-problems li")).singleElement()
+			.asString()
+			.startsWith("board-1: 'notes[<b>key</b>]' (java.lang.Thread) is refused because");
 		browser.takeScreenshot("state-problems");
-		browser.execute("JSON.parse = window.parse");
-		shown.delete("/api/devices/flawed").expect(HttpStatus.NO_CONTENT);
+		assertThat(shown.get("/actuator/health").expect(HttpStatus.OK).json().findPath("unserializable").asInt())
+			.isOne();
+		assertThat(unserializableStates(shown)).isOne();
+		shown.delete("/board/thread").expect(HttpStatus.OK);
 		awaitTexts("#state-problems summary", "");
+		assertThat(shown.get("/actuator/health").body()).doesNotContain("stateProblems");
+		assertThat(unserializableStates(shown)).isZero();
 		assertThat(browser.problems()).isEmpty();
+	}
+
+	private static int unserializableStates(SampleNode node) {
+		return node.get("/actuator/metrics/processhub.states.unserializable")
+			.json()
+			.at("/measurements/0/value")
+			.asInt();
 	}
 
 	private static void awaitTexts(String selector, String... texts) {

@@ -5,6 +5,7 @@
 
 package io.processhub.sample;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.DigestUtils;
 import org.springframework.util.FileSystemUtils;
 
@@ -31,12 +36,19 @@ final class UnpackedSample {
 
 	private final Path archive;
 
+	private final @Nullable Path additions;
+
 	/**
 	 * Create a sample that may have been unpacked before.
 	 * @param jar the executable jar
 	 * @param directory where it is or will be unpacked
 	 */
 	UnpackedSample(Path jar, Path directory) {
+		this(jar, directory, null);
+	}
+
+	private UnpackedSample(Path jar, Path directory, @Nullable Path additions) {
+		this.additions = additions;
 		this.jar = jar;
 		this.directory = directory;
 		this.archive = directory.resolve("classes.jsa");
@@ -48,6 +60,25 @@ final class UnpackedSample {
 	 */
 	static UnpackedSample present() {
 		return Present.SAMPLE;
+	}
+
+	/**
+	 * Return the same application with a package of the tests on its class path.
+	 * @param member a class of the package
+	 * @param classes the directory to which the package is copied, if it is not there
+	 * @return the sample
+	 */
+	UnpackedSample withPackageOf(Class<?> member, Path classes) {
+		String path = ClassUtils.classPackageAsResourcePath(member);
+		try {
+			if (Files.notExists(classes.resolve(path))) {
+				FileSystemUtils.copyRecursively(new ClassPathResource(path).getFilePath(), classes.resolve(path));
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return new UnpackedSample(this.jar, this.directory, classes);
 	}
 
 	boolean isThere() {
@@ -95,10 +126,12 @@ final class UnpackedSample {
 
 	/**
 	 * Return what a JVM is to be told to run the application.
-	 * @return the options, which end with the jar
+	 * @return the options, which end with the jar or the main class
 	 */
 	List<String> options() {
-		return List.of("-XX:SharedArchiveFile=" + this.archive, "-jar", unpacked());
+		String archive = "-XX:SharedArchiveFile=" + this.archive;
+		return (this.additions == null) ? List.of(archive, "-jar", unpacked()) : List.of(archive, "-cp",
+				unpacked() + File.pathSeparator + this.additions, SampleApplication.class.getName());
 	}
 
 	/**
