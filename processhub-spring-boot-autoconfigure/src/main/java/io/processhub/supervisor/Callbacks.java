@@ -53,7 +53,7 @@ final class Callbacks {
 			}
 			HandoverAware<?> handoverAware = type.stateOf(target);
 			if (retained == null) {
-				instance.cell().supervision.stateWatch.forget(instance.id());
+				instance.cell().supervision.stateWatch.forgetUnserializable(instance.id());
 			}
 			if (handoverAware != null && retained != null) {
 				retained.restore(handoverAware);
@@ -65,6 +65,7 @@ final class Callbacks {
 				}
 				instance.lacksState(state == null);
 			}
+			instance.cell().supervision.stateWatch.forgetUnreadable(instance.id());
 			if (target instanceof ProcessLifecycle lifecycle) {
 				lifecycle.started(instance);
 			}

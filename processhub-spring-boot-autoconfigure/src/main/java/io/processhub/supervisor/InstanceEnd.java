@@ -15,6 +15,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.logging.SafeLog;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.state.UnopenedStateException;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.persistence.StatePersistence;
 
@@ -83,6 +84,9 @@ final class InstanceEnd {
 	 * before has left, that is lost.
 	 */
 	void failedToStart(Throwable error) {
+		if (error instanceof UnopenedStateException) {
+			this.supervision.stateWatch.restoreFailed(this.cell, ErrorText.message(error));
+		}
 		boolean lost;
 		synchronized (this.cell) {
 			NextStart next = this.cell.nextStart();

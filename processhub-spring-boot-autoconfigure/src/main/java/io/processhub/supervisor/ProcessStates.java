@@ -70,6 +70,14 @@ public final class ProcessStates {
 	}
 
 	/**
+	 * Return the processes that keep restarting because their state cannot be restored.
+	 * @return a live view of the reasons by process id
+	 */
+	public Map<String, String> unreadable() {
+		return this.supervision.stateWatch.unreadable();
+	}
+
+	/**
 	 * Note that the copies of states are safe.
 	 * @param copies the copies by process id
 	 */

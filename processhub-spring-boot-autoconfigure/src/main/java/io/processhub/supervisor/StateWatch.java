@@ -17,8 +17,8 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.state.Snapshot;
 
 /**
- * Tracks the processes of this node whose state cannot be serialized, and looks for such
- * processes before a move needs their state. Thread-safe.
+ * Tracks the processes of this node whose state cannot be serialized or restored, and
+ * looks for such processes before a move needs their state. Thread-safe.
  */
 final class StateWatch {
 
@@ -29,6 +29,8 @@ final class StateWatch {
 	private final RateLimitedLog warnings;
 
 	private final Map<String, String> reasons = new ConcurrentHashMap<>();
+
+	private final Map<String, String> unreadable = new ConcurrentHashMap<>();
 
 	private final Set<String> rechecking = ConcurrentHashMap.newKeySet();
 
@@ -54,7 +56,7 @@ final class StateWatch {
 	StateCapture capture(Instance instance, boolean readBack) {
 		StateCapture capture = StateCapture.of(instance, readBack || isFailing(instance.id()));
 		if (capture.snapshot() != null) {
-			forget(instance.id());
+			forgetUnserializable(instance.id());
 		}
 		else {
 			failed(instance.cell(), capture.reason(), capture.failure());
@@ -122,7 +124,36 @@ final class StateWatch {
 		}
 	}
 
+	/**
+	 * Return why restarts fail to restore state, by process id.
+	 */
+	Map<String, String> unreadable() {
+		return Collections.unmodifiableMap(this.unreadable);
+	}
+
+	/**
+	 * Record that a new instance of a process could not restore its state.
+	 */
+	void restoreFailed(Cell cell, String reason) {
+		synchronized (cell) {
+			if (cell.phase() != CellPhase.Phase.GONE) {
+				this.unreadable.put(cell.id, reason);
+			}
+		}
+	}
+
 	void forget(String id) {
+		forgetUnserializable(id);
+		forgetUnreadable(id);
+	}
+
+	void forgetUnreadable(String id) {
+		if (!this.unreadable.isEmpty()) {
+			this.unreadable.remove(id);
+		}
+	}
+
+	void forgetUnserializable(String id) {
 		if (!this.reasons.isEmpty()) {
 			this.reasons.remove(id);
 		}

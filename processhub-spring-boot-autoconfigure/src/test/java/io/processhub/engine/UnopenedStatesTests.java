@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
@@ -25,11 +26,13 @@ import io.processhub.ProcessSpec;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StartOptions;
 import io.processhub.StateProblems;
+import io.processhub.annotation.Durability;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.ReplicationModel;
 import io.processhub.strategy.distribution.LoadBalanced;
 import io.processhub.strategy.migration.HotSwap;
 import io.processhub.strategy.redundancy.Replication;
+import io.processhub.supervisor.SupervisorSettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -201,6 +204,54 @@ class UnopenedStatesTests {
 		this.cluster.advance(Duration.ofSeconds(20));
 		assertThat(third.parts().supervisor().ids()).hasSize(COUNT);
 		assertCounts(second, 1);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	void rebalanceStartsProcessesThatWaitOnceTheirStateCanBeRead(Durability durability) {
+		this.cluster.durability = durability;
+		start();
+		Member second = joinUnable("m2");
+		this.cluster.advance(Duration.ofSeconds(20));
+		this.cluster.leave(this.first);
+		this.cluster.advance(LONG);
+		assertThat(second.hub.stateProblems().unreadable()).isEqualTo(COUNT);
+		this.unable.clear();
+		this.cluster.await(second.hub.rebalance());
+		assertThat(second.hub.stateProblems()).isEqualTo(StateProblems.NONE);
+		assertCounts(second, 1);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	void stateThatRestartsCannotRestoreIsReportedUntilOneDoes(Durability durability) {
+		crashUnableToRestore(durability);
+		for (int i = 0; i < 5; i++) {
+			this.cluster.advance(Duration.ofMillis(50));
+			assertThat(this.first.hub.stateProblems().unreadable()).isOne();
+			assertThat(this.first.hub.stateProblems().reasons().get("p1")).contains("No such state on m1");
+		}
+		this.unable.clear();
+		this.cluster.advance(LONG);
+		assertThat(this.first.hub.stateProblems()).isEqualTo(StateProblems.NONE);
+		assertCounts(this.first, 1);
+	}
+
+	@Test
+	void stateThatRestartsCannotRestoreIsNotReportedAfterAStop() {
+		crashUnableToRestore(Durability.STORE);
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(this.first.hub.stateProblems().unreadable()).isOne();
+		this.cluster.await(this.first.hub.stop("p1"));
+		assertThat(this.first.hub.stateProblems()).isEqualTo(StateProblems.NONE);
+	}
+
+	private void crashUnableToRestore(Durability durability) {
+		this.cluster.durability = durability;
+		this.cluster.backoff = SupervisorSettings.defaults().backoff();
+		start();
+		this.unable.add("m1");
+		this.first.hub.send("p1", "crash");
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -148,7 +149,23 @@ public final class NodeCommands {
 
 	private CompletableFuture<Optional<String>> rebalanceHere() {
 		this.mover.retryBlocked();
-		return this.reconciler.rebalance().thenApply((done) -> Optional.ofNullable(whyBlocked()));
+		return this.reconciler.rebalance()
+			.thenCompose((moved) -> retryWaiting())
+			.thenApply((done) -> Optional.ofNullable(whyBlocked()));
+	}
+
+	/**
+	 * Start the processes again whose state no node could read.
+	 */
+	private CompletionStage<Void> retryWaiting() {
+		Set<String> waiting = this.diagnosis.waiting();
+		return waiting.isEmpty() ? CompletableFuture.completedStage(null)
+				: this.trigger.sweep().thenCompose((swept) -> whenIdle(waiting));
+	}
+
+	private CompletionStage<Void> whenIdle(Set<String> processes) {
+		return (this.reconciler.isRunning() && processes.stream().anyMatch(this.busy::contains))
+				? this.context.after(INTERVAL, () -> whenIdle(processes)) : CompletableFuture.completedStage(null);
 	}
 
 	/**

@@ -7,6 +7,7 @@ package io.processhub.engine.placement;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.processhub.StateProblems;
@@ -36,6 +37,7 @@ public final class StateDiagnosis {
 		Map<String, String> unserializable = this.supervisor.states().unserializable();
 		Map<String, String> unreadable = unreadableElsewhere();
 		unreadable.putAll(this.unopened.waiting());
+		unreadable.putAll(this.supervisor.states().unreadable());
 		unreadable.keySet().removeIf(unserializable::containsKey);
 		Map<String, String> reasons = new HashMap<>();
 		Stream.of(unserializable, unreadable)
@@ -44,6 +46,14 @@ public final class StateDiagnosis {
 				.limit(StateProblems.MAX_REASONS - reasons.size())
 				.forEach((entry) -> reasons.put(entry.getKey(), entry.getValue())));
 		return new StateProblems(unserializable.size(), unreadable.size(), reasons);
+	}
+
+	/**
+	 * Return the processes that do not run because no node can read their state.
+	 * @return the process ids
+	 */
+	public Set<String> waiting() {
+		return Set.copyOf(this.unopened.waiting().keySet());
 	}
 
 	/**

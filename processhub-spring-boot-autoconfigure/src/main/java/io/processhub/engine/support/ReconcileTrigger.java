@@ -63,9 +63,10 @@ public final class ReconcileTrigger {
 	/**
 	 * Look for what events have missed: processes without an instance, and instances
 	 * without an assignment.
+	 * @return completes when a sweep that began after this call has ended
 	 */
-	public void sweep() {
-		this.sweeps.wake();
+	public CompletableFuture<Void> sweep() {
+		return this.sweeps.wake();
 	}
 
 	/**
