@@ -28,6 +28,7 @@ import io.processhub.store.NamedValues;
 import io.processhub.store.StoreCodec;
 import io.processhub.strategy.redundancy.Replication;
 import io.processhub.supervisor.ProcessType;
+import io.processhub.value.ValueRefusedException;
 
 /**
  * Checks whether a hub can do what its process types ask for, and prepares them for
@@ -124,9 +125,9 @@ final class ProcessTypes {
 			catch (RuntimeException ex) {
 				throw new HubConfigurationException("",
 						"The @ProcessState fields of the process type '%s' cannot be its state. %s"
-							.formatted(type.name(), ErrorText.message(ex)),
+							.formatted(type.name(), describe(ex)),
 						("Give the field in %s another type, such as a record, or name the classes of an interface "
-								+ "with @JsonTypeInfo.")
+								+ "with @JsonTypeInfo. If it is not data, leave it out of the state.")
 							.formatted(fields.owner().getName()),
 						ex);
 			}
@@ -134,6 +135,14 @@ final class ProcessTypes {
 		else if (exactlyStored) {
 			codec.check(json.stateType());
 		}
+	}
+
+	/**
+	 * Describe a failure without the remedy of a refusal, because an action follows.
+	 */
+	private static String describe(RuntimeException failure) {
+		return (failure instanceof ValueRefusedException refusal) ? "'%s' (%s) is refused because %s."
+			.formatted(refusal.getPath(), refusal.getTypeName(), refusal.getReason()) : ErrorText.message(failure);
 	}
 
 	/**

@@ -333,7 +333,9 @@ class ProcessHubFailureTests {
 	void fieldThatCannotBeReadBackIsNamed() {
 		failure(this.runner.withUserConfiguration(Tasks.class)
 			.withBean(StoreCodec.class, () -> new JacksonStoreCodec()), (analysis) -> {
-				assertThat(analysis.getDescription()).contains("'tasks'", "'next'", Runnable.class.getName());
+				assertThat(analysis.getDescription()).contains("'tasks'", "'next'", Runnable.class.getName())
+					.endsWith(".")
+					.doesNotContain("transient");
 				assertThat(analysis.getAction()).contains(TaskList.class.getName(), "a record", "@JsonTypeInfo");
 			});
 	}
