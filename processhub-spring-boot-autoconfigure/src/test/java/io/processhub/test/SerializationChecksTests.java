@@ -25,6 +25,7 @@ import io.processhub.MessageSerializationException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
@@ -159,6 +160,18 @@ class SerializationChecksTests {
 	}
 
 	@Test
+	void verifiedStateThatMustBeSavedFailsTheCallAsInProduction() {
+		this.verifying.withUserConfiguration(StoredBoxProcess.class).run((context) -> {
+			Box box = context.getBean(ProcessHubOperations.class)
+				.client(Box.class, ProcessSpec.of("box", "stored-box"));
+			assertThatExceptionOfType(ProcessUnavailableException.class).isThrownBy(box::spoil)
+				.withMessageContaining("'link.next'");
+			assertThatExceptionOfType(AssertionError.class)
+				.isThrownBy(context.getBean(SerializationFailures.class)::verify);
+		});
+	}
+
+	@Test
 	void verifiedStateFailsTheTestAfterAMessageWithoutCaller() {
 		this.verifying.run((context) -> {
 			box(context).echo("start");
@@ -215,6 +228,11 @@ class SerializationChecksTests {
 		RingProcess() {
 			this.link.next = this.link;
 		}
+
+	}
+
+	@HubProcess(value = "stored-box", durable = Durability.STORE)
+	static class StoredBoxProcess extends BoxProcess {
 
 	}
 

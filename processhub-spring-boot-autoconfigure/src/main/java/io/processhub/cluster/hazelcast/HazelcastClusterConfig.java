@@ -324,6 +324,8 @@ public final class HazelcastClusterConfig {
 			// Values that arguments bound from the configuration often have
 			.addClasses("java.net.URI", "org.springframework.util.unit.DataSize", "java.io.IOException",
 					"java.io.EOFException", "java.io.NotSerializableException", "java.io.UncheckedIOException");
+		// A transactional handler throws it if the state is refused at the commit
+		filter.getWhitelist().addClasses("io.processhub.value.ValueRefusedException");
 		// Exceptions that web controllers answer with, or that data access fails with
 		filter.getWhitelist()
 			.addPrefixes("org.springframework.dao.", "org.springframework.util.LinkedCaseInsensitiveMap")

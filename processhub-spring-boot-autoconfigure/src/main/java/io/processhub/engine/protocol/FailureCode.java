@@ -23,6 +23,7 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.ErrorText;
+import io.processhub.value.ValueRefusedException;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
@@ -113,6 +114,19 @@ public enum FailureCode {
 		}
 		// An older node ignores the process, and takes it for the one that was called
 		writer.writeByte(kind.ordinal()).writeString(text).writeOptionalString(failure.getProcessId());
+		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == SERIALIZATION)
+				? ValueRefusedException.find(failure) : null;
+		if (refusal != null) {
+			writer.writeString(refusal.getPath())
+				.writeString(refusal.getTypeName())
+				.writeString(refusal.getReason())
+				.writeString(refusal.getRemedy());
+		}
+	}
+
+	private static @Nullable ValueRefusedException readRefusal(WireReader reader) {
+		return (reader.remaining() > 0) ? new ValueRefusedException(reader.readString(), reader.readString(),
+				reader.readString(), reader.readString(), null) : null;
 	}
 
 	/**
@@ -166,10 +180,10 @@ public enum FailureCode {
 		return switch (kind) {
 			case HANDLER -> throw new WireException("This has been read");
 			case NOT_FOUND -> new ProcessNotFoundException(hub, processId, text);
-			case UNAVAILABLE -> new ProcessUnavailableException(hub, processId, text);
+			case UNAVAILABLE -> new ProcessUnavailableException(hub, processId, text, readRefusal(reader));
 			case MAILBOX_FULL -> new MailboxFullException(hub, processId, text);
 			case NO_HANDLER -> new MessageHandlerException(hub, processId, text);
-			case SERIALIZATION -> new MessageSerializationException(hub, processId, text);
+			case SERIALIZATION -> new MessageSerializationException(hub, processId, text, readRefusal(reader));
 			case TIMEOUT -> new CallTimeoutException(hub, processId, text);
 			case PARTITIONED -> new HubPartitionedException(hub, processId, text);
 			case NOT_RUNNING -> new HubNotRunningException(hub, processId, text);
