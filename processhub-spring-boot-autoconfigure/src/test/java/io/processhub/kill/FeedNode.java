@@ -59,8 +59,9 @@ final class FeedNode {
 
 	private static Object handle(ProcessHubOperations hub, String[] request) {
 		return switch (request[1]) {
-			case "subscribe" -> tallies
-				.add(hub.client(Feed.class, "feed").numbers().subscribeWith(new Tally(Long.parseLong(request[2]))));
+			case "subscribe" -> tallies.add(hub.client(Feed.class, "feed", Duration.ofMinutes(1))
+				.numbers()
+				.subscribeWith(new Tally(Long.parseLong(request[2]))));
 			case "where" -> hub.lookup("feed").orElseThrow().node().name();
 			case "heap" -> heap();
 			default -> tallies.stream().map(Tally::toString).collect(Collectors.joining(";"));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("extended")
 @ParameterizedClass
 @EnumSource(value = TransactionSetup.class,
-		names = { "POSTGRESQL_JDBC", "PGBOUNCER_JPA", "MARIADB_JPA", "MYSQL_JDBC", "MYSQL_JPA" })
+		names = { "POSTGRESQL_JDBC", "PGBOUNCER_JDBC", "PGBOUNCER_JPA", "MARIADB_JPA", "MYSQL_JDBC", "MYSQL_JPA" })
 public @interface ExtendedSetups {
 
 }

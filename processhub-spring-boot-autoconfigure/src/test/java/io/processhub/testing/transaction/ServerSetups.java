@@ -15,15 +15,15 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs a test class on PostgreSQL, through PgBouncer and on MariaDB, with one transaction
- * manager each. {@link ExtendedSetups} has the remaining combinations.
+ * Runs a test class on PostgreSQL and on MariaDB, with one transaction manager each.
+ * {@link ExtendedSetups} has the remaining combinations.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("database")
 @Tag("slow")
 @ParameterizedClass
-@EnumSource(value = TransactionSetup.class, names = { "POSTGRESQL_JPA", "PGBOUNCER_JDBC", "MARIADB_JDBC" })
+@EnumSource(value = TransactionSetup.class, names = { "POSTGRESQL_JPA", "MARIADB_JDBC" })
 public @interface ServerSetups {
 
 }
