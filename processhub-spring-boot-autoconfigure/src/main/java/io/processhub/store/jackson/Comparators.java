@@ -52,7 +52,7 @@ final class Comparators {
 			return true;
 		}
 		Object[] elements = ((container instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) container).toArray();
-		boolean heap = container instanceof Queue;
+		boolean heap = container instanceof Queue || Queue.class.isAssignableFrom(ContainerKind.of(container).type());
 		try {
 			return IntStream.range(1, elements.length)
 				.map((i) -> ((Comparator<Object>) order).compare(elements[heap ? (i - 1) / 2 : i - 1], elements[i]))

@@ -32,13 +32,17 @@ final class Counterparts<T> {
 
 	private final BiConsumer<T, T> comparison;
 
+	private final Doubt doubt;
+
 	private @Nullable ValueRefusedException difference;
 
 	/**
 	 * Create a new {@code Counterparts}.
 	 * @param comparison throws a refusal unless a candidate is a copy of an element
+	 * @param doubt the doubt about the container
 	 */
-	Counterparts(Collection<T> candidates, BiConsumer<T, T> comparison) {
+	Counterparts(Collection<T> candidates, BiConsumer<T, T> comparison, Doubt doubt) {
+		this.doubt = doubt;
 		candidates.forEach((copy) -> this.free.add(new Candidate<>(copy)));
 		this.comparison = comparison;
 	}
@@ -82,9 +86,16 @@ final class Counterparts<T> {
 			return true;
 		}
 		catch (ValueRefusedException ex) {
-			this.difference = (this.difference != null) ? this.difference : ex;
+			// Most candidates differ because they are copies of other elements
+			if (this.difference == null || (isUnspecific(this.difference) && !isUnspecific(ex))) {
+				this.difference = ex;
+			}
 			return false;
 		}
+	}
+
+	private boolean isUnspecific(ValueRefusedException refusal) {
+		return refusal.getRemedy().equals(this.doubt.remedy());
 	}
 
 	/**

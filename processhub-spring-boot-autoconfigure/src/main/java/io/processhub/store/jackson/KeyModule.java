@@ -6,6 +6,7 @@
 package io.processhub.store.jackson;
 
 import java.lang.reflect.Modifier;
+import java.util.Map;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.jdk.JDKKeySerializers;
 
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
 
 import io.processhub.value.ValueRefusedException;
 
@@ -68,7 +70,12 @@ final class KeyModule extends SimpleModule {
 				boolean json = serializer instanceof JDKKeySerializers.Default
 						&& !NameableClasses.isJdk(type.getRawClass()) && !DataTypes.hasFormOfItsOwn(type)
 						&& (hasGeneratedText(type) || fromText(type) == null);
-				return json ? new JsonKeySerializer(type, KeyModule.this.codec) : serializer;
+				if (json) {
+					return new JsonKeySerializer(type, KeyModule.this.codec);
+				}
+				boolean container = type.isTypeOrSubTypeOf(Iterable.class) || type.isTypeOrSubTypeOf(Map.class);
+				return (container && serializer instanceof JDKKeySerializers.Default) ? new ContainerKeySerializer()
+						: serializer;
 			}
 
 		});
@@ -140,6 +147,28 @@ final class KeyModule extends SimpleModule {
 			}
 			catch (ValueRefusedException ex) {
 				throw new RefusedKeyException(key, ex);
+			}
+		}
+
+	}
+
+	/**
+	 * Writes the text of a key that is a container. Such a key is restored from its hint,
+	 * so it must not be refused if {@code toString()} fails for one of its elements.
+	 */
+	private static final class ContainerKeySerializer extends ValueSerializer<Object> {
+
+		@Override
+		public void serialize(Object key, JsonGenerator generator, SerializationContext context) {
+			generator.writeName(textOf(key));
+		}
+
+		private static String textOf(Object key) {
+			try {
+				return key.toString();
+			}
+			catch (RuntimeException ex) {
+				return ObjectUtils.identityToString(key);
 			}
 		}
 

@@ -280,7 +280,7 @@ final class ReadBackComparison {
 			}
 		}
 		Counterparts<Part> counterparts = new Counterparts<>(byKey.values().stream().flatMap(List::stream).toList(),
-				(part, copy) -> compareParts(part, copy, doubt));
+				(part, copy) -> compareParts(part, copy, doubt), doubt);
 		return unequal.stream().allMatch(counterparts::pair);
 	}
 

@@ -79,6 +79,7 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -151,6 +152,22 @@ class KeptValuesTests {
 		if (value != null) {
 			assertKept(type, value);
 		}
+	}
+
+	@Test
+	void keyWhoseTextCannotBeCreatedIsKept() {
+		// The toString() of a slice fails if its first element is null
+		Slice<String> slice = new SliceImpl<>(Arrays.asList(null, "a"));
+		Map<Object, Integer> value = Map.of(List.of(slice), 1);
+		Type type = type(Map.class, Object.class, Integer.class);
+		assertThat(READER.read(WRITER.write(value, type), type)).isEqualTo(value);
+	}
+
+	@Test
+	void heapInsideAWrapperIsKept() {
+		Queue<Integer> heap = new PriorityQueue<>(new Ascending());
+		heap.addAll(List.of(1, 3, 2));
+		assertKept(field(type(Iterable.class, Integer.class)), holding(Collections.synchronizedCollection(heap)));
 	}
 
 	private static void assertKept(Type type, Object value) {
@@ -319,6 +336,15 @@ class KeptValuesTests {
 			this.names = List.of("a", "a");
 			with(this.jobs, new Sku("b"), new Sku("a"));
 			return this;
+		}
+
+	}
+
+	static final class Ascending implements Comparator<Integer> {
+
+		@Override
+		public int compare(Integer one, Integer other) {
+			return one.compareTo(other);
 		}
 
 	}

@@ -20,9 +20,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.hibernate.collection.spi.PersistentBag;
@@ -77,6 +79,19 @@ class RefusedValuesTests {
 				.isThrownBy(() -> CODEC.write(holding(bad), field(type)))
 				.satisfies((refusal) -> assertThat(refusal.getPath()).isEqualTo(path))
 				.withMessageContaining(remedy);
+		}
+	}
+
+	@Test
+	void refusalNamesTheCulpritAmongEntriesWhoseKeysAreNotEqualToTheirCopies() {
+		for (int round = 0; round < 10; round++) {
+			// The order of the entries differs between the map and its copy
+			Map<Object, Object> value = new ConcurrentHashMap<>();
+			IntStream.range(0, 8).forEach((key) -> value.put(new int[] { key }, "a"));
+			value.put(new int[] { 8 }, new TreeSet<>(Comparator.comparing(String::length)));
+			assertThatExceptionOfType(ValueRefusedException.class)
+				.isThrownBy(() -> CODEC.write(holding(value), field(type(Map.class, Object.class, Object.class))))
+				.withMessageContaining("its comparator cannot be stored");
 		}
 	}
 

@@ -69,6 +69,26 @@ final class ObjectPaths {
 	}
 
 	/**
+	 * Return the path of the innermost part that meets a condition which every part
+	 * around it meets as well.
+	 */
+	static String findInnermost(Object root, Predicate<Object> condition) {
+		Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+		Deque<Object> next = new ArrayDeque<>(List.of(root));
+		StringBuilder path = new StringBuilder();
+		seen.add(root);
+		while (!next.isEmpty()) {
+			children(next.removeFirst(), (segment, child) -> {
+				if (next.isEmpty() && child != null && seen.add(child) && condition.test(child)) {
+					next.add(child);
+					path.append(segment);
+				}
+			});
+		}
+		return path.toString();
+	}
+
+	/**
 	 * Return the outermost parts of a value that match a condition.
 	 */
 	static List<Object> findAll(Object root, Predicate<Object> condition) {

@@ -7,6 +7,7 @@ package io.processhub.cluster.hazelcast.value;
 
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.LinkedCaseInsensitiveMap;
+import org.springframework.util.StringUtils;
 
 import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
@@ -315,9 +317,27 @@ final class ValueWriter {
 			write(embedded);
 		}
 		catch (ValueRefusedException ex) {
-			List<String> paths = ObjectPaths.find(owner, List.of(embedded)).getOrDefault(embedded, List.of(""));
-			throw paths.get(0).isEmpty() ? ex : ex.inField(paths.get(0));
+			String path = pathOf(embedded, owner);
+			throw path.isEmpty() ? ex : ex.inField(path);
 		}
+	}
+
+	private String pathOf(Object embedded, Object owner) {
+		List<String> paths = ObjectPaths.find(owner, List.of(embedded)).get(embedded);
+		if (paths != null) {
+			return paths.get(0);
+		}
+		// A class of the JDK hides the object, as a view hides the comparator of its map
+		String holder = ObjectPaths.findInnermost(owner, (part) -> embeds(part, embedded));
+		return StringUtils.trimLeadingCharacter((embedded instanceof Comparator) ? holder + ".comparator" : holder,
+				'.');
+	}
+
+	private boolean embeds(Object part, Object embedded) {
+		return part instanceof Serializable && JavaSerialization.write(part, this.context.allowed())
+			.embedded()
+			.stream()
+			.anyMatch((each) -> each == embedded);
 	}
 
 	/**

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -58,6 +59,7 @@ class RefusedValuesTests {
 
 	static Stream<Arguments> refusals() {
 		Set<String> byLength = new TreeSet<>((first, second) -> first.length() - second.length());
+		Object view = Collections.synchronizedMap(new TreeMap<>(String::compareToIgnoreCase)).values();
 		Node parent = new Node();
 		parent.children.add(new Node());
 		parent.children.get(0).parent = parent;
@@ -69,6 +71,8 @@ class RefusedValuesTests {
 				Arguments.of(new Tags(Collections.synchronizedSet(byLength)), "tags.comparator", "enum constant"),
 				Arguments.of(new SortedTags(new TreeMap<>(Comparator.comparing(String::length)).navigableKeySet()),
 						"tags.comparator", "enum constant"),
+				Arguments.of(new Box(new LinkedBlockingQueue<>(List.of("a", view))), "content[1].comparator",
+						"enum constant"),
 				Arguments.of(parent, "children[0].parent", "return a record"),
 				Arguments.of(new PageImpl<>(List.of(projection)), "content[0]", "return a record"),
 				Arguments.of(new Box(new Basket("a", List.of("b", new Box(new Thread())))), "content[1].content",
