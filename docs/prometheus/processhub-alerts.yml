@@ -200,3 +200,53 @@ groups:
           description: >-
             A handler threw, took longer than a second, or was left out. The hub goes on without it. The log names the
             handler.
+
+      - alert: ProcessHubMethodTimesOut
+        expr: sum by (job, hub, type, method) (rate(processhub_method_failures_total{outcome=~"timeout|rejected"}[2m])) > 0.05 * sum by (job, hub, type, method) (rate(processhub_method_messages_total[2m]))
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: Calls of {{ $labels.method }} on type {{ $labels.type }} in hub {{ $labels.hub }} time out or are refused
+          description: >-
+            The method is slow or gets too many calls. The dashboard shows the stack of its slowest handler.
+
+      - alert: ProcessHubHandlerHangs
+        expr: processhub_handler_longest_seconds > 60
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A handler of type {{ $labels.type }} on {{ $labels.instance }} has run for {{ $value | humanizeDuration }}
+          description: >-
+            Its process handles no other message meanwhile. The dashboard shows the process and the stack.
+
+      - alert: ProcessHubMemoryScarce
+        expr: processhub_memory_used_bytes > 0.4 * processhub_memory_limit_bytes
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: Waiting messages on {{ $labels.instance }} are near the memory limit
+          description: >-
+            Calls to one process are refused from half of the limit on. Find it among the deepest mailboxes of the dashboard.
+
+      - alert: ProcessHubNodeSuspected
+        expr: processhub_nodes_suspected > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} misses the heartbeats of {{ $value }} nodes of hub {{ $labels.hub }}"
+          description: >-
+            These nodes hang, or the network loses packets. The dashboard names them.
+
+      - alert: ProcessHubMessagesNotHandled
+        expr: max by (job, hub, status) (processhub_durable_backlog{status=~"dead|stuck"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} durable messages of hub {{ $labels.hub }} are {{ $labels.status }}"
+          description: >-
+            The dashboard groups them by error. Remove the cause, and then retry the group or start the process.

@@ -8,8 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the mailbox of a process is full: it gets messages faster than it handles
- * them.
+ * Thrown when a call is refused because of overload: the mailbox of its process is full,
+ * or a node has no memory for it. The call has not been handled.
  *
  * @since 0.1.0
  */

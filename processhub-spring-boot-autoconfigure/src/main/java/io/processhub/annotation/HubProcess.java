@@ -111,6 +111,15 @@ public @interface HubProcess {
 	boolean callerRuns() default false;
 
 	/**
+	 * The number of handlers of this type that may run at once on a node. Further
+	 * messages wait in their mailboxes without holding a thread. A handler that waits for
+	 * a call to another process does not block the calls that it needs, even if those
+	 * exceed the limit. Placeholders are resolved. By default there is no limit.
+	 * @return a whole number of 1 or more
+	 */
+	String maxConcurrency() default "";
+
+	/**
 	 * The ids of processes that need not be started: the first message to such an id
 	 * starts the process, without an argument. {@code *} stands for any text, as in
 	 * {@code room-*}. If several types match, the longest pattern counts. By default

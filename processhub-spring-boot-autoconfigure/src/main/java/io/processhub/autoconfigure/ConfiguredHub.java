@@ -19,6 +19,7 @@ import org.springframework.core.env.Environment;
 
 import io.processhub.context.ManagedHub;
 import io.processhub.core.ProcessHubTemplate;
+import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.engine.HubEngine;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.ProcessType;
@@ -109,6 +110,11 @@ final class ConfiguredHub implements ManagedHub {
 	@Override
 	public CompletionStage<Void> stepAside() {
 		return this.engine.stepAside(this.patience.dividedBy(2));
+	}
+
+	@Override
+	public HubDiagnostics diagnostics() {
+		return this.engine.diagnostics();
 	}
 
 	@Override

@@ -16,6 +16,7 @@ import org.springframework.util.ClassUtils;
 import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.netty.NettyLinks;
 import io.processhub.cluster.tls.NodeTls;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -31,7 +32,7 @@ final class DirectConnections {
 	}
 
 	static @Nullable DirectSettings create(ClusterProperties properties, @Nullable NodeTls tls, HubExecutors executors,
-			HubScheduler scheduler) {
+			HubScheduler scheduler, MemoryBudget memory) {
 		Integer port = properties.directPort();
 		if (port != null) {
 			Checks.between(PREFIX + "direct-port", port, 1, 65_535);
@@ -45,7 +46,8 @@ final class DirectConnections {
 			return null;
 		}
 		return new DirectSettings(new NettyLinks(tls), (port != null) ? port : 0, scheduler,
-				executors.control(properties.threads().control()), () -> ThreadLocalRandom.current().nextLong());
+				executors.control(properties.threads().control()), () -> ThreadLocalRandom.current().nextLong(),
+				memory);
 	}
 
 	private static boolean isPresent(String type) {

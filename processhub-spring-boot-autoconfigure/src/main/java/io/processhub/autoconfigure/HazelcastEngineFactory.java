@@ -24,6 +24,7 @@ import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStore;
 import io.processhub.engine.HubEngineStrategies;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitorFactory;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
@@ -38,6 +39,8 @@ import io.processhub.time.HubScheduler;
 final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private final HazelcastCluster cluster;
+
+	private final MemoryBudget memory;
 
 	private final HubExecutors executors;
 
@@ -55,10 +58,11 @@ final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private final List<HazelcastClusterPorts> open = new ArrayList<>();
 
-	HazelcastEngineFactory(HazelcastCluster cluster, HubExecutors executors, HubScheduler scheduler,
-			HubMonitorFactory monitors, HubObservations observations, Propagation propagation,
+	HazelcastEngineFactory(HazelcastCluster cluster, MemoryBudget memory, HubExecutors executors,
+			HubScheduler scheduler, HubMonitorFactory monitors, HubObservations observations, Propagation propagation,
 			@Nullable HubEngineStore store) {
 		this.cluster = cluster;
+		this.memory = memory;
 		this.executors = executors;
 		this.scheduler = scheduler;
 		this.monitors = monitors;
@@ -88,7 +92,7 @@ final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 						ports.codec(), this.scheduler, this.executors.workers(settings.hubId()),
 						this.executors.background(), this.executors.loopThreads(), random, this.load,
 						this.monitors.create(settings.hubId()), this.observations, this.propagation,
-						this.executors.continuations(settings.hubId()), this.store),
+						this.executors.continuations(settings.hubId()), this.store, this.memory),
 				types);
 	}
 

@@ -42,6 +42,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.unit.DataSize;
 
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
@@ -56,6 +57,7 @@ import io.processhub.cluster.tls.NodeTls;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEngineStore;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubMonitorFactory;
 import io.processhub.observation.HubObservations;
@@ -115,6 +117,7 @@ class HubHazelcastConfiguration {
 			HubExecutors executors, HubScheduler scheduler, ObjectProvider<HubMonitorFactory> monitors,
 			ObjectProvider<HubObservations> observations, Propagation propagation, ObjectProvider<ProcessStore> store,
 			ConfigurableListableBeanFactory beanFactory, ProcessHubProperties properties) {
+		MemoryBudget memory = memoryBudget(properties.messages().memoryLimit());
 		boolean own = properties.cluster().ownInstance();
 		HazelcastInstance instance = own ? beanFactory.getBean(MEMBER, HazelcastInstance.class)
 				: hazelcastInstance.getObject();
@@ -149,12 +152,23 @@ class HubHazelcastConfiguration {
 					.formatted(instance.getName(), OWN_INSTANCE));
 		}
 		ProcessStore processes = store.getIfAvailable();
-		DirectSettings direct = DirectConnections.create(properties.cluster(), tls, executors, scheduler);
-		return new HazelcastEngineFactory(new HazelcastCluster(instance, executors.background(), direct), executors,
-				scheduler, monitors.getIfAvailable(() -> (hubId) -> HubMonitor.NONE),
+		DirectSettings direct = DirectConnections.create(properties.cluster(), tls, executors, scheduler, memory);
+		return new HazelcastEngineFactory(new HazelcastCluster(instance, executors.background(), direct, memory),
+				memory, executors, scheduler, monitors.getIfAvailable(() -> (hubId) -> HubMonitor.NONE),
 				observations.getIfAvailable(() -> HubObservations.NONE), propagation,
 				(processes != null) ? new HubEngineStore(processes, executors.store(),
 						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable()) : null);
+	}
+
+	private static MemoryBudget memoryBudget(@Nullable DataSize limit) {
+		if (limit == null) {
+			return MemoryBudget.ofHeap();
+		}
+		if (limit.toMegabytes() < 1) {
+			throw new InvalidHubPropertyException("processhub.messages.memory-limit", limit,
+					"Use a size of at least 1MB, with its unit, such as 256MB.");
+		}
+		return new MemoryBudget(limit.toBytes());
 	}
 
 	@Bean

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties for the hubs of an application.
@@ -56,8 +57,9 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	 * Properties of the threads that processes run on.
 	 *
 	 * @param workerThreads Maximum number of threads for each hub that run process code,
-	 * not counting those that wait for an answer from a hub. Ignored with virtual
-	 * threads. By default four per processor, at least 16.
+	 * not counting those that wait for an answer from a hub. While all are busy, each
+	 * process type that has less than a quarter of them gets that many additional ones.
+	 * Ignored with virtual threads. By default four per processor, at least 16.
 	 */
 	public record Executor(@Nullable Integer workerThreads) {
 
@@ -72,9 +74,11 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	 * exception.
 	 * @param keepKeys Time for which the key of a durable message is kept after that was
 	 * handled.
+	 * @param memoryLimit Heap that waiting messages, replies and copies of states may
+	 * take on this node, for all hubs together. By default a third of the maximum heap.
 	 */
 	public record Messages(@DefaultValue List<String> propagate, @DefaultValue Retry retry,
-			@DefaultValue("1d") Duration keepKeys) {
+			@DefaultValue("1d") Duration keepKeys, @Nullable DataSize memoryLimit) {
 	}
 
 	/**

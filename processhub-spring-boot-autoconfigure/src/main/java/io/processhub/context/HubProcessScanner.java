@@ -163,7 +163,18 @@ public final class HubProcessScanner {
 		return processType
 			.keeping(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields))
 			.startedBy(onDemand(methods, annotation, hub, durability, fields))
-			.needing(labels(beanName, annotation, hub));
+			.needing(labels(beanName, annotation, hub))
+			.limitedTo(maxConcurrency(beanName, annotation, hub));
+	}
+
+	private int maxConcurrency(String beanName, HubProcess annotation, String hub) {
+		String text = resolve(annotation.maxConcurrency());
+		if (text != null && !text.strip().matches("0*[1-9]\\d{0,8}")) {
+			throw new HubConfigurationException(hub,
+					"The maxConcurrency '%s' of the @HubProcess bean '%s' is not valid.".formatted(text, beanName),
+					"Use a whole number of 1 or more, or remove the attribute for no limit.");
+		}
+		return (text != null) ? Integer.parseInt(text.strip()) : 0;
 	}
 
 	private List<String> labels(String beanName, HubProcess annotation, String hub) {

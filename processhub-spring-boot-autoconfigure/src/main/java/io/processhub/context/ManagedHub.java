@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.processhub.core.ProcessHubTemplate;
+import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.TransactionListener;
 
@@ -65,6 +66,15 @@ public interface ManagedHub {
 	 */
 	default TransactionListener transactions() {
 		return TransactionListener.NONE;
+	}
+
+	/**
+	 * Return the diagnosis of the hub.
+	 * @return the diagnosis
+	 * @throws io.processhub.HubNotRunningException if the hub does not run on this node
+	 */
+	default HubDiagnostics diagnostics() {
+		throw new IllegalStateException("This hub has no diagnostics");
 	}
 
 	/**

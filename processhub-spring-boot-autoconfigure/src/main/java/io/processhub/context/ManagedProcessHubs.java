@@ -28,6 +28,7 @@ import org.springframework.util.Assert;
 import io.processhub.HubNotFoundException;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.supervisor.TransactionListener;
 
 /**
@@ -39,7 +40,7 @@ import io.processhub.supervisor.TransactionListener;
  *
  * @since 0.1.0
  */
-public final class ManagedProcessHubs implements ProcessHubs, SmartLifecycle, DisposableBean {
+public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Source, SmartLifecycle, DisposableBean {
 
 	/**
 	 * The lifecycle phase of the hubs, below that of web servers, message endpoints and
@@ -80,6 +81,11 @@ public final class ManagedProcessHubs implements ProcessHubs, SmartLifecycle, Di
 	@Override
 	public ProcessHubTemplate get(String hubId) {
 		return lifecycle(hubId).hub().template();
+	}
+
+	@Override
+	public HubDiagnostics diagnostics(String hubId) {
+		return lifecycle(hubId).hub().diagnostics();
 	}
 
 	@Override

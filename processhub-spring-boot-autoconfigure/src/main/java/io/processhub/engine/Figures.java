@@ -7,8 +7,14 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.processhub.StateProblems;
+import io.processhub.diagnostics.Backlog;
+import io.processhub.diagnostics.ProcessLoad;
+import io.processhub.engine.durable.DurableMessages;
 import io.processhub.engine.view.Cluster;
 import io.processhub.hook.HookKey;
 import io.processhub.observation.HubFigures;
@@ -19,6 +25,8 @@ import io.processhub.observation.HubFigures;
  * @param hub the hub
  */
 record Figures(HubParts hub) implements HubFigures {
+
+	private static final Duration MAX_BACKLOG_AGE = Duration.ofSeconds(30);
 
 	@Override
 	public int nodes() {
@@ -61,6 +69,34 @@ record Figures(HubParts hub) implements HubFigures {
 	}
 
 	@Override
+	public long memoryUsed() {
+		return this.hub.ports.memory().used();
+	}
+
+	@Override
+	public long memoryLimit() {
+		return this.hub.ports.memory().limit();
+	}
+
+	@Override
+	public int suspectedNodes() {
+		return this.hub.nodes.cluster().silent();
+	}
+
+	@Override
+	public Map<String, Long> durableBacklog() {
+		Cluster cluster = this.hub.nodes.cluster();
+		DurableMessages durable = this.hub.durable;
+		if (durable == null || !this.hub.reconciler.isRunning()
+				|| cluster.view().nodes().indexOf(cluster.view().local()) != 0) {
+			return Map.of();
+		}
+		durable.groups().count(MAX_BACKLOG_AGE);
+		return Stream.of(Backlog.Status.values())
+			.collect(Collectors.toMap(Backlog.Status::label, durable.groups().last()::count));
+	}
+
+	@Override
 	public long hookErrors() {
 		return Arrays.stream(HookKey.values()).mapToLong(this.hub.hooks::errors).sum();
 	}
@@ -77,6 +113,9 @@ record Figures(HubParts hub) implements HubFigures {
 				census.instance(record.spec().type(), this.hub.replicas.role(record), record.state());
 			}
 		});
+		for (ProcessLoad.Type type : this.hub.supervisor.inspect(false).types()) {
+			census.load(type.name(), type.busyThreads(), type.deepestMailbox(), type.longestHandler());
+		}
 	}
 
 }

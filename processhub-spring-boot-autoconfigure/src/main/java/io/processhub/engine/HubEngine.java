@@ -50,6 +50,7 @@ import io.processhub.StopResult;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.engine.routing.Parcel;
 import io.processhub.engine.routing.StreamRequest;
@@ -567,6 +568,10 @@ public final class HubEngine {
 
 	public StateProblems stateProblems() {
 		return read((hub) -> hub.diagnosis.problems(), StateProblems.NONE);
+	}
+
+	public HubDiagnostics diagnostics() {
+		return hub().collector;
 	}
 
 	public Duration storeLag() {

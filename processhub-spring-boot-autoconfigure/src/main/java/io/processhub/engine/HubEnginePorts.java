@@ -17,6 +17,7 @@ import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.Membership;
 import io.processhub.cluster.Messaging;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
@@ -42,11 +43,12 @@ import io.processhub.time.HubScheduler;
  * @param continuations runs user code that continues with an answer. It may block, too,
  * and does not wait for handlers that block all workers
  * @param store the store of processes, or {@code null} if there is none
+ * @param memory the budget that the queues of all hubs of this node share
  * @since 0.1.0
  */
 public record HubEnginePorts(Membership membership, Directory directory, Messaging messaging, Broadcast broadcast,
 		PayloadCodec codec, HubScheduler scheduler, Executor workers, Executor background, ThreadFactory loopThreads,
 		RandomGenerator random, LoadSource load, HubMonitor monitor, HubObservations observations,
-		Propagation propagation, Executor continuations, @Nullable HubEngineStore store) {
+		Propagation propagation, Executor continuations, @Nullable HubEngineStore store, MemoryBudget memory) {
 
 }

@@ -18,6 +18,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.routing.Parcel;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.observation.MethodFigures;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.Envelope;
@@ -146,6 +147,11 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 
 	private void inBackground(Runnable task) {
 		this.hub.context.background().execute(task);
+	}
+
+	@Override
+	public void methodFound(MethodFigures method) {
+		this.hub.ports.monitor().method(method);
 	}
 
 }

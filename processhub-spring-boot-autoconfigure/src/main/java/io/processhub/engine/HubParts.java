@@ -36,6 +36,7 @@ import io.processhub.engine.control.ProcessReset;
 import io.processhub.engine.durable.DurableMessages;
 import io.processhub.engine.durable.DurableSender;
 import io.processhub.engine.durable.MessageBacklog;
+import io.processhub.engine.durable.MessageGroups;
 import io.processhub.engine.durable.MessageNotices;
 import io.processhub.engine.durable.MessagePoller;
 import io.processhub.engine.durable.MessageReader;
@@ -112,6 +113,7 @@ import io.processhub.engine.routing.CallTable;
 import io.processhub.engine.routing.Courier;
 import io.processhub.engine.routing.DeliveryErrors;
 import io.processhub.engine.routing.MessageSender;
+import io.processhub.engine.routing.Parcel;
 import io.processhub.engine.routing.RoutedHandles;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.StreamRequest;
@@ -296,6 +298,8 @@ final class HubParts {
 
 	final @Nullable DurableMessages durable;
 
+	final ReportCollector collector = new ReportCollector(this);
+
 	HubParts(HubNode localNode, HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
 			Map<String, ProcessType> declaredTypes, HookDispatcher hooks,
 			@Nullable Consumer<MessageSerializationException> verifier, Runnable whenQuorumIsBack) {
@@ -318,7 +322,7 @@ final class HubParts {
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());
 		this.supervisor = new ProcessSupervisor(settings.hubId(), localNode, settings.supervisor(), codec,
 				ports.scheduler(), ports.workers(), ports.loopThreads(), ports.random(), this::reference, listener,
-				ports.observations(), ports.propagation());
+				ports.observations(), ports.propagation(), ports.memory());
 		HubEnginePlacement placement = settings.placement();
 		NodeTraits traits = new NodeTraits((placement.zone() != null) ? placement.zone() : ports.membership().zone(),
 				placement.labels());
@@ -371,10 +375,10 @@ final class HubParts {
 		this.absence = new AbsenceCheck(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.requests, clearance, rowLookup::findRunning);
 		this.courier = new Courier(this.context, ports.membership(), ports.messaging(), payloads, ports.continuations(),
-				this::returned);
+				this::returned, this::rejected);
 		this.router = new Router(this.context, this.registry, this.directory, this.nodes, this.supervisor,
 				this.replicas, ports.monitor(), this.courier, this.callTable, errors, this.lost, this.absence,
-				this::create);
+				this::create, ports.memory());
 		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.courier, observer,
 				ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe);
 		StreamLine line = new StreamLine(this.context, payloads, ports.membership(), ports.messaging(), this::streamed);
@@ -474,7 +478,7 @@ final class HubParts {
 		this.quorum = new QuorumGuard(this.context, this.nodes, this.supervisor, this.router, this.trigger,
 				whenQuorumIsBack);
 		this.saver = new StateSaver(this.context, this.directory, this.nodes, this.supervisor, clearance,
-				ports.membership(), durability.checkpointInterval());
+				ports.membership(), durability.checkpointInterval(), ports.memory());
 		this.parking = new Parking(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.supervisor, this.router, this.unopened, this.replicas, this.sharedCopies);
 		StoreFailover storeFailover = new StoreFailover(this.context, this.registry, this.supervisor, this.loads,
@@ -503,14 +507,15 @@ final class HubParts {
 			Observer observer) {
 		MessageWriter writer = new MessageWriter(this.context, table);
 		MessageResults results = new MessageResults(this.context, table, writer, this.ports.monitor());
-		MessageReader reader = new MessageReader(this.context, this.supervisor, clearance, table, results);
+		MessageReader reader = new MessageReader(this.context, this.supervisor, clearance, table, results,
+				this.ports.memory());
 		MessageNotices notices = new MessageNotices(this.context, this.registry, this.nodes, this.requests, clearance,
 				this.creation, reader);
 		return new DurableMessages(table,
 				new DurableSender(this.calls, table, writer, notices, specs, observer, this.ports.propagation(),
 						this.ports.scheduler(), this.settings.callTimeout()),
 				writer, reader, results, new MessagePoller(this.context, this.nodes, clearance, table, notices),
-				new MessageBacklog(table, notices));
+				new MessageBacklog(table, notices), new MessageGroups(this.context, table, notices));
 	}
 
 	DurableMessages messages() {
@@ -521,6 +526,10 @@ final class HubParts {
 
 	private void returned(String member, Frame frame) {
 		this.router.returned(member, frame);
+	}
+
+	private void rejected(Parcel parcel) {
+		this.router.rejected(parcel);
 	}
 
 	private void subscribe(StreamRequest request, Flow.Subscriber<Object> subscriber) {

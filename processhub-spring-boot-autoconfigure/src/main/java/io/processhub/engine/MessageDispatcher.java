@@ -203,6 +203,7 @@ final class MessageDispatcher implements MessageReceiver {
 				.thenApply((reached) -> (writer) -> writer.writeBoolean(reached)));
 			case FIND -> answer(member, frame, this.hub.absence.requested(frame.body())
 				.thenApply((ids) -> (writer) -> writer.writeAll(ids, WireWriter::writeString)));
+			case REPORT -> this.hub.requests.answer(member, frame.correlation(), this.hub.collector.local()::writeTo);
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
 		}

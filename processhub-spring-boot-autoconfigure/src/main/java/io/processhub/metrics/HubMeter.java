@@ -41,6 +41,12 @@ public enum HubMeter implements MeterDocumentation {
 	NODES("processhub.nodes", Meter.Type.GAUGE, null, "Nodes of the hub that this node sees, including itself"),
 
 	/**
+	 * Nodes that may be down.
+	 */
+	SUSPECTED_NODES("processhub.nodes.suspected", Meter.Type.GAUGE, null,
+			"Nodes whose heartbeats this node misses. Only a hub with a quorum sends heartbeats"),
+
+	/**
 	 * Whether the hub may work.
 	 */
 	QUORUM("processhub.quorum", Meter.Type.GAUGE, null,
@@ -121,12 +127,51 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages whose handler threw an exception, or returned a future that failed", HubTag.TYPE),
 
 	/**
+	 * Messages by method.
+	 */
+	METHOD_MESSAGES("processhub.method.messages", Meter.Type.COUNTER, null,
+			"Messages that processes of this node have handled, by method", HubTag.TYPE, HubTag.METHOD),
+
+	/**
+	 * Failures by method.
+	 */
+	METHOD_FAILURES("processhub.method.failures", Meter.Type.COUNTER, null,
+			"Failures by method. The outcome is `error` for a handler on this node, and `timeout` or `rejected` for a call from this node. A `send` that this node has dropped is `rejected`, with the method `(send)`",
+			HubTag.TYPE, HubTag.METHOD, HubTag.OUTCOME),
+
+	/**
+	 * Durations by method.
+	 */
+	METHOD_DURATION("processhub.method.duration", Meter.Type.GAUGE, "seconds",
+			"Percentiles of the time that the handlers on this node took in the last minute", HubTag.TYPE,
+			HubTag.METHOD, HubTag.PERCENTILE),
+
+	/**
+	 * The oldest running handler.
+	 */
+	LONGEST_HANDLER("processhub.handler.longest", Meter.Type.GAUGE, "seconds",
+			"How long the oldest handler on this node has been running; 0 below 200 ms", HubTag.TYPE),
+
+	/**
+	 * Busy threads.
+	 */
+	BUSY_THREADS("processhub.threads.busy", Meter.Type.GAUGE, null, "Threads of this node that work for processes",
+			HubTag.TYPE),
+
+	/**
 	 * Attempts to handle durable messages.
 	 */
 	DURABLE_MESSAGES("processhub.durable.messages", Meter.Type.COUNTER, null,
 			"Attempts of processes on this node to handle durable messages. The outcome is `handled`, `retried` if "
 					+ "another attempt follows, or `failed` after the last one",
 			HubTag.OUTCOME),
+
+	/**
+	 * Durable messages that have not been handled.
+	 */
+	DURABLE_BACKLOG("processhub.durable.backlog", Meter.Type.GAUGE, null,
+			"Durable messages that are due or have failed. Only the oldest node counts them, and the others report 0",
+			HubTag.STATUS),
 
 	/**
 	 * How long messages waited.
@@ -142,10 +187,34 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages that wait in the mailboxes of this node"),
 
 	/**
+	 * The deepest mailbox.
+	 */
+	DEEPEST_MAILBOX("processhub.mailbox.deepest", Meter.Type.GAUGE, null,
+			"Messages in the deepest mailbox of this node", HubTag.TYPE),
+
+	/**
+	 * Calls that were dropped.
+	 */
+	EXPIRED_CALLS("processhub.mailbox.expired", Meter.Type.COUNTER, null,
+			"Calls that were dropped before their handler, because the reply would have been late", HubTag.TYPE),
+
+	/**
 	 * Messages that were refused.
 	 */
 	MAILBOX_REJECTIONS("processhub.mailbox.rejections", Meter.Type.COUNTER, null,
-			"Messages that were refused because the mailbox of their process was full"),
+			"Messages that were refused because the mailbox of their process was full, or this node had no memory for them"),
+
+	/**
+	 * The heap that queues take.
+	 */
+	MEMORY_USED("processhub.memory.used", Meter.Type.GAUGE, "bytes",
+			"Heap that waiting messages, replies and copies of states take on this node, for all hubs together, without the first 2 KB of each queue"),
+
+	/**
+	 * The limit of that heap.
+	 */
+	MEMORY_LIMIT("processhub.memory.limit", Meter.Type.GAUGE, "bytes",
+			"Heap that waiting messages, replies and copies of states may take on this node"),
 
 	/**
 	 * The subscribers of streams.

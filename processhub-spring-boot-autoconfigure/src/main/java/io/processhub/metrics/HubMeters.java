@@ -17,13 +17,16 @@ import io.processhub.ProcessHubException;
 import io.processhub.ProcessRole;
 import io.processhub.ProcessState;
 import io.processhub.StopReason;
+import io.processhub.diagnostics.Backlog;
 import io.processhub.hook.StartCause;
 import io.processhub.observation.HubFigures;
 import io.processhub.observation.HubMonitor;
+import io.processhub.observation.MethodFigures;
 
 /**
- * The meters of a hub that runs. All are there from the beginning, with a value of zero:
- * else the first crash would look like a meter that is new, not like an increase.
+ * The meters of a hub that runs. All but those of methods are there from the beginning,
+ * with a value of zero: else the first crash would look like a meter that is new, not
+ * like an increase.
  */
 final class HubMeters implements HubMonitor {
 
@@ -118,12 +121,20 @@ final class HubMeters implements HubMonitor {
 		this.meters.gauge(HubMeter.SUBSCRIBERS, figures::subscribers);
 		this.meters.gauge(HubMeter.STORE_LAG, () -> figures.storeLag().toNanos() / 1e9);
 		this.meters.counter(HubMeter.HOOK_ERRORS, figures::hookErrors);
+		this.meters.gauge(HubMeter.MEMORY_USED, figures::memoryUsed);
+		this.meters.gauge(HubMeter.MEMORY_LIMIT, figures::memoryLimit);
+		this.meters.gauge(HubMeter.SUSPECTED_NODES, figures::suspectedNodes);
+		for (Backlog.Status status : Backlog.Status.values()) {
+			this.meters.gauge(HubMeter.DURABLE_BACKLOG, () -> figures.durableBacklog().getOrDefault(status.label(), 0L),
+					status.label());
+		}
 	}
 
 	private void read(String type, ProcessCounts counts) {
 		this.meters.timer(HubMeter.MESSAGES, counts.handled, counts.handlingNanos, type);
 		this.meters.timer(HubMeter.MAILBOX_WAIT, counts.waited, counts.waitingNanos, type);
 		this.meters.counter(HubMeter.MESSAGE_ERRORS, counts.failed::sum, type);
+		this.meters.counter(HubMeter.EXPIRED_CALLS, counts.expired::sum, type);
 		this.meters.counter(HubMeter.CRASHES, counts.crashed::sum, type);
 		this.meters.counter(HubMeter.RESTARTS, counts.restarted::sum, type);
 		this.meters.counter(HubMeter.FAILURES, counts.givenUp::sum, type);
@@ -135,6 +146,9 @@ final class HubMeters implements HubMonitor {
 	}
 
 	private void read(String type, ProcessCensus census) {
+		this.meters.gauge(HubMeter.BUSY_THREADS, () -> census.load(type).busyThreads(), type);
+		this.meters.gauge(HubMeter.DEEPEST_MAILBOX, () -> census.load(type).deepestMailbox(), type);
+		this.meters.gauge(HubMeter.LONGEST_HANDLER, () -> census.load(type).longestHandler().toNanos() / 1e9, type);
 		for (ProcessRole role : ProcessRole.values()) {
 			for (ProcessState state : ProcessState.values()) {
 				if (state != ProcessState.WAITING) {
@@ -183,6 +197,18 @@ final class HubMeters implements HubMonitor {
 	@Override
 	public void notSaved(int states, Duration duration) {
 		this.failedSaves.record(duration);
+	}
+
+	@Override
+	public void method(MethodFigures figures) {
+		String type = figures.type();
+		String method = figures.method();
+		this.meters.counter(HubMeter.METHOD_MESSAGES, figures::handled, type, method);
+		this.meters.counter(HubMeter.METHOD_FAILURES, figures::errors, type, method, "error");
+		this.meters.counter(HubMeter.METHOD_FAILURES, figures::timeouts, type, method, "timeout");
+		this.meters.counter(HubMeter.METHOD_FAILURES, figures::rejections, type, method, "rejected");
+		this.meters.gauge(HubMeter.METHOD_DURATION, () -> figures.duration(0.5).toNanos() / 1e9, type, method, "50");
+		this.meters.gauge(HubMeter.METHOD_DURATION, () -> figures.duration(0.99).toNanos() / 1e9, type, method, "99");
 	}
 
 	@Override

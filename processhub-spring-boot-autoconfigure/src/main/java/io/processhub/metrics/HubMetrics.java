@@ -18,6 +18,7 @@ import io.processhub.hook.StartCause;
 import io.processhub.observation.HubFigures;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubMonitorFactory;
+import io.processhub.observation.MethodFigures;
 import io.processhub.observation.ProcessMonitor;
 
 /**
@@ -111,6 +112,11 @@ public final class HubMetrics implements HubMonitorFactory {
 		@Override
 		public void notSaved(int states, Duration duration) {
 			meters().notSaved(states, duration);
+		}
+
+		@Override
+		public synchronized void method(MethodFigures figures) {
+			meters().method(figures);
 		}
 
 		@Override

@@ -56,7 +56,23 @@ public enum HubTag implements KeyName {
 	/**
 	 * Where the process is that was called: {@code local} or {@code remote}.
 	 */
-	PLACE;
+	PLACE,
+
+	/**
+	 * The interface and the method, or the class of a message.
+	 */
+	METHOD,
+
+	/**
+	 * The percentile of a duration: {@code 50} or {@code 99}.
+	 */
+	PERCENTILE,
+
+	/**
+	 * Why a durable message has not been handled: {@code waiting}, {@code retrying},
+	 * {@code stuck} or {@code dead}.
+	 */
+	STATUS;
 
 	@Override
 	public String asString() {

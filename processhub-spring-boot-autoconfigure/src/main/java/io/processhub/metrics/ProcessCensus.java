@@ -46,6 +46,10 @@ final class ProcessCensus {
 		return (instances != null) ? instances[role.ordinal()][state.ordinal()] : 0;
 	}
 
+	Load load(String type) {
+		return latest().loads.getOrDefault(type, Load.IDLE);
+	}
+
 	private synchronized Count latest() {
 		long now = this.clock.monotonicTime();
 		Count count = this.latest;
@@ -58,11 +62,31 @@ final class ProcessCensus {
 		return count;
 	}
 
+	/**
+	 * The load of one type.
+	 *
+	 * @param busyThreads the number of threads that work for it
+	 * @param deepestMailbox the largest number of messages in one mailbox
+	 * @param longestHandler the age of the oldest handler
+	 */
+	record Load(int busyThreads, int deepestMailbox, Duration longestHandler) {
+
+		static final Load IDLE = new Load(0, 0, Duration.ZERO);
+
+	}
+
 	private static final class Count implements HubFigures.Census {
+
+		private final Map<String, Load> loads = new HashMap<>();
 
 		private final int[] processes = new int[ProcessState.values().length];
 
 		private final Map<String, int[][]> instances = new HashMap<>();
+
+		@Override
+		public void load(String type, int busyThreads, int deepestMailbox, Duration longestHandler) {
+			this.loads.put(type, new Load(busyThreads, deepestMailbox, longestHandler));
+		}
 
 		@Override
 		public void process(ProcessState state) {

@@ -26,6 +26,8 @@ final class ProcessCounts implements ProcessMonitor {
 
 	final LongAdder failed = new LongAdder();
 
+	final LongAdder expired = new LongAdder();
+
 	final LongAdder crashed = new LongAdder();
 
 	final LongAdder restarted = new LongAdder();
@@ -49,6 +51,11 @@ final class ProcessCounts implements ProcessMonitor {
 	@Override
 	public void failed() {
 		this.failed.increment();
+	}
+
+	@Override
+	public void expired() {
+		this.expired.increment();
 	}
 
 	@Override

@@ -6,6 +6,7 @@
 package io.processhub.observation;
 
 import java.time.Duration;
+import java.util.Map;
 
 import io.processhub.ProcessRole;
 import io.processhub.ProcessState;
@@ -76,6 +77,40 @@ public interface HubFigures {
 	}
 
 	/**
+	 * Return the heap that the queues of all hubs of this node take.
+	 * @return the number of bytes that count against the {@link #memoryLimit()}
+	 */
+	default long memoryUsed() {
+		return 0;
+	}
+
+	/**
+	 * Return the heap that the queues of all hubs of this node may take.
+	 * @return the number of bytes
+	 */
+	default long memoryLimit() {
+		return 0;
+	}
+
+	/**
+	 * Return the number of nodes whose heartbeats are overdue.
+	 * @return the number, which is 0 in a hub without a quorum
+	 */
+	default int suspectedNodes() {
+		return 0;
+	}
+
+	/**
+	 * Return the last known numbers of durable messages that have not been handled. If
+	 * they are older than 30 seconds, the store is read again in the background.
+	 * @return the numbers by {@code waiting}, {@code retrying}, {@code stuck} and
+	 * {@code dead}; empty unless this is the oldest node of a hub with durable messages
+	 */
+	default Map<String, Long> durableBacklog() {
+		return Map.of();
+	}
+
+	/**
 	 * Return how often a hook handler has failed, took too long, or was skipped.
 	 * @return the number since the hub was made
 	 */
@@ -105,6 +140,16 @@ public interface HubFigures {
 		 * @param state its state
 		 */
 		void instance(String type, ProcessRole role, ProcessState state);
+
+		/**
+		 * Processes of a type on this node have running handlers or waiting messages.
+		 * @param type the type
+		 * @param busyThreads the number of threads that work for them
+		 * @param deepestMailbox the largest number of messages in one of their mailboxes
+		 * @param longestHandler the age of their oldest handler, or zero below 200 ms
+		 */
+		default void load(String type, int busyThreads, int deepestMailbox, Duration longestHandler) {
+		}
 
 	}
 

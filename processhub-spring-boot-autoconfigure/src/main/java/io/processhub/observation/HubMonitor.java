@@ -50,6 +50,14 @@ public interface HubMonitor {
 	}
 
 	/**
+	 * A method has been handled, or a call of it has failed, for the first time since the
+	 * hub began to run here.
+	 * @param figures the figures of the method, which stay up to date
+	 */
+	default void method(MethodFigures figures) {
+	}
+
+	/**
 	 * Instances were started here.
 	 * @param cause why
 	 * @param started how many run
@@ -108,7 +116,8 @@ public interface HubMonitor {
 	}
 
 	/**
-	 * A message was refused because the mailbox of its process is full.
+	 * A message was refused because the mailbox of its process is full, or the memory
+	 * budget of this node has no room for it.
 	 */
 	default void mailboxFull() {
 	}

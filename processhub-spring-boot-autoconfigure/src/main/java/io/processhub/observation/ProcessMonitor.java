@@ -56,6 +56,12 @@ public interface ProcessMonitor {
 	}
 
 	/**
+	 * A call was dropped before its handler, because its reply would have been late.
+	 */
+	default void expired() {
+	}
+
+	/**
 	 * An instance has crashed.
 	 */
 	default void crashed() {

@@ -5,7 +5,9 @@
 
 package io.processhub.supervisor;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,8 @@ public final class CallingProcesses {
 	private final Supervision supervision;
 
 	private final TransactionListener transactions;
+
+	private final ThreadLocal<@Nullable CallOrigin> inheritedOrigin = new ThreadLocal<>();
 
 	CallingProcesses(Supervision supervision) {
 		this.supervision = supervision;
@@ -67,16 +71,44 @@ public final class CallingProcesses {
 	 * Send something when the state is safe that the process has now which the calling
 	 * thread works on: at once, unless that is saved before answers. It is never sent if
 	 * the state is lost.
+	 * @param size the size of the message in bytes
 	 * @param sending sends it
 	 */
-	public void sendWhenSafe(Runnable sending) {
+	public void sendWhenSafe(int size, Runnable sending) {
 		Turn current = this.supervision.waits.present();
 		if (current != null) {
-			current.send(sending);
+			current.send(sending, size);
 		}
 		else {
 			sending.run();
 		}
+	}
+
+	/**
+	 * Note that the calling thread makes a call, which must not overtake the messages
+	 * that its handler has sent.
+	 * @return the handlers on whose behalf the call is made
+	 */
+	public CallOrigin beginCall() {
+		Turn current = this.supervision.waits.present();
+		if (current == null) {
+			CallOrigin origin = this.inheritedOrigin.get();
+			return (origin != null) ? origin : CallOrigin.OUTSIDE;
+		}
+		current.sendNow();
+		int flags = Bulkhead.FROM_HANDLER;
+		List<Bulkhead.Permit> permits = new ArrayList<>(0);
+		for (Turn turn = current; turn != null; turn = turn.callingTurn()) {
+			Envelope message = turn.current();
+			flags |= (message != null) ? message.callers() : 0;
+			Bulkhead bulkhead = turn.cell().load.bulkhead;
+			Bulkhead.Permit permit = (bulkhead != null) ? bulkhead.permitOf(turn.cell()) : null;
+			if (permit != null) {
+				flags |= permit.flag();
+				permits.add(permit);
+			}
+		}
+		return new CallOrigin(flags, permits, this.inheritedOrigin);
 	}
 
 	/**

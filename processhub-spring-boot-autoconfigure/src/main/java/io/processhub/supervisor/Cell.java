@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.Turn.Work;
 import io.processhub.supervisor.persistence.MessageOutput;
@@ -210,7 +211,37 @@ final class Cell extends CellEnding {
 				|| !persistence.acceptsMessage(isDurableNext())) {
 			return Work.NONE;
 		}
-		return running.isRoleUntold() ? Work.TELL_ROLE : (isToBeCopied()) ? Work.COPY : Work.HANDLE;
+		if (running.isRoleUntold() || isToBeCopied()) {
+			return running.isRoleUntold() ? Work.TELL_ROLE : Work.COPY;
+		}
+		Bulkhead bulkhead = this.load.bulkhead;
+		return (bulkhead != null && bulkhead.isWaiting(this) && !isErrandNext()) ? Work.NONE : Work.HANDLE;
+	}
+
+	/**
+	 * Take the next message, unless the process has to wait for a permit. Called under
+	 * the monitor.
+	 */
+	@Nullable Envelope beginMessage() {
+		Bulkhead bulkhead = this.load.bulkhead;
+		if (bulkhead != null && !isErrandNext() && !isEmpty() && !bulkhead.acquire(this, callers())) {
+			return null;
+		}
+		Envelope next = dequeue();
+		if (next == null) {
+			endMessage();
+		}
+		return next;
+	}
+
+	/**
+	 * Release the memory and the permit of the last message. Called under the monitor.
+	 */
+	void endMessage() {
+		releaseCurrent();
+		if (this.load.bulkhead != null) {
+			this.load.bulkhead.release(this);
+		}
 	}
 
 	/**
@@ -241,7 +272,9 @@ final class Cell extends CellEnding {
 	 * place
 	 */
 	@Nullable DeliveryResult offer(int replica, Envelope envelope, boolean mayRunHere) {
-		boolean inline = mayRunHere && type().callerRuns() && this.supervision.nesting()[0] < Handling.MAX_NESTING;
+		int size = envelope.size();
+		boolean inline = mayRunHere && type().callerRuns() && this.load.bulkhead == null
+				&& this.supervision.nesting()[0] < Handling.MAX_NESTING;
 		if (inline) {
 			awaitSender();
 		}
@@ -260,10 +293,21 @@ final class Cell extends CellEnding {
 				this.turn = here;
 			}
 			else if (isFull()) {
+				this.supervision.expired.purgeLater();
 				return DeliveryResult.FULL;
+			}
+			else if (!hasRoomFor(envelope)) {
+				this.supervision.expired.purgeLater();
+				return DeliveryResult.NO_MEMORY;
 			}
 			else {
 				enqueue(envelope);
+				if (size > MemoryBudget.ALLOWANCE) {
+					this.supervision.expired.purgeIfScarce();
+				}
+				if (this.load.bulkhead != null) {
+					this.load.bulkhead.called(this, envelope.callers());
+				}
 				next = claim();
 			}
 		}

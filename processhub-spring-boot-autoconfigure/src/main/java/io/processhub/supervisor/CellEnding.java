@@ -144,6 +144,10 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 			}
 		}
 		closeReminders();
+		releaseCurrent();
+		if (this.load.bulkhead != null) {
+			this.load.bulkhead.remove((Cell) this);
+		}
 		becomeGone();
 	}
 

@@ -28,8 +28,8 @@ abstract class CellPhase extends Mailbox {
 
 	private Phase phase;
 
-	CellPhase(Supervision supervision, Phase first) {
-		super(supervision);
+	CellPhase(Supervision supervision, ProcessType type, Phase first) {
+		super(supervision, type);
 		this.phase = first;
 	}
 

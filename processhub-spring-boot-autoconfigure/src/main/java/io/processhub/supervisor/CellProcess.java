@@ -50,7 +50,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	private @Nullable Reminding reminding;
 
 	CellProcess(Supervision supervision, Assigned assigned, @Nullable NextStart nextStart, Phase first) {
-		super(supervision, first);
+		super(supervision, assigned.type(), first);
 		this.id = assigned.spec().id();
 		this.assigned = assigned;
 		this.nextStart = nextStart;

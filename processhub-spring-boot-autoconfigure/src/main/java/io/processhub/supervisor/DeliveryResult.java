@@ -25,6 +25,11 @@ public enum DeliveryResult {
 	/**
 	 * The mailbox is full.
 	 */
-	FULL
+	FULL,
+
+	/**
+	 * The memory budget of the node has no room for the message.
+	 */
+	NO_MEMORY
 
 }

@@ -31,6 +31,49 @@ public interface Envelope {
 	boolean isCall();
 
 	/**
+	 * Return the heap that the message takes while it waits. The first call may read the
+	 * message, and must not be made under a lock.
+	 * @return a constant number of bytes, which is 0 if the memory budget does not apply
+	 */
+	default int size() {
+		return 0;
+	}
+
+	/**
+	 * Return how long the caller waits for the reply, since the call came to this node.
+	 * @return the time in nanoseconds, which is 0 if the message never expires
+	 */
+	default long timeout() {
+		return 0;
+	}
+
+	/**
+	 * Return when the {@link #timeout()} ends.
+	 * @return the reading of the monotonic clock
+	 */
+	default long deadline() {
+		return 0;
+	}
+
+	/**
+	 * Return whether the caller has stopped waiting for the reply.
+	 * @param now the reading of the monotonic clock
+	 * @return whether the deadline has passed
+	 */
+	default boolean isExpired(long now) {
+		return timeout() != 0 && now - deadline() > 0;
+	}
+
+	/**
+	 * Return the flags of the handlers that wait for the reply, directly or indirectly.
+	 * @return the flags, which are 0 unless a handler has made the call
+	 * @see CallOrigin
+	 */
+	default int callers() {
+		return 0;
+	}
+
+	/**
 	 * Return whether the message is not to be handled any more, because another instance
 	 * has been asked instead.
 	 * @return whether it is to be dropped

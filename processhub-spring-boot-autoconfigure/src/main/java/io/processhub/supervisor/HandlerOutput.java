@@ -21,9 +21,12 @@ final class HandlerOutput implements MessageOutput {
 
 	private final Outcome outcome;
 
+	private final long sentBytes;
+
 	private List<Runnable> sent;
 
-	HandlerOutput(Cell cell, Outcome outcome, List<Runnable> sent) {
+	HandlerOutput(Cell cell, Outcome outcome, List<Runnable> sent, long sentBytes) {
+		this.sentBytes = sentBytes;
 		this.cell = cell;
 		this.outcome = outcome;
 		this.sent = sent;
@@ -84,6 +87,12 @@ final class HandlerOutput implements MessageOutput {
 	@Override
 	public @Nullable Throwable error() {
 		return this.outcome.error();
+	}
+
+	@Override
+	public long size() {
+		byte[] reply = serializedValue();
+		return envelope().size() + this.sentBytes + ((reply != null) ? reply.length : 0);
 	}
 
 	@Override

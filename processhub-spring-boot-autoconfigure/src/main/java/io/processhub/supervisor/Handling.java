@@ -17,6 +17,8 @@ import org.springframework.util.Assert;
 import io.processhub.MessageSerializationException;
 import io.processhub.ProcessCallException;
 import io.processhub.annotation.ErrorPolicy;
+import io.processhub.diagnostics.Histogram;
+import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
@@ -60,6 +62,8 @@ final class Handling {
 	 * The call, if it is one of a method that streams.
 	 */
 	private @Nullable StreamCall stream;
+
+	private @Nullable MethodStatistics statistics;
 
 	/**
 	 * Create a new {@code Handling}.
@@ -141,9 +145,21 @@ final class Handling {
 		if (this.envelope.isVoid()) {
 			return Outcome.dropped(this.envelope);
 		}
+		MethodStatistics method = this.cell.load.statisticsOf(message);
+		// A state to merge exists nowhere else, so it never expires
+		if (!(message instanceof StateOffer.OtherState)
+				&& this.cell.load.isTooLate(this.envelope, began, method.recentNanos())) {
+			return Outcome.undeliverable(this.supervision, this.cell.id, this.envelope,
+					this.supervision.expired.drop(this.cell));
+		}
+		if (!handler.isReadOnly() && !(this.envelope instanceof Tick)
+				&& this.supervision.stateWatch.isContained(this.cell.id)) {
+			return settle(Outcome.undeliverable(this.supervision, this.cell.id, this.envelope,
+					this.supervision.stateWatch.refuse(this.instance)));
+		}
 		Answer recorded = this.persistence.findReply(this.envelope.callId(), this.envelope.isRepeated());
 		if (recorded != null) {
-			HandlerOutput output = new HandlerOutput(this.cell, replay(recorded), List.of());
+			HandlerOutput output = new HandlerOutput(this.cell, replay(recorded), List.of(), 0);
 			return output.proceed(this.persistence.afterDuplicate(output));
 		}
 		this.readOnly = handler.isReadOnly();
@@ -160,8 +176,11 @@ final class Handling {
 		if (this.envelope instanceof ReminderTick reminder) {
 			reminder.begin();
 		}
+		this.statistics = method;
+		this.turn.method(method, began);
 		Outcome outcome = call(handler, message);
-		long nanos = this.supervision.scheduler.nanoTime() - began;
+		long now = this.supervision.scheduler.nanoTime();
+		long nanos = now - began;
 		handler.took(nanos);
 		this.cell.type().monitor().handled(nanos);
 		this.observation.leave();
@@ -170,7 +189,16 @@ final class Handling {
 			return null;
 		}
 		this.observation.end(outcome.error());
+		recordEnd(now);
 		return settle(outcome);
+	}
+
+	private void recordEnd(long now) {
+		if (this.statistics != null) {
+			this.statistics.handled(now, now - this.turn.methodBegan());
+		}
+		this.turn.method(null, now);
+		this.cell.load.handled(this.envelope, now);
 	}
 
 	/**
@@ -258,6 +286,7 @@ final class Handling {
 		this.observation.end(outcome.error());
 		this.turn.promise(HubObservation.NONE);
 		this.supervision.waits.end(this.cell);
+		recordEnd(this.supervision.scheduler.nanoTime());
 		this.turn.giveAway(settle(outcome));
 	}
 
@@ -269,6 +298,9 @@ final class Handling {
 		Throwable error = outcome.error();
 		if (error != null && outcome.kind() == Outcome.Kind.FAILED) {
 			this.cell.type().monitor().failed();
+			if (this.statistics != null) {
+				this.statistics.failed(this.supervision.scheduler.nanoTime(), Histogram.Failure.ERROR);
+			}
 			if (transaction == TransactionResult.ROLLED_BACK || transaction == TransactionResult.DISCARDED) {
 				rolledBack(error);
 			}
@@ -317,7 +349,7 @@ final class Handling {
 			this.persistence.onStateChanged();
 			this.supervision.stateWatch.afterChange(this.instance);
 		}
-		HandlerOutput output = new HandlerOutput(this.cell, outcome, this.turn.takeSent());
+		HandlerOutput output = new HandlerOutput(this.cell, outcome, this.turn.takeSent(), this.turn.sentBytes());
 		return output.proceed(outcome.isFromHandler() && this.persistence.afterMessage(output, this.readOnly));
 	}
 

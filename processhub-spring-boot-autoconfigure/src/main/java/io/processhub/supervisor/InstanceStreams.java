@@ -148,7 +148,7 @@ public final class InstanceStreams {
 		}
 		List<Runnable> releases = waiting.stream().map(Stream::mark).toList();
 		if (turn != null) {
-			turn.send(() -> releases.forEach(Runnable::run));
+			turn.send(() -> releases.forEach(Runnable::run), 0);
 		}
 	}
 

@@ -7,9 +7,11 @@ package io.processhub.supervisor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.ProcessMonitor;
 
 /**
@@ -19,14 +21,29 @@ abstract class Mailbox {
 
 	final Supervision supervision;
 
+	final TypeLoad load;
+
 	private @Nullable Node head;
 
 	private @Nullable Node tail;
 
 	private int waiting;
 
-	Mailbox(Supervision supervision) {
+	/**
+	 * The size of the waiting messages and of the current one.
+	 */
+	private long bytes;
+
+	private int currentSize;
+
+	/**
+	 * The {@linkplain Envelope#callers() flags} of all calls since the mailbox was empty.
+	 */
+	private int callers;
+
+	Mailbox(Supervision supervision, ProcessType type) {
 		this.supervision = supervision;
+		this.load = supervision.load(type);
 	}
 
 	/**
@@ -42,9 +59,37 @@ abstract class Mailbox {
 		return this.waiting;
 	}
 
-	private void count(int more) {
+	final long bytes() {
+		return this.bytes;
+	}
+
+	private void count(int more, long size) {
 		this.waiting += more;
-		this.supervision.waiting.add(more);
+		this.load.waiting.add(more);
+		resize(size);
+	}
+
+	private void resize(long change) {
+		this.supervision.memory.resize(this.bytes, this.bytes + change);
+		this.bytes += change;
+	}
+
+	/**
+	 * Return whether the memory budget admits a message.
+	 */
+	final boolean hasRoomFor(Envelope envelope) {
+		MemoryBudget memory = this.supervision.memory;
+		return envelope.isCall() ? memory.admitsCall(this.bytes, envelope.size())
+				: memory.admitsMessage(this.bytes, envelope.size());
+	}
+
+	final int callers() {
+		return this.callers;
+	}
+
+	private void added(Envelope envelope) {
+		this.callers = ((this.waiting > 0) ? this.callers : 0) | envelope.callers();
+		count(1, envelope.size());
 	}
 
 	/**
@@ -53,7 +98,7 @@ abstract class Mailbox {
 	final void enqueue(Envelope envelope) {
 		assert Thread.holdsLock(this);
 		append(new Node(envelope, stamp()));
-		count(1);
+		added(envelope);
 	}
 
 	private int stamp() {
@@ -81,11 +126,12 @@ abstract class Mailbox {
 		if (this.tail == null) {
 			this.tail = node;
 		}
-		count(1);
+		added(envelope);
 	}
 
 	/**
-	 * Take the first message out; ticks of cancelled timers are dropped on the way.
+	 * Take the first message out; ticks of cancelled timers are dropped on the way. The
+	 * message keeps its share of the memory budget until {@link #releaseCurrent()}.
 	 * @return the message, or {@code null} if there is none
 	 */
 	final @Nullable Envelope dequeue() {
@@ -93,7 +139,7 @@ abstract class Mailbox {
 		Node node = this.head;
 		while (node != null) {
 			this.head = node.next;
-			count(-1);
+			count(-1, 0);
 			if (this.head == null) {
 				this.tail = null;
 			}
@@ -101,11 +147,33 @@ abstract class Mailbox {
 				if (monitor().isActive()) {
 					monitor().waited(this.supervision.scheduler.nanosSince(node.stamp));
 				}
+				this.currentSize += node.envelope.size();
 				return node.envelope;
 			}
 			node = this.head;
 		}
 		return null;
+	}
+
+	final void releaseCurrent() {
+		resize(-this.currentSize);
+		this.currentSize = 0;
+	}
+
+	/**
+	 * Return whether the next message is work for a stream, after dropping the work for
+	 * streams that have ended.
+	 */
+	final boolean isErrandNext() {
+		while (this.head != null && this.head.envelope instanceof Errand errand) {
+			if (errand.taken()) {
+				return true;
+			}
+			this.head = this.head.next;
+			this.tail = (this.head != null) ? this.tail : null;
+			count(-1, 0);
+		}
+		return false;
 	}
 
 	/**
@@ -125,28 +193,41 @@ abstract class Mailbox {
 	 * @param leavesTicks whether the ticks of timers stay, rather than being dropped
 	 */
 	final List<Envelope> takeMessages(boolean leavesTicks) {
-		assert Thread.holdsLock(this);
 		if (this.head == null) {
 			return List.of();
 		}
-		List<Envelope> taken = new ArrayList<>(this.waiting);
+		List<Envelope> taken = take((envelope) -> !leavesTicks || !(envelope instanceof Tick));
+		taken.removeIf(Tick.class::isInstance);
+		return taken;
+	}
+
+	/**
+	 * Take out the calls whose deadline has passed.
+	 */
+	final List<Envelope> takeExpired(long now) {
+		return (this.head != null) ? take((envelope) -> envelope.isExpired(now)) : List.of();
+	}
+
+	private List<Envelope> take(Predicate<Envelope> condition) {
+		assert Thread.holdsLock(this);
+		List<Envelope> taken = new ArrayList<>();
+		long size = 0;
 		Node first = this.head;
 		this.head = null;
 		this.tail = null;
-		int ticks = 0;
 		for (Node node = first; node != null;) {
 			Node next = node.next;
-			if (!(node.envelope instanceof Tick)) {
+			if (condition.test(node.envelope)) {
 				taken.add(node.envelope);
+				size += node.envelope.size();
 			}
-			else if (leavesTicks) {
+			else {
 				node.next = null;
 				append(node);
-				ticks++;
 			}
 			node = next;
 		}
-		count(ticks - this.waiting);
+		count(-taken.size(), -size);
 		return taken;
 	}
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,10 +49,13 @@ public final class ProcessStates {
 	 * could be copied.
 	 * @param ids the process ids
 	 * @param limit how long to wait for those that are busy; they count as changed again
+	 * @param deferred receives, on any thread, the processes that were not copied because
+	 * the others take too much memory; they count as changed again
 	 * @return completes with the copies by process id
 	 */
-	public CompletionStage<Map<String, Suspended>> copyStates(Collection<String> ids, Duration limit) {
-		StateCopies copies = new StateCopies();
+	public CompletionStage<Map<String, Suspended>> copyStates(Collection<String> ids, Duration limit,
+			Consumer<String> deferred) {
+		StateCopies copies = new StateCopies(deferred);
 		for (String id : ids) {
 			Cell cell = this.supervision.cells.get(id);
 			if (cell != null && !copies.request(cell) && !cell.isRunnable()) {

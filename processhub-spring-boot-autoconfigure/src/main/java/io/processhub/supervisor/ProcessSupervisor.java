@@ -32,6 +32,9 @@ import io.processhub.HubPartitionedException;
 import io.processhub.ProcessReference;
 import io.processhub.StopReason;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.diagnostics.MessageStatistics;
+import io.processhub.diagnostics.ProcessLoad;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
 import io.processhub.process.MoveAware;
 import io.processhub.propagation.Propagation;
@@ -75,19 +78,34 @@ public final class ProcessSupervisor {
 	 * @param listener told what happens to processes without having been ordered
 	 * @param observations makes the observations of handlers
 	 * @param propagation gives handlers the context of senders
+	 * @param memory the budget for mailboxes and buffered replies
 	 */
 	public ProcessSupervisor(String hub, HubNode node, SupervisorSettings settings, PayloadCodec codec,
 			HubScheduler scheduler, Executor workers, ThreadFactory loopThreads, RandomGenerator random,
 			Function<String, ProcessReference> references, SupervisorListener listener, HubObservations observations,
-			Propagation propagation) {
+			Propagation propagation, MemoryBudget memory) {
 		this.supervision = new Supervision(hub, node, settings, codec, scheduler, workers, loopThreads, random,
-				references, listener, observations, propagation);
+				references, listener, observations, propagation, memory);
 		this.callers = new CallingProcesses(this.supervision);
 		this.states = new ProcessStates(this.supervision);
 	}
 
 	public CallingProcesses callers() {
 		return this.callers;
+	}
+
+	/**
+	 * Find the busy threads, the deepest mailboxes and the slowest handlers, in a time
+	 * that grows with the number of processes.
+	 * @param withStacks whether the handlers have their stack traces
+	 * @return the result
+	 */
+	public ProcessLoad inspect(boolean withStacks) {
+		return LoadInspection.run(this.supervision, withStacks);
+	}
+
+	public MessageStatistics statistics() {
+		return this.supervision.statistics;
 	}
 
 	public ProcessStates states() {
@@ -718,7 +736,7 @@ public final class ProcessSupervisor {
 	 * @return the number
 	 */
 	public int mailboxDepth() {
-		return this.supervision.waiting.intValue();
+		return this.supervision.loads.values().stream().mapToInt((load) -> load.waiting.intValue()).sum();
 	}
 
 }

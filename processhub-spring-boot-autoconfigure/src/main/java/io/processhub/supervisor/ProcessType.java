@@ -45,11 +45,13 @@ import io.processhub.value.PeerVersions;
  * @param states what becomes of the states of the processes
  * @param onDemand which processes start when they are called, or {@code null} if none do
  * @param labels the labels that a node must have to run them
+ * @param maxConcurrency how many handlers may run at once on this node, or 0 for no limit
  * @since 0.1.0
  */
 public record ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 		ErrorPolicy onError, InstanceFactory factory, MessageHandlers handlers, ProcessMonitor monitor,
-		boolean callerRuns, PersistenceSettings states, @Nullable OnDemand onDemand, List<String> labels) {
+		boolean callerRuns, PersistenceSettings states, @Nullable OnDemand onDemand, List<String> labels,
+		int maxConcurrency) {
 
 	/**
 	 * Create a type whose handlers run on workers only, and keep no state when a node is
@@ -64,7 +66,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 			InstanceFactory factory, MessageHandlers handlers) {
 		this(name, restart, shutdownTimeout, tag, ErrorPolicy.REPLY, factory, handlers, ProcessMonitor.NONE, false,
-				PersistenceSettings.NONE, null, List.of());
+				PersistenceSettings.NONE, null, List.of(), 0);
 	}
 
 	/**
@@ -74,7 +76,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType continuing(ErrorPolicy onError) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels);
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels,
+				this.maxConcurrency);
 	}
 
 	/**
@@ -84,7 +87,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType monitoredBy(ProcessMonitor monitor) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, monitor, this.callerRuns, this.states, this.onDemand, this.labels);
+				this.handlers, monitor, this.callerRuns, this.states, this.onDemand, this.labels, this.maxConcurrency);
 	}
 
 	/**
@@ -93,7 +96,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType runByCallers() {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, true, this.states, this.onDemand, this.labels);
+				this.handlers, this.monitor, true, this.states, this.onDemand, this.labels, this.maxConcurrency);
 	}
 
 	/**
@@ -132,7 +135,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType keeping(PersistenceSettings states) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels);
+				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels, this.maxConcurrency);
 	}
 
 	/**
@@ -142,7 +145,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType startedBy(@Nullable OnDemand onDemand) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, this.states, onDemand, this.labels);
+				this.handlers, this.monitor, this.callerRuns, this.states, onDemand, this.labels, this.maxConcurrency);
 	}
 
 	/**
@@ -152,7 +155,19 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType needing(List<String> labels) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, List.copyOf(labels));
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, List.copyOf(labels),
+				this.maxConcurrency);
+	}
+
+	/**
+	 * Return the same type with a limit on its concurrency.
+	 * @param maxConcurrency how many handlers may run at once on this node, or 0 for no
+	 * limit
+	 * @return the changed copy
+	 */
+	public ProcessType limitedTo(int maxConcurrency) {
+		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels, maxConcurrency);
 	}
 
 	/**

@@ -6,6 +6,9 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,21 +16,31 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.work.GroupedTask;
 import io.processhub.work.Worker;
 
 /**
  * Starts cells on the workers, no more than allowed at once, and each worker only for a
  * moment at a time. A process that waits for a hub while it starts does not count: what
- * it waits for may be the start of another one.
+ * it waits for may be the start of another one. While all starts hang, processes of other
+ * types bypass them.
  */
 final class StartQueue {
 
 	private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
 	private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
+
+	private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+	/**
+	 * The number of starts that a type may have while all starts hang.
+	 */
+	private static final int BYPASSING = 4;
 
 	private final Supervision supervision;
 
@@ -38,6 +51,16 @@ final class StartQueue {
 	private final Set<Starting> running = ConcurrentHashMap.newKeySet();
 
 	private final AtomicBoolean looking = new AtomicBoolean();
+
+	/**
+	 * The cells that are being started beside the regular starts.
+	 */
+	private final Set<Cell> bypassing = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * The time at which the last regular start began.
+	 */
+	private volatile long progressAt;
 
 	StartQueue(Supervision supervision) {
 		this.supervision = supervision;
@@ -71,7 +94,26 @@ final class StartQueue {
 		this.looking.set(false);
 		if (!this.queue.isEmpty()) {
 			this.running.forEach(Starting::passIfWaiting);
+			if (!this.running.isEmpty() && this.supervision.scheduler.nanoTime() - this.progressAt > STALL_NANOS) {
+				bypass();
+			}
 			lookLater();
+		}
+	}
+
+	private void bypass() {
+		Map<TypeLoad, Integer> starts = new HashMap<>();
+		Stream.concat(this.running.stream().map(Starting::current), this.bypassing.stream())
+			.filter(Objects::nonNull)
+			.forEach((cell) -> starts.merge(cell.load, 1, Integer::sum));
+		for (Cell cell : this.queue) {
+			if (starts.merge(cell.load, 1, Integer::sum) <= BYPASSING && this.queue.remove(cell)) {
+				this.bypassing.add(cell);
+				this.supervision.execute(GroupedTask.of(cell.load, () -> {
+					cell.start();
+					this.bypassing.remove(cell);
+				}));
+			}
 		}
 	}
 
@@ -79,6 +121,7 @@ final class StartQueue {
 	 * Let another one start processes in the place of the one that is stuck in a cell.
 	 */
 	void abandoned(Cell cell) {
+		this.bypassing.remove(cell);
 		for (Starting starting : this.running) {
 			if (starting.abandon(cell)) {
 				ended();
@@ -114,6 +157,7 @@ final class StartQueue {
 			StartQueue queue = StartQueue.this;
 			queue.running.add(this);
 			long began = queue.supervision.scheduler.nanoTime();
+			queue.progressAt = began;
 			while (next()) {
 				if (queue.supervision.scheduler.nanoTime() - began > SLICE_NANOS) {
 					queue.running.remove(this);
@@ -143,12 +187,13 @@ final class StartQueue {
 			}
 		}
 
+		synchronized @Nullable Cell current() {
+			return this.current;
+		}
+
 		void passIfWaiting() {
 			Worker worker = this.worker;
-			Cell cell;
-			synchronized (this) {
-				cell = this.current;
-			}
+			Cell cell = current();
 			if (worker != null && cell != null && worker.isWaiting() && abandon(cell)) {
 				ended();
 			}

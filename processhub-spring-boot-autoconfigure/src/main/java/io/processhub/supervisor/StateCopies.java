@@ -8,10 +8,13 @@ package io.processhub.supervisor;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.CellPhase.Phase;
+import io.processhub.supervisor.persistence.SavedMark;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -19,7 +22,25 @@ import io.processhub.time.HubScheduler;
  */
 final class StateCopies {
 
+	/**
+	 * The size after which the remaining processes are left to another batch.
+	 */
+	private static final int MAX_BYTES = 4 << 20;
+
 	private final BatchResults<Suspended> copies = new BatchResults<>();
+
+	private final AtomicLong bytes = new AtomicLong();
+
+	private final Consumer<String> deferred;
+
+	/**
+	 * Create a new {@code StateCopies}.
+	 * @param deferred receives the processes that do not fit into this batch, on any
+	 * thread
+	 */
+	StateCopies(Consumer<String> deferred) {
+		this.deferred = deferred;
+	}
 
 	/**
 	 * Have the state of a process copied.
@@ -64,12 +85,24 @@ final class StateCopies {
 		if (copies == null) {
 			return;
 		}
+		// The size of the previous copy bounds the copies that are taken concurrently
+		SavedMark last = cell.persistence().saved();
+		int expected = (last != null) ? last.size() : 0;
+		if (copies.bytes.getAndAdd(expected) >= MAX_BYTES) {
+			cell.persistence().onStateChanged();
+			copies.deferred.accept(cell.id);
+			copies.copies.skip();
+			return;
+		}
 		Snapshot taken = cell.requiredInstance().copyState();
 		if (taken == null) {
 			// The copy before is better than none
 			copies.copies.skip();
+			return;
 		}
-		else if (!copies.copies.add(cell.id, new Suspended(epoch, SnapshotFormat.write(taken)))) {
+		byte[] snapshot = SnapshotFormat.write(taken);
+		copies.bytes.addAndGet(((snapshot != null) ? snapshot.length : 0) - expected);
+		if (!copies.copies.add(cell.id, new Suspended(epoch, snapshot))) {
 			// It was busy for too long, and is copied next time
 			cell.persistence().onStateChanged();
 		}

@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.MailboxFullException;
 import io.processhub.logging.RateLimitedLog;
+import io.processhub.memory.ObjectSize;
+import io.processhub.memory.SizeLimitException;
 import io.processhub.state.Snapshot;
 
 /**
@@ -31,6 +34,11 @@ final class StateWatch {
 	private final Map<String, String> reasons = new ConcurrentHashMap<>();
 
 	private final Map<String, String> unreadable = new ConcurrentHashMap<>();
+
+	/**
+	 * The heap of the states that are too large to be copied, by process id.
+	 */
+	private final Map<String, Long> oversized = new ConcurrentHashMap<>();
 
 	private final Set<String> rechecking = ConcurrentHashMap.newKeySet();
 
@@ -60,8 +68,46 @@ final class StateWatch {
 		}
 		else {
 			failed(instance.cell(), capture.reason(), capture.failure());
+			measureIfOversized(instance, capture);
 		}
 		return capture;
+	}
+
+	private void measureIfOversized(Instance instance, StateCapture capture) {
+		try {
+			if (instance.cell().persistence().writesState() && SizeLimitException.isCauseOf(capture.failure())) {
+				long size = ObjectSize.measure(Callbacks.state(instance), this.supervision.memory.limit());
+				synchronized (instance.cell()) {
+					if (isFailing(instance.id())) {
+						this.oversized.put(instance.id(), size);
+					}
+				}
+				return;
+			}
+		}
+		catch (RuntimeException ex) {
+			// Code of the application has failed, and the capture has been reported
+		}
+		this.oversized.remove(instance.id());
+	}
+
+	/**
+	 * Return whether a process must not grow any further. States that are too large to be
+	 * copied may together take as much heap as the memory budget allows for messages.
+	 */
+	boolean isContained(String id) {
+		return !this.oversized.isEmpty() && this.oversized.containsKey(id)
+				&& this.oversized.values().stream().mapToLong(Long::longValue).sum() >= this.supervision.memory.limit();
+	}
+
+	/**
+	 * Create the failure of a message for a process that {@link #isContained}.
+	 */
+	MailboxFullException refuse(Instance instance) {
+		recheckLater(instance);
+		return new MailboxFullException(this.supervision.hub, instance.id(), this.supervision.text(instance.id(),
+				"its state is too large to be copied and would fill the heap, so only readOnly methods, timers and "
+						+ "reminders are handled. Reset the process, split its state, or use durable = NONE"));
 	}
 
 	/**
@@ -156,6 +202,7 @@ final class StateWatch {
 	void forgetUnserializable(String id) {
 		if (!this.reasons.isEmpty()) {
 			this.reasons.remove(id);
+			this.oversized.remove(id);
 		}
 	}
 

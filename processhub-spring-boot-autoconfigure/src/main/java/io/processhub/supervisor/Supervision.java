@@ -6,13 +6,13 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -24,8 +24,10 @@ import io.processhub.HubNode;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.logging.SafeLog;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HandlerContext;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
@@ -92,7 +94,16 @@ final class Supervision {
 	 */
 	final Set<String> checkedTypes = ConcurrentHashMap.newKeySet();
 
-	final LongAdder waiting = new LongAdder();
+	/**
+	 * The load by the name of the process type.
+	 */
+	final Map<String, TypeLoad> loads = new ConcurrentHashMap<>();
+
+	final MemoryBudget memory;
+
+	final MessageStatistics statistics;
+
+	final ExpiredCalls expired = new ExpiredCalls(this);
 
 	private final ThreadLocal<int[]> nesting = ThreadLocal.withInitial(() -> new int[1]);
 
@@ -123,8 +134,10 @@ final class Supervision {
 	Supervision(String hub, HubNode node, SupervisorSettings settings, PayloadCodec codec, HubScheduler scheduler,
 			Executor workers, ThreadFactory loopThreads, RandomGenerator random,
 			Function<String, ProcessReference> references, SupervisorListener listener, HubObservations observations,
-			Propagation propagation) {
+			Propagation propagation, MemoryBudget memory) {
 		this.hub = hub;
+		this.memory = memory;
+		this.statistics = new MessageStatistics(scheduler, listener::methodFound);
 		this.node = node;
 		this.settings = settings;
 		this.codec = codec;
@@ -146,7 +159,11 @@ final class Supervision {
 		this.preparation = new PreparedInstances(this);
 		this.recalled = new RecalledProcesses(scheduler::nanoTime);
 		this.pulse = new PauseDetector(scheduler, listener::stalled);
-		this.persistence = new PersistenceContext(hub, codec, scheduler, this::execute, this.changed);
+		this.persistence = new PersistenceContext(hub, codec, scheduler, this::execute, this.changed, memory);
+	}
+
+	TypeLoad load(ProcessType type) {
+		return this.loads.computeIfAbsent(type.name(), (name) -> new TypeLoad(this, type));
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.processhub.MessageSerializationException;
+import io.processhub.observation.MethodFigures;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
@@ -93,6 +94,12 @@ public interface SupervisorListener {
 	 * {@link ProcessSupervisor#recover} is called.
 	 */
 	void stalled();
+
+	/**
+	 * A method has occurred for the first time on this node.
+	 */
+	default void methodFound(MethodFigures method) {
+	}
 
 	/**
 	 * Return whether the state is serialized and read back after each message, as a test

@@ -5,25 +5,28 @@
 
 package io.processhub.supervisor;
 
+import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.logging.SafeLog;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.handler.MessageHandler;
+import io.processhub.work.GroupedTask;
 
 /**
  * The work on a cell, from when somebody takes it until there is nothing left to do. One
  * thread at a time has the turn, and it alone calls the instance. What others ask about
  * it is guarded by the monitor of the cell.
  */
-final class Turn implements Runnable {
+final class Turn implements GroupedTask {
 
 	private static final int SLICE_MESSAGES = 64;
 
@@ -72,6 +75,18 @@ final class Turn implements Runnable {
 	 */
 	private @Nullable MessageHandler handler;
 
+	/**
+	 * The size of the messages in {@link #sent}.
+	 */
+	private long sentBytes;
+
+	/**
+	 * The method whose handler has begun and not ended.
+	 */
+	private @Nullable MethodStatistics method;
+
+	private long methodBegan;
+
 	Turn(Cell cell) {
 		this.cell = cell;
 	}
@@ -88,6 +103,29 @@ final class Turn implements Runnable {
 
 	Cell cell() {
 		return this.cell;
+	}
+
+	@Override
+	public Object group() {
+		return this.cell.load;
+	}
+
+	/**
+	 * Note the method that is being handled, for diagnosis by other threads.
+	 */
+	void method(@Nullable MethodStatistics method, long began) {
+		this.methodBegan = began;
+		// Another thread must not see the method without its time
+		VarHandle.releaseFence();
+		this.method = method;
+	}
+
+	@Nullable MethodStatistics method() {
+		return this.method;
+	}
+
+	long methodBegan() {
+		return this.methodBegan;
 	}
 
 	boolean isOnCallersThread() {
@@ -137,6 +175,7 @@ final class Turn implements Runnable {
 	 */
 	void collectSent(boolean waiting) {
 		this.sent = waiting ? new ArrayList<>(0) : null;
+		this.sentBytes = 0;
 
 	}
 
@@ -171,9 +210,10 @@ final class Turn implements Runnable {
 	 * Send something when the state is safe: at once, if that is not saved before
 	 * answers. It is never sent if the state is lost.
 	 */
-	void send(Runnable sending) {
+	void send(Runnable sending, int size) {
 		if (this.sent != null) {
 			this.sent.add(sending);
+			this.sentBytes += size;
 		}
 		else {
 			sending.run();
@@ -187,8 +227,13 @@ final class Turn implements Runnable {
 		if (this.sent != null && !this.sent.isEmpty()) {
 			List<Runnable> known = this.sent;
 			this.sent = new ArrayList<>(0);
+			this.sentBytes = 0;
 			known.forEach(Runnable::run);
 		}
+	}
+
+	long sentBytes() {
+		return this.sentBytes;
 	}
 
 	/**
@@ -338,12 +383,18 @@ final class Turn implements Runnable {
 	private Work proceed() {
 		synchronized (this.cell) {
 			clearInterrupt();
+			if (this.current != null) {
+				this.cell.endMessage();
+			}
 			Work work = this.cell.next();
 			if (work == Work.LOST) {
 				return work;
 			}
 			// There may be only ticks of cancelled timers
-			this.current = (work == Work.HANDLE) ? this.cell.dequeue() : null;
+			this.current = (work == Work.HANDLE) ? this.cell.beginMessage() : null;
+			if (work != Work.HANDLE && this.cell.load.bulkhead != null) {
+				this.cell.load.bulkhead.release(this.cell);
+			}
 			if (work == Work.NONE || (work == Work.HANDLE && this.current == null)) {
 				this.thread = null;
 				this.cell.leave(this);
@@ -360,6 +411,7 @@ final class Turn implements Runnable {
 	 */
 	private Work handOn() {
 		synchronized (this.cell) {
+			this.cell.endMessage();
 			Work work = this.cell.next();
 			if (work != Work.LOST) {
 				this.current = null;
@@ -425,6 +477,7 @@ final class Turn implements Runnable {
 				return false;
 			}
 			this.current = null;
+			this.cell.endMessage();
 			if (!(envelope instanceof Tick tick) || tick.put()) {
 				this.cell.enqueueFirst(envelope);
 			}

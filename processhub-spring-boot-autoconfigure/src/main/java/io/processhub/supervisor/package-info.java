@@ -24,6 +24,8 @@
  * <li>{@code Cell}, with the layers {@code Mailbox}, {@code CellPhase},
  * {@code CellProcess} and {@code CellEnding} knows the messages, the phase, the
  * assignment, who waits for a move or the end. It exists always.</li>
+ * <li>{@code TypeLoad} knows the backlog of a process type, and its {@code Bulkhead}. The
+ * cells of the type share it.</li>
  * <li>{@code NextStart} knows what the next instance begins with. It exists until that is
  * up.</li>
  * <li>{@code Turn} knows the thread, the message at work, what its handler has sent. It

@@ -31,6 +31,7 @@ import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStore;
 import io.processhub.engine.HubEngineStrategies;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
@@ -113,7 +114,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 					.continuing(type.onError())
 					.keeping(type.states())
 					.startedBy(type.onDemand())
-					.needing(type.labels())));
+					.needing(type.labels())
+					.limitedTo(type.maxConcurrency())));
 		PayloadCodec codec = HazelcastClusterCodec.create(settings.hubId(), this.deserializationAllowed,
 				this.classLoader);
 		SendableArguments.check(settings.hubId(), settings.processes(), codec);
@@ -127,7 +129,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	private HubEnginePorts ports(InMemoryMember member, PayloadCodec codec) {
 		return new HubEnginePorts(member, member, member, member, codec, this.scheduler, this.executor, this.executor,
 				this.loopThreads, this.random, LoadSource.IDLE, HubMonitor.NONE, this.observations, this.propagation,
-				this.executor, new HubEngineStore(this.store, this.executor, this.messages));
+				this.executor, new HubEngineStore(this.store, this.executor, this.messages), MemoryBudget.ofHeap());
 	}
 
 	/**

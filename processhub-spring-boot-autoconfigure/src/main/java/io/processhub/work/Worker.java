@@ -26,6 +26,11 @@ public final class Worker {
 
 	private volatile Requests requests = new Requests();
 
+	/**
+	 * The group of the last task. Other threads may read an outdated value.
+	 */
+	private @Nullable Object group;
+
 	private Worker() {
 	}
 
@@ -65,10 +70,24 @@ public final class Worker {
 	 * what the one before has left open.
 	 */
 	public static void nextTask() {
+		nextTask(null);
+	}
+
+	static void nextTask(@Nullable Object group) {
 		Worker worker = CURRENT.get();
-		if (worker != null && worker.requests.open.get() != 0) {
+		if (worker == null) {
+			return;
+		}
+		if (group != null) {
+			worker.group = group;
+		}
+		if (worker.requests.open.get() != 0) {
 			worker.requests = new Requests();
 		}
+	}
+
+	@Nullable Object group() {
+		return this.group;
 	}
 
 	/**

@@ -6,6 +6,7 @@
 package io.processhub.work;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
@@ -13,12 +14,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.time.HubScheduler;
 
 /**
  * The threads that run user code for a hub, where the application has no virtual ones.
  * Threads that wait for a hub do not count: while tasks wait for a thread, others take
- * their place.
+ * their place. No {@linkplain GroupedTask group of tasks} can starve the others.
  *
  * @since 0.1.0
  */
@@ -45,6 +48,8 @@ public final class WorkerPool extends ThreadPoolExecutor {
 
 	private final Set<Worker> workers;
 
+	private final @Nullable ReserveThreads reserve;
+
 	private final AtomicBoolean looking = new AtomicBoolean();
 
 	private final AtomicBoolean shrinking = new AtomicBoolean();
@@ -57,10 +62,11 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	 * @param clear clears what the task before has left bound to the calling thread
 	 */
 	public WorkerPool(int threads, String prefix, HubScheduler scheduler, Runnable clear) {
-		this(threads, new WorkQueue(), new Workers(WorkerThreads.platform(prefix)), scheduler, clear);
+		this(threads, new WorkQueue(), new Workers(WorkerThreads.platform(prefix)), scheduler, clear, true);
 	}
 
-	private WorkerPool(int threads, WorkQueue queue, Workers factory, HubScheduler scheduler, Runnable clear) {
+	private WorkerPool(int threads, WorkQueue queue, Workers factory, HubScheduler scheduler, Runnable clear,
+			boolean withReserve) {
 		super(threads, threads, KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS, queue, factory);
 		allowCoreThreadTimeOut(true);
 		this.threads = threads;
@@ -68,16 +74,27 @@ public final class WorkerPool extends ThreadPoolExecutor {
 		this.workers = factory.workers;
 		this.scheduler = scheduler;
 		this.clear = clear;
+		this.reserve = withReserve ? new ReserveThreads(queue, threads,
+				(size) -> new WorkerPool(size, new WorkQueue(), new Workers(factory.threads), scheduler, clear, false))
+				: null;
+	}
+
+	/**
+	 * Return the number of threads that the groups share.
+	 */
+	public int threads() {
+		return this.threads;
 	}
 
 	@Override
 	public void execute(Runnable task) {
-		super.execute(task);
+		super.execute((this.reserve != null) ? this.reserve.prepare(task) : task);
 		lookIfCongested();
 	}
 
 	private void lookIfCongested() {
-		if (this.queue.isCongested() && this.looking.compareAndSet(false, true)) {
+		if ((this.queue.isCongested() || (this.reserve != null && this.reserve.isActive()))
+				&& this.looking.compareAndSet(false, true)) {
 			this.scheduler.schedule(LOOK_AGAIN, this::look);
 		}
 	}
@@ -89,6 +106,9 @@ public final class WorkerPool extends ThreadPoolExecutor {
 			setMaximumPoolSize(wanted);
 			setCorePoolSize(wanted);
 			shrinkLater();
+		}
+		else if (this.reserve != null && !isShutdown()) {
+			this.reserve.update(this.workers);
 		}
 		lookIfCongested();
 	}
@@ -118,8 +138,19 @@ public final class WorkerPool extends ThreadPoolExecutor {
 
 	@Override
 	protected void beforeExecute(Thread thread, Runnable task) {
-		Worker.nextTask();
+		Worker.nextTask(ReserveThreads.groupOf(task));
 		this.clear.run();
+		// Threads are woken one by one, so a burst congests the queue after it has
+		// arrived
+		lookIfCongested();
+	}
+
+	@Override
+	public List<Runnable> shutdownNow() {
+		if (this.reserve != null) {
+			this.reserve.shutdownNow();
+		}
+		return super.shutdownNow();
 	}
 
 	/**

@@ -10,6 +10,8 @@
  * Hazelcast.</li>
  * <li>Workers that wait for a hub are replaced ({@code WorkerPool}). If something else
  * blocks them all, the hub's own work continues, up to the start of instances.</li>
+ * <li>If one process type blocks all workers, other types get additional threads
+ * ({@code ReserveThreads}).</li>
  * <li>Whatever can queue up has a limit.</li>
  * <li>A caller, and one idle worker, yield a few times before they sleep, as long as what
  * they wait for tends to come in that time and no other thread keeps the processor

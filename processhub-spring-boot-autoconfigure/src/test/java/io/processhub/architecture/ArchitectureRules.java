@@ -52,8 +52,8 @@ final class ArchitectureRules {
 	 */
 	static final List<String> KNOWN_PACKAGES = List.of("", "annotation", "process", "hook", "strategy",
 			"strategy.distribution", "strategy.redundancy", "strategy.migration", "strategy.synchronization",
-			"strategy.partition", "time", "logging", "value", "wire", "directory", "registry", "cluster",
-			"cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast", "cluster.hazelcast.value",
+			"strategy.partition", "time", "logging", "memory", "diagnostics", "value", "wire", "directory", "registry",
+			"cluster", "cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast", "cluster.hazelcast.value",
 			"observation", "propagation", "work", "store", "store.jackson", "store.jdbc", "client", "supervisor",
 			"supervisor.handler", "supervisor.persistence", "state", "engine", "engine.support", "engine.protocol",
 			"engine.view", "engine.records", "engine.store", "engine.persistence", "engine.replication",
@@ -67,8 +67,9 @@ final class ArchitectureRules {
 	 * The rooms that run without Spring Boot, from the root through {@code core}.
 	 */
 	private static final List<String> LOWER_ROOMS = List.of("", "annotation..", "process..", "hook..", "strategy..",
-			"time..", "logging..", "value..", "wire..", "directory..", "registry..", "cluster..", "observation..",
-			"propagation..", "work..", "store", "client..", "state..", "supervisor..", "engine..", "core..");
+			"time..", "logging..", "memory..", "diagnostics..", "value..", "wire..", "directory..", "registry..",
+			"cluster..", "observation..", "propagation..", "work..", "store", "client..", "state..", "supervisor..",
+			"engine..", "core..");
 
 	/**
 	 * The rooms whose public types applications and extensions see.
@@ -295,7 +296,8 @@ final class ArchitectureRules {
 
 	private ArchRule noAmbientClock() {
 		return noClasses().that()
-			.resideInAnyPackage(room("engine.."), room("strategy.."), room("supervisor.."), room("state.."))
+			.resideInAnyPackage(room("engine.."), room("strategy.."), room("supervisor.."), room("state.."),
+					room("diagnostics.."))
 			.should()
 			.accessTargetWhere(DescribedPredicate.describe("the target reads the ambient clock",
 					ArchitectureRules::readsAmbientClock));

@@ -35,6 +35,7 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.TestCluster.Sent;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.wire.WireWriter;
 
 /**
@@ -45,6 +46,8 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	private final TestCluster cluster;
 
 	String name;
+
+	final MemoryBudget memory;
 
 	final HubEngine engine;
 
@@ -113,6 +116,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	Member(TestCluster cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
+		this.memory = new MemoryBudget(cluster.memoryLimit);
 		this.engine = cluster.engine(this);
 		this.hub = new ProcessHubTemplate(this.engine);
 	}

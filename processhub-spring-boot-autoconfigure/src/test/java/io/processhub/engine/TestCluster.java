@@ -96,6 +96,11 @@ final class TestCluster {
 
 	PayloadCodec codec = new ReferenceCodec();
 
+	/**
+	 * The memory budget of the members that join from now on.
+	 */
+	long memoryLimit = 1L << 30;
+
 	final Map<Integer, Slot> slots = new TreeMap<>();
 
 	final Map<String, Member> members = new LinkedHashMap<>();
@@ -496,7 +501,7 @@ final class TestCluster {
 						this.storeClient = member;
 						task.run();
 					}
-				}), null));
+				}), null), member.memory);
 		Map<String, ProcessType> types = new LinkedHashMap<>();
 		this.types.apply(member.name).forEach((name) -> types.put(name, this.typeChange.apply(type(member, name))));
 		return new HubEngine(this.settingsChange.apply(settings(member)),

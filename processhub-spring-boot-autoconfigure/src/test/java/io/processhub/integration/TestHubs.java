@@ -50,6 +50,7 @@ import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStrategies;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
@@ -335,7 +336,7 @@ final class TestHubs implements AutoCloseable {
 
 		Node(String name, int port) {
 			this.instance = Hazelcast.newHazelcastInstance(TestHubs.this.configChange.apply(config(port)));
-			this.ports = new HazelcastCluster(this.instance, this.background, null).open(HUB);
+			this.ports = new HazelcastCluster(this.instance, this.background, null, MemoryBudget.ofHeap()).open(HUB);
 			this.engine = new HubEngine(engineSettings(name),
 					new HubEngineStrategies(TestHubs.this.distribution, TestHubs.this.redundancy,
 							TestHubs.this.migration, TestHubs.this.synchronization, TestHubs.this.partitionTolerance),
@@ -344,7 +345,8 @@ final class TestHubs implements AutoCloseable {
 							new LossyBroadcast(this.ports.broadcast(), TestHubs.this::loses), this.ports.codec(),
 							this.scheduler, this.workers, this.background, Thread::new,
 							() -> ThreadLocalRandom.current().nextLong(), LoadSource.IDLE, HubMonitor.NONE,
-							TestHubs.this.observations.apply(name), Propagation.NONE, this.continuations, null),
+							TestHubs.this.observations.apply(name), Propagation.NONE, this.continuations, null,
+							MemoryBudget.ofHeap()),
 					Map.of(COUNTER, type(COUNTER, CountingProcess.class, CountingProcess::new), HOSTILE,
 							type(HOSTILE, HostileProcess.class, HostileProcess::new), TRACED,
 							type(TRACED, TracedProcess.class, TracedProcess::new), CART,

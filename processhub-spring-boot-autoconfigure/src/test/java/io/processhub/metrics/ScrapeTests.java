@@ -122,6 +122,11 @@ class ScrapeTests {
 		assertThat(sum("processhub_messages_seconds_count", "type", "counter")).isEqualTo(COUNT - moved + 1);
 		assertThat(sum("processhub_mailbox_wait_seconds_count", "type", "counter")).isPositive();
 		assertThat(sum("processhub_synchronization_sent_bytes_total")).isPositive();
+		assertThat(sum("processhub_method_messages_total", "type", "counter", "method", "Long"))
+			.isEqualTo(COUNT - moved);
+		assertThat(sum("processhub_method_failures_total", "method", "String", "outcome", "error")).isOne();
+		assertThat(sum("processhub_method_duration_seconds", "method", "Long", "percentile", "99")).isPositive();
+		assertThat(sum("processhub_memory_limit_bytes")).isEqualTo(Runtime.getRuntime().maxMemory() / 3);
 	}
 
 	private static double sum(String name, String... labels) {
@@ -184,6 +189,11 @@ class ScrapeTests {
 		hubs.stop("default");
 		assertThat(registry().getMeters()).isEmpty();
 		hubs.start("default");
+		// The meters of a method appear with its first message
+		ProcessHubOperations hub = hubs.primary();
+		hub.start(ProcessSpec.of("again", "counter")).join().orThrow();
+		hub.call("again", "fail").exceptionally((failure) -> null).join();
+		hub.call("again", 1L).join();
 		assertThat(registry().getMeters()).hasSize(count);
 		assertThat(registry().get("processhub.nodes").gauge().value()).isOne();
 	}

@@ -159,6 +159,9 @@ final class QuietCheck {
 		if (member.hub().nodes().size() != this.cluster.members().size()) {
 			return new Violation("I3", member.name() + " sees " + member.hub().nodes());
 		}
+		if (member.memory.used() != 0) {
+			return new Violation("I7", "%s has not released %d bytes".formatted(member.name(), member.memory.used()));
+		}
 		return member.hub().isLocked() ? new Violation("I3", member.name() + " is locked") : null;
 	}
 

@@ -40,6 +40,7 @@ import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineStore;
 import io.processhub.engine.MessageKinds;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
@@ -75,6 +76,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	private final SimulatedDirectory directory;
 
 	private final HubEngine engine;
+
+	final MemoryBudget memory = MemoryBudget.ofHeap();
 
 	private final ProcessHubTemplate template;
 
@@ -155,13 +158,14 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 		Random engineRandom = new Random(this.world.random(Concern.NODES).nextLong());
 		this.links = new SimulatedLinks(this, this.world, cluster.network());
 		this.messaging = cluster.plan().isConnected() ? new DirectMessaging("sim", this, this.links, this.links,
-				new DirectSettings(this.links, 0, this, executor, engineRandom)) : null;
+				new DirectSettings(this.links, 0, this, executor, engineRandom, this.memory)) : null;
 		HubEnginePorts ports = new HubEnginePorts(this, directories.apply(this.directory),
 				(this.messaging != null) ? this.messaging : this, this, cluster.codec(), this, executor, executor,
 				Thread::new, engineRandom, LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE,
 				executor,
 				new HubEngineStore(cluster.store(), (task) -> later(this.random.nanosBetween(500, 20_000), task),
-						cluster.plan().hasAccounts() ? Accounts.POLICY : null));
+						cluster.plan().hasAccounts() ? Accounts.POLICY : null),
+				this.memory);
 		this.engine = cluster.plan().engine(this, ports);
 		this.template = new ProcessHubTemplate(this.engine);
 	}

@@ -249,13 +249,21 @@ class SimulationPlan {
 
 		};
 		ProcessType type = new ProcessType(TYPE, RestartPolicy.PERMANENT, null, null, factory, handlers(member));
-		ProcessType kept = type.durable(durability(member.name())).storedAs(FORM);
+		ProcessType kept = type.durable(durability(member.name())).storedAs(FORM).limitedTo(maxConcurrency(member));
 		OnDemand onDemand = hasRooms() ? new OnDemand(Rooms.PATTERN, Duration.ofSeconds(2)) : null;
 		Map<String, ProcessType> types = new TreeMap<>(Map.of(TYPE, kept.startedBy(onDemand)));
 		if (hasAccounts()) {
 			types.put(Accounts.TYPE, member.cluster().accounts().type(member));
 		}
 		return new HubEngine(settings(member.name()), strategies(), ports, types);
+	}
+
+	/**
+	 * Return a limit on every other member. Only bursts reach it, so calls are not held
+	 * up for long.
+	 */
+	private static int maxConcurrency(SimulatedMember member) {
+		return (member.name().hashCode() % 2 == 0) ? 4 : 0;
 	}
 
 	HubEngineStrategies strategies() {

@@ -92,7 +92,7 @@ class HandlerTransactionTests {
 			text.value = "changed";
 			context.cancelReminder("kept");
 			context.remind("undone", When.in(Duration.ofHours(1)), "wake");
-			this.fixture.supervisor.callers().sendWhenSafe(() -> sent.set(true));
+			this.fixture.supervisor.callers().sendWhenSafe(0, () -> sent.set(true));
 			throw new IllegalArgumentException("Told to fail");
 		}));
 		assertThat(call.answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("Told to fail");
@@ -272,7 +272,7 @@ class HandlerTransactionTests {
 		AtomicInteger sent = new AtomicInteger();
 		this.onReminder = transactional(true, (text, context) -> {
 			text.value += "a";
-			this.fixture.supervisor.callers().sendWhenSafe(sent::incrementAndGet);
+			this.fixture.supervisor.callers().sendWhenSafe(0, sent::incrementAndGet);
 			throw new IllegalStateException("Told to fail without a rollback");
 		});
 		call((text, context) -> remind(context));

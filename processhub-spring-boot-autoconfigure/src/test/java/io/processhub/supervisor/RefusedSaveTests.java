@@ -125,7 +125,7 @@ class RefusedSaveTests {
 				RefusedSaveTests.this.rung++;
 			}
 			if (message.endsWith("send")) {
-				RefusedSaveTests.this.fixture.supervisor.callers().sendWhenSafe(() -> {
+				RefusedSaveTests.this.fixture.supervisor.callers().sendWhenSafe(0, () -> {
 				});
 			}
 			if (message.endsWith("remind")) {

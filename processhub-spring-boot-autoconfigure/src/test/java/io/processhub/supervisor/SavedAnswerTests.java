@@ -59,7 +59,7 @@ class SavedAnswerTests {
 		CountDownLatch end = new CountDownLatch(1);
 		ProcessType type = this.fixture
 			.type(() -> (HubRunnable) (context) -> end.await(), MessageHandlers.forAll((instance, message, context) -> {
-				this.fixture.supervisor.callers().sendWhenSafe(() -> sent.add("sent"));
+				this.fixture.supervisor.callers().sendWhenSafe(0, () -> sent.add("sent"));
 				return "answered";
 			}))
 			.durable(Durability.CLUSTER);

@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,8 @@ class StateCopyTests {
 
 	private final Twin twin = new Twin();
 
+	private final List<String> deferred = new ArrayList<>();
+
 	@Test
 	void whatHasChangedIsCopiedOnce() {
 		start("p", true);
@@ -69,7 +72,7 @@ class StateCopyTests {
 		TestEnvelope first = this.fixture.call("p", "a");
 		TestEnvelope second = this.fixture.call("p", "b");
 		CompletableFuture<Map<String, Suspended>> copies = this.supervisor.states()
-			.copyStates(this.supervisor.states().takeChanged(), LIMIT)
+			.copyStates(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add)
 			.toCompletableFuture();
 		this.fixture.run();
 		assertThat(List.of(first.answer, second.answer)).allMatch(CompletableFuture::isDone);
@@ -83,7 +86,7 @@ class StateCopyTests {
 		this.fixture.call("p", answer);
 		this.fixture.run();
 		CompletableFuture<Map<String, Suspended>> copies = this.supervisor.states()
-			.copyStates(this.supervisor.states().takeChanged(), LIMIT)
+			.copyStates(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add)
 			.toCompletableFuture();
 		this.fixture.run();
 		assertThat(copies).isNotDone();
@@ -143,7 +146,8 @@ class StateCopyTests {
 	}
 
 	private Map<String, Suspended> copy() {
-		return this.fixture.run(this.supervisor.states().copyStates(this.supervisor.states().takeChanged(), LIMIT));
+		return this.fixture.run(
+				this.supervisor.states().copyStates(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add));
 	}
 
 	private void start(String id, boolean checkpointed) {

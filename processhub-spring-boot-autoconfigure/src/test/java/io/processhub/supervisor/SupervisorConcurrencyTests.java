@@ -36,6 +36,7 @@ import io.processhub.HubNode;
 import io.processhub.RestartPolicy;
 import io.processhub.StopReason;
 import io.processhub.directory.StoredSpec;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
@@ -85,7 +86,7 @@ class SupervisorConcurrencyTests {
 					new Backoff(Duration.ofNanos(1000), 1, Duration.ofNanos(1000), 0), Duration.ofSeconds(30),
 					1_000_000, 2),
 			this.codec, new RealScheduler(this.timer), this.workers, Thread::new, new Random(1), TestReference::new,
-			new SilentListener(), HubObservations.NONE, Propagation.NONE);
+			new SilentListener(), HubObservations.NONE, Propagation.NONE, MemoryBudget.ofHeap());
 
 	@AfterEach
 	void close() {

@@ -23,6 +23,7 @@ import io.processhub.HubNode;
 import io.processhub.RestartPolicy;
 import io.processhub.annotation.ErrorPolicy;
 import io.processhub.directory.StoredSpec;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.state.Snapshot;
@@ -116,6 +117,14 @@ final class SupervisorFixture {
 	}
 
 	private SupervisorFixture(TestCodec codec, SupervisorSettings settings) {
+		this(codec, settings, MemoryBudget.ofHeap());
+	}
+
+	SupervisorFixture(MemoryBudget memory) {
+		this(new TestCodec(), SupervisorSettings.defaults(), memory);
+	}
+
+	private SupervisorFixture(TestCodec codec, SupervisorSettings settings, MemoryBudget memory) {
 		this.codec = codec;
 		this.supervisor = new ProcessSupervisor("hub", new HubNode("n", "node"), settings, this.codec,
 				new FailingScheduler(), this.workers, (task) -> {
@@ -168,7 +177,7 @@ final class SupervisorFixture {
 						SupervisorFixture.this.news.add("stalled");
 					}
 
-				}, HubObservations.NONE, Propagation.NONE);
+				}, HubObservations.NONE, Propagation.NONE, memory);
 	}
 
 	ProcessType type(ProcessType.InstanceFactory factory, MessageHandlers handlers) {

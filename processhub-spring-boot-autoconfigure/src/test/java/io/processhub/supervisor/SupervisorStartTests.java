@@ -20,9 +20,10 @@ import io.processhub.HubNotRunningException;
 import io.processhub.ProcessRole;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StopReason;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
-import io.processhub.propagation.Propagation;
 import io.processhub.process.ProcessContext;
+import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -171,7 +172,8 @@ class SupervisorStartTests {
 				new SupervisorSettings(3, Duration.ofSeconds(10),
 						new Backoff(Duration.ofMillis(10), 2, Duration.ofMillis(25), 0), Duration.ofSeconds(60), 5, 4),
 				this.fixture.codec, this.fixture.scheduler, this.fixture.workers, Thread::new, new Random(1),
-				TestReference::new, mock(SupervisorListener.class), HubObservations.NONE, Propagation.NONE);
+				TestReference::new, mock(SupervisorListener.class), HubObservations.NONE, Propagation.NONE,
+				MemoryBudget.ofHeap());
 		Cell fenced = new Cell(supervision, activation(5), new StartBatch(false));
 		Cell successor = new Cell(supervision, activation(6), new StartBatch(false));
 		TestEnvelope waiting = TestEnvelope.call("b");
@@ -192,7 +194,7 @@ class SupervisorStartTests {
 			}
 		});
 		assertThat(passedOn).containsExactly(current, waiting);
-		assertThat(supervision.waiting.sum()).isZero();
+		assertThat(fenced.load.waiting.sum()).isZero();
 	}
 
 	@Test

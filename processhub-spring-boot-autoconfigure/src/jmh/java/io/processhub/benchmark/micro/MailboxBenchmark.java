@@ -28,6 +28,7 @@ import io.processhub.HubNode;
 import io.processhub.RestartPolicy;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.StoredSpec;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.Activation;
@@ -68,7 +69,7 @@ public class MailboxBenchmark {
 				new NoCodec(), new NoScheduler(), this.workers, Thread::new,
 				() -> ThreadLocalRandom.current().nextLong(), (id) -> {
 					throw new UnsupportedOperationException();
-				}, new NoListener(), HubObservations.NONE, Propagation.NONE);
+				}, new NoListener(), HubObservations.NONE, Propagation.NONE, MemoryBudget.ofHeap());
 		InstanceFactory factory = Counter::new;
 		ProcessType type = new ProcessType(Counter.TYPE, RestartPolicy.PERMANENT, null, null, factory,
 				OnMessageHandlers.of(Counter.class, UnaryOperator.identity(), HUB, Counter.TYPE));

@@ -33,6 +33,8 @@ import io.processhub.StartOptions;
  */
 final class HubCommands {
 
+	static final String RETRY_MESSAGES = "retry-messages";
+
 	private static final String REBALANCE = "rebalance";
 
 	private static final String RESET_QUORUM = "reset-quorum";
@@ -52,7 +54,7 @@ final class HubCommands {
 	private static final Set<String> WITH_ID = Set.of(MOVE, RESET, REPEAT_MESSAGE, DROP_MESSAGE);
 
 	private static final Set<String> ACTIONS = Set.of(REBALANCE, RESET_QUORUM, MOVE, RESET, DRAIN, UNDRAIN,
-			REPEAT_MESSAGE, DROP_MESSAGE);
+			REPEAT_MESSAGE, DROP_MESSAGE, RETRY_MESSAGES);
 
 	private static final int ACCEPTED = 202;
 
@@ -132,7 +134,8 @@ final class HubCommands {
 	 * Return whether an action can be told more than its name.
 	 */
 	static boolean takesBody(@Nullable Object action) {
-		return WITH_ID.contains(String.valueOf(action)) || DRAIN.equals(action) || UNDRAIN.equals(action);
+		return WITH_ID.contains(String.valueOf(action)) || DRAIN.equals(action) || UNDRAIN.equals(action)
+				|| RETRY_MESSAGES.equals(action);
 	}
 
 	/**
@@ -160,7 +163,7 @@ final class HubCommands {
 			case DROP_MESSAGE -> this.store.drop(hub, messageId(id, node));
 			default -> Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
 					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain', 'reset-quorum', "
-							+ "'repeat-message' and 'drop-message'. To start a process, send a POST to 'processes/<id>'");
+							+ "'repeat-message', 'drop-message' and 'retry-messages'. To start a process, send a POST to 'processes/<id>'");
 		};
 	}
 

@@ -92,6 +92,7 @@ public class ProcessHubEndpointWebExtension {
 		return on(hub, (operations) -> switch (part) {
 			case "nodes" -> new WebEndpointResponse<>(new NodesDescriptor(NodeDescriptor.allOf(operations)));
 			case "state-problems" -> new WebEndpointResponse<>(StateProblemsDescriptor.of(operations));
+			case "diagnostics" -> this.store.diagnostics(this.hubs, hub);
 			case "processes" -> new WebEndpointResponse<>((id != null) ? process(operations, id)
 					: ProcessPage.of(operations, new ProcessFilter(prefix, tag, type, node, state),
 							(page != null) ? page : 0, ProcessPage.sizeOf(size)));
@@ -115,14 +116,21 @@ public class ProcessHubEndpointWebExtension {
 
 	@WriteOperation
 	public WebEndpointResponse<Object> run(@Selector String hub, @Selector String action) {
-		return on(hub, (operations) -> this.commands.run(operations, action, null, null, null));
+		return on(hub,
+				(operations) -> HubCommands.RETRY_MESSAGES.equals(action)
+						? this.store.retry(this.hubs, hub, null, null, null)
+						: this.commands.run(operations, action, null, null, null));
 	}
 
 	// What takes parameters is for requests with a body alone
 	@WriteOperation
 	public WebEndpointResponse<Object> runWith(@Selector String hub, @Selector String action, @Nullable String id,
-			@Nullable String node, @Nullable Duration deadline) {
-		return on(hub, (operations) -> this.commands.run(operations, action, id, node, deadline));
+			@Nullable String node, @Nullable Duration deadline, @Nullable String status, @Nullable String message,
+			@Nullable String exception) {
+		return on(hub,
+				(operations) -> HubCommands.RETRY_MESSAGES.equals(action)
+						? this.store.retry(this.hubs, hub, status, message, exception)
+						: this.commands.run(operations, action, id, node, deadline));
 	}
 
 	@WriteOperation
@@ -186,7 +194,7 @@ public class ProcessHubEndpointWebExtension {
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
 		return Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
-				"A hub has 'nodes', 'processes', 'stored', 'messages' and 'state-problems', but no '%s'"
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'diagnostics' and 'state-problems', but no '%s'"
 					.formatted(part));
 	}
 

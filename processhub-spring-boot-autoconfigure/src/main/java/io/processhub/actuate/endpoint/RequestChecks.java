@@ -46,6 +46,10 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 
 	private static final Set<String> OF_MESSAGES = Set.of("status", "process", "cursor", "size");
 
+	private static final Set<String> OF_GROUPS = Set.of("status", "message", "exception");
+
+	private static final Set<String> OF_ACTIONS = Set.of("id", "node", "deadline");
+
 	private static final Set<String> OF_STORED = Set.of("id", "prefix", "tag", "type", "asleep", "cursor", "size");
 
 	private static final Set<String> OF_PROCESSES = Set.of("id", "prefix", "tag", "type", "node", "state", "page",
@@ -64,17 +68,21 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 	}
 
 	/**
-	 * Return the parameters that apply: one operation reads all parts of a hub.
+	 * Return the parameters that apply: one operation reads all parts of a hub, and one
+	 * runs all actions.
 	 */
 	private static Map<String, OperationParameter> ofPart(InvocationContext context,
 			Map<String, OperationParameter> all) {
-		if (!all.containsKey("part")) {
+		if (!all.containsKey("part") && !all.containsKey("action")) {
 			return all;
 		}
-		Set<String> names = switch (String.valueOf(context.getArguments().get("part"))) {
+		Set<String> names = switch (String
+			.valueOf(context.getArguments().get(all.containsKey("part") ? "part" : "action"))) {
+			case HubCommands.RETRY_MESSAGES -> OF_GROUPS;
+			case "diagnostics" -> Set.of();
 			case "messages" -> OF_MESSAGES;
 			case "stored" -> OF_STORED;
-			default -> OF_PROCESSES;
+			default -> all.containsKey("part") ? OF_PROCESSES : OF_ACTIONS;
 		};
 		Map<String, OperationParameter> known = new TreeMap<>(all);
 		known.values()
@@ -94,7 +102,8 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 		if (!unknown.isEmpty() && HubCommands.isKnown(arguments.get("action"))) {
 			return refusal("There is no parameter %s here. %s".formatted(list(unknown),
 					HubCommands.takesBody(arguments.get("action")) && !known.containsKey("node")
-							? "Send a body in JSON, with 'Content-Type: application/json'" : choices(known)));
+							&& !known.containsKey("message")
+									? "Send a body in JSON, with 'Content-Type: application/json'" : choices(known)));
 		}
 		arguments.replaceAll((name, value) -> value(known.get(name), value));
 		SecurityContext security = context.resolveArgument(SecurityContext.class);

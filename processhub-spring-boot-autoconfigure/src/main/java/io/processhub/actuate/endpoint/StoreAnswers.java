@@ -8,6 +8,7 @@ package io.processhub.actuate.endpoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +28,10 @@ import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.Backlog;
+import io.processhub.diagnostics.HubDiagnostics;
+import io.processhub.diagnostics.ReportJson;
 import io.processhub.store.EntryRefusedException;
 
 /**
@@ -80,6 +85,18 @@ final class StoreAnswers {
 
 	WebEndpointResponse<Object> drop(ProcessHubOperations hub, long id) {
 		return change(() -> hub.dropMessage(id), "There is no message %s in hub '%s'".formatted(id, hub.hubId()));
+	}
+
+	WebEndpointResponse<Object> diagnostics(ProcessHubs hubs, String hub) {
+		return ask(() -> HubDiagnostics.of(hubs, hub).report().toCompletableFuture(),
+				(report) -> new WebEndpointResponse<>(OperationResponseBody.of(ReportJson.of(report))));
+	}
+
+	WebEndpointResponse<Object> retry(ProcessHubs hubs, String hub, @Nullable String status, @Nullable String message,
+			@Nullable String exception) {
+		Backlog.Key group = Backlog.Key.toRetry(status, message, exception);
+		return ask(() -> HubDiagnostics.of(hubs, hub).retry(group).toCompletableFuture(),
+				(count) -> new WebEndpointResponse<>(OperationResponseBody.of(Map.of("retried", count))));
 	}
 
 	private WebEndpointResponse<Object> change(Supplier<CompletableFuture<Boolean>> request, String missing) {

@@ -23,6 +23,7 @@ import io.processhub.cluster.Registration;
 import io.processhub.cluster.direct.Links.HubLinks;
 import io.processhub.cluster.direct.Links.LinkListener;
 import io.processhub.logging.RateLimitedLog;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.time.HubScheduler;
 import io.processhub.wire.WireException;
 
@@ -56,6 +57,8 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 
 	private final HubScheduler scheduler;
 
+	private final MemoryBudget memory;
+
 	private final RateLimitedLog warnings;
 
 	private final ConcurrentMap<String, Peer> peers = new ConcurrentHashMap<>();
@@ -87,6 +90,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		this.membership = membership;
 		this.detour = detour;
 		this.scheduler = settings.scheduler();
+		this.memory = settings.memory();
 		this.warnings = new RateLimitedLog(logger, this.scheduler::nanoTime);
 		this.receiver = new GuardedReceiver(this.warnings);
 		this.control = new Strands(settings.control());
@@ -177,6 +181,10 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 
 	String local() {
 		return this.membership.local();
+	}
+
+	MemoryBudget memory() {
+		return this.memory;
 	}
 
 	FallbackMessaging detour() {

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.processhub.cluster.Lane;
+import io.processhub.memory.MemoryBudget;
 
 /**
  * How the messages of a lane leave for another member. But for the senders, everything is
@@ -35,6 +36,8 @@ final class Exit {
 	 */
 	final Deque<Packet> held = new ArrayDeque<>();
 
+	private final MemoryBudget memory;
+
 	private int messages;
 
 	private long bytes;
@@ -43,15 +46,18 @@ final class Exit {
 
 	private long waitingSince;
 
-	Exit(Lane lane) {
+	Exit(Lane lane, MemoryBudget memory) {
+		this.memory = memory;
 		this.lane = lane;
 	}
 
 	/**
-	 * Return whether no more may wait.
+	 * Return whether another message may wait. The memory budget never refuses those that
+	 * coordinate the nodes.
 	 */
-	boolean isFull() {
-		return this.messages >= MAX_MESSAGES || this.bytes >= MAX_BYTES;
+	boolean hasRoomFor(int size) {
+		return this.messages < MAX_MESSAGES && this.bytes < MAX_BYTES
+				&& (this.lane == Lane.CONTROL || this.memory.admitsOutgoing(this.bytes, size));
 	}
 
 	/**
@@ -83,11 +89,13 @@ final class Exit {
 
 	void entered(Packet packet) {
 		this.messages++;
+		this.memory.resize(this.bytes, this.bytes + packet.body().length);
 		this.bytes += packet.body().length;
 	}
 
 	void left(Packet packet) {
 		this.messages--;
+		this.memory.resize(this.bytes, this.bytes - packet.body().length);
 		this.bytes -= packet.body().length;
 	}
 

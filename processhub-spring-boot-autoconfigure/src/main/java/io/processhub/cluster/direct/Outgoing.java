@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.direct.Exit.Mode;
+import io.processhub.memory.MemoryBudget;
 
 /**
  * The messages to another member that have a number, until it has them.
@@ -21,11 +22,15 @@ final class Outgoing {
 
 	private static final int QUIET = 2;
 
-	private final List<Exit> exits = Stream.of(Lane.values()).map(Exit::new).toList();
+	private final List<Exit> exits;
 
 	private final Deque<Packet> unacknowledged = new ArrayDeque<>();
 
 	private long last;
+
+	Outgoing(MemoryBudget memory) {
+		this.exits = Stream.of(Lane.values()).map((lane) -> new Exit(lane, memory)).toList();
+	}
 
 	Exit exit(Lane lane) {
 		return this.exits.get(lane.ordinal());
@@ -129,10 +134,10 @@ final class Outgoing {
 	}
 
 	/**
-	 * Let all lanes go back to messages without numbers.
+	 * Remove the messages of all lanes.
 	 * @return what waits, in its order
 	 */
-	List<Packet> plain() {
+	List<Packet> takeAll() {
 		List<Packet> waiting = new ArrayList<>(this.unacknowledged);
 		this.unacknowledged.clear();
 		this.exits.forEach((exit) -> {

@@ -55,7 +55,7 @@ final class Peer {
 
 	private final String member;
 
-	private final Outgoing outgoing = new Outgoing();
+	private final Outgoing outgoing;
 
 	private final Incoming incoming;
 
@@ -102,6 +102,7 @@ final class Peer {
 	Peer(DirectMessaging messaging, String member) {
 		this.messaging = messaging;
 		this.member = member;
+		this.outgoing = new Outgoing(messaging.memory());
 		this.incoming = new Incoming((packet) -> messaging.deliver(member, packet));
 		this.stalls = new StallDetector(messaging::now, messaging.maxSilence());
 		this.nextAttempt = messaging.now() + (comesFirst() ? 0 : PRECEDENCE.toNanos());
@@ -132,7 +133,7 @@ final class Peer {
 			if (this.gone) {
 				return true;
 			}
-			if (exit.isFull()) {
+			if (!exit.hasRoomFor(message.length)) {
 				return false;
 			}
 			if (this.outgoing.isEmpty()) {
@@ -577,7 +578,7 @@ final class Peer {
 		if (!again) {
 			this.outgoing.clear();
 		}
-		for (Packet packet : this.outgoing.plain()) {
+		for (Packet packet : this.outgoing.takeAll()) {
 			this.messaging.detour().send(this.member, packet.lane(), packet.key(), packet.body());
 		}
 		this.outgoing.open(Mode.PLAIN);
@@ -609,7 +610,7 @@ final class Peer {
 					detour(List.of(bye));
 				}
 			}
-			this.outgoing.clear();
+			this.outgoing.takeAll();
 		}
 		if (last != null) {
 			last.flush();

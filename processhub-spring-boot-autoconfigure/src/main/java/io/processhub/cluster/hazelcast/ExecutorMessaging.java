@@ -35,6 +35,7 @@ import io.processhub.cluster.Lane;
 import io.processhub.cluster.Registration;
 import io.processhub.cluster.direct.Drain;
 import io.processhub.cluster.direct.FallbackMessaging;
+import io.processhub.memory.MemoryBudget;
 
 /**
  * Sends messages as tasks of a distributed executor, one for each lane, so that a lane's
@@ -49,8 +50,6 @@ final class ExecutorMessaging implements FallbackMessaging {
 	 * a second one brings nothing but smaller batches.
 	 */
 	private static final int MESSAGE_OUTBOXES = (Runtime.getRuntime().availableProcessors() > 2) ? 2 : 1;
-
-	private static final Outbox.Limits LIMITS = new Outbox.Limits(200_000, 64L << 20);
 
 	/**
 	 * How long what waits may take to be sent when the ports are closed.
@@ -72,6 +71,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 
 	private final Inbox inbox;
 
+	private final Outbox.Limits limits;
+
 	private final ScheduledThreadPoolExecutor timer;
 
 	private final Map<Lane, IExecutorService> executors;
@@ -82,7 +83,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 
 	private volatile boolean closed;
 
-	ExecutorMessaging(String hub, HazelcastInstance instance, InstanceMembership membership) {
+	ExecutorMessaging(String hub, HazelcastInstance instance, InstanceMembership membership, MemoryBudget memory) {
+		this.limits = new Outbox.Limits(200_000, 64L << 20, memory);
 		this.hub = hub;
 		this.instance = instance;
 		this.membership = membership;
@@ -214,7 +216,7 @@ final class ExecutorMessaging implements FallbackMessaging {
 		}
 
 		private Outbox outbox(Lane lane) {
-			return new Outbox(LIMITS, (messages, returned) -> ship(lane, messages, returned),
+			return new Outbox(ExecutorMessaging.this.limits, (messages, returned) -> ship(lane, messages, returned),
 					ExecutorMessaging.this.timer, System::nanoTime, lane == Lane.CONTROL);
 		}
 

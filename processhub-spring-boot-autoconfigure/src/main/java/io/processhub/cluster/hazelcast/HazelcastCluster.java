@@ -21,6 +21,7 @@ import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.direct.FallbackMessaging;
 import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 import io.processhub.logging.StartupWatchdog;
+import io.processhub.memory.MemoryBudget;
 
 /**
  * Gives hubs their ports to the cluster that a Hazelcast instance is in. The instance may
@@ -45,6 +46,8 @@ public final class HazelcastCluster implements AutoCloseable {
 
 	private final Executor callbackExecutor;
 
+	private final MemoryBudget memory;
+
 	private final @Nullable DirectSettings direct;
 
 	/**
@@ -61,13 +64,16 @@ public final class HazelcastCluster implements AutoCloseable {
 	 * @param callbackExecutor what the answers of the directory are handed on, so that
 	 * Hazelcast's own threads are not held up
 	 * @param direct makes the connections, or {@code null} if all goes through Hazelcast
+	 * @param memory the budget for the messages that wait to be sent through Hazelcast
 	 */
-	public HazelcastCluster(HazelcastInstance instance, Executor callbackExecutor, @Nullable DirectSettings direct) {
+	public HazelcastCluster(HazelcastInstance instance, Executor callbackExecutor, @Nullable DirectSettings direct,
+			MemoryBudget memory) {
 		Assert.notNull(instance, "'instance' must not be null");
 		Assert.notNull(callbackExecutor, "'callbackExecutor' must not be null");
 		this.instance = instance;
 		this.callbackExecutor = callbackExecutor;
 		this.direct = direct;
+		this.memory = memory;
 		this.contact = (direct != null) ? DirectPort.open(instance, direct) : null;
 		// A hub whose member is gone can do nothing, and nobody should take it for alive
 		this.lifecycle = (direct != null) ? instance.getLifecycleService().addLifecycleListener((event) -> {
@@ -107,7 +113,7 @@ public final class HazelcastCluster implements AutoCloseable {
 		InstanceMembership membership = new InstanceMembership(this.instance);
 		MapDirectory directory = new MapDirectory(hubId, this.instance, this.callbackExecutor);
 		InstancePayloadCodec codec = new InstancePayloadCodec(hubId, this.instance);
-		FallbackMessaging messaging = new ExecutorMessaging(hubId, this.instance, membership);
+		FallbackMessaging messaging = new ExecutorMessaging(hubId, this.instance, membership, this.memory);
 		MapBroadcast broadcast = new MapBroadcast(hubId, this.instance, membership, this.callbackExecutor);
 		DirectSettings connecting = this.direct;
 		if (connecting == null) {

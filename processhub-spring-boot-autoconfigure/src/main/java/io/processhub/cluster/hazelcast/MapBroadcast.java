@@ -57,7 +57,9 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 
 	private static final int MAX_ENTRY = 1 << 20;
 
-	private static final Outbox.Limits LIMITS = new Outbox.Limits(200_000, 64L << 20);
+	private static final int MAX_MESSAGES = 200_000;
+
+	private static final long MAX_BYTES = 64L << 20;
 
 	private final String hub;
 
@@ -247,7 +249,7 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 		private boolean worked;
 
 		synchronized boolean add(byte[] item) {
-			if (this.waiting.size() >= LIMITS.messages() || this.bytes + item.length > LIMITS.bytes()) {
+			if (this.waiting.size() >= MAX_MESSAGES || this.bytes + item.length > MAX_BYTES) {
 				return false;
 			}
 			this.waiting.add(item);

@@ -18,6 +18,8 @@ import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.memory.MemoryBudget;
+
 /**
  * What waits to be sent to one member. The first message goes out at once; those that
  * come while it is on its way go together in the next batch, so a busy outbox batches and
@@ -98,12 +100,13 @@ final class Outbox {
 				shipment = new Shipment(List.of(new Message(key, message)), this.clock.getAsLong());
 				this.inFlight.add(shipment);
 			}
-			else if (this.queue.size() >= this.limits.messages() || this.queuedBytes >= this.limits.bytes()) {
+			else if (this.queue.size() >= this.limits.messages() || this.queuedBytes >= this.limits.bytes()
+					|| !(this.probing || this.limits.memory().admitsOutgoing(this.queuedBytes, message.length))) {
 				return false;
 			}
 			else {
 				this.queue.add(new Message(key, message));
-				this.queuedBytes += message.length;
+				resize(this.queuedBytes + message.length);
 				arm();
 			}
 		}
@@ -133,7 +136,7 @@ final class Outbox {
 		synchronized (this.lock) {
 			this.closed = true;
 			this.queue.clear();
-			this.queuedBytes = 0;
+			resize(0);
 		}
 	}
 
@@ -234,8 +237,13 @@ final class Outbox {
 		for (int i = skipped.size() - 1; i >= 0; i--) {
 			this.queue.addFirst(skipped.get(i));
 		}
-		this.queuedBytes -= bytes;
+		resize(this.queuedBytes - bytes);
 		return taken;
+	}
+
+	private void resize(long bytes) {
+		this.limits.memory().resize(this.queuedBytes, bytes);
+		this.queuedBytes = bytes;
 	}
 
 	private void arm() {
@@ -249,7 +257,7 @@ final class Outbox {
 		catch (RejectedExecutionException ex) {
 			// The messaging is closing, so what waits is dropped
 			this.queue.clear();
-			this.queuedBytes = 0;
+			resize(0);
 		}
 	}
 
@@ -258,8 +266,9 @@ final class Outbox {
 	 *
 	 * @param messages the number of messages
 	 * @param bytes the number of bytes
+	 * @param memory the budget of the node, which a probing outbox may exceed
 	 */
-	record Limits(int messages, long bytes) {
+	record Limits(int messages, long bytes, MemoryBudget memory) {
 
 	}
 

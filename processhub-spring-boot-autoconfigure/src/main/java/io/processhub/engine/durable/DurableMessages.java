@@ -18,10 +18,11 @@ import java.util.concurrent.CompletionStage;
  * @param results records what has become of them
  * @param poller finds those that nobody has given notice of
  * @param backlog shows them
+ * @param groups counts them
  * @since 0.1.0
  */
 public record DurableMessages(MessageTable table, DurableSender sender, MessageWriter writer, MessageReader reader,
-		MessageResults results, MessagePoller poller, MessageBacklog backlog) {
+		MessageResults results, MessagePoller poller, MessageBacklog backlog, MessageGroups groups) {
 
 	public void start() {
 		this.poller.start();

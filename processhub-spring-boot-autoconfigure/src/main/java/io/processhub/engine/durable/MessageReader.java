@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.Repeater;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableDelivery;
@@ -85,8 +86,11 @@ public final class MessageReader {
 
 	private final MessageResults results;
 
+	private final MemoryBudget memory;
+
 	public MessageReader(HubContext context, ProcessSupervisor supervisor, Clearance clearance, MessageTable table,
-			MessageResults results) {
+			MessageResults results, MemoryBudget memory) {
+		this.memory = memory;
 		this.context = context;
 		this.supervisor = supervisor;
 		this.clearance = clearance;
@@ -134,7 +138,8 @@ public final class MessageReader {
 	}
 
 	private synchronized List<Batch> begin() {
-		if (this.bytes >= MAX_BYTES && this.context.now() - this.changedAt > STALL.toNanos()) {
+		long maxBytes = Math.min(MAX_BYTES, this.memory.limit() / 4 + 1);
+		if (this.bytes >= maxBytes && this.context.now() - this.changedAt > STALL.toNanos()) {
 			this.changedAt = this.context.now();
 			logger.warn(
 					"Hub '%s' reads no durable messages until processes such as %s have handled the %d MB that they have"
@@ -143,7 +148,7 @@ public final class MessageReader {
 		}
 		List<Batch> next = new ArrayList<>();
 		Iterator<String> ids = this.wanted.iterator();
-		while (ids.hasNext() && next.size() < PROCESSES_PER_READ && this.bytes < MAX_BYTES
+		while (ids.hasNext() && next.size() < PROCESSES_PER_READ && this.bytes < maxBytes
 				&& this.clearance.isRunning()) {
 			String id = ids.next();
 			ids.remove();
@@ -171,6 +176,7 @@ public final class MessageReader {
 		List<StoredMessage> messages = together(read);
 		long size = messages.stream().mapToLong((message) -> message.body().length + MessageWriter.OVERHEAD).sum();
 		synchronized (this) {
+			this.memory.resize(this.bytes, this.bytes + size);
 			this.bytes += size;
 			this.changedAt = this.context.now();
 			batch.more |= queue != null && (queue.more() || messages.size() < read.size());
@@ -208,6 +214,7 @@ public final class MessageReader {
 
 	private void end(Batch batch, long size, boolean someLeft) {
 		synchronized (this) {
+			this.memory.resize(this.bytes, this.bytes - size);
 			this.bytes -= size;
 			this.changedAt = this.context.now();
 			this.batches.remove(batch.id);

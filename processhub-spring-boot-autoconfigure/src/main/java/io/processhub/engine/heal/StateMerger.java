@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import io.processhub.MailboxFullException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.protocol.FailureCode;
@@ -43,6 +44,8 @@ public final class StateMerger {
 	 * sides have just merged.
 	 */
 	private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
 	/**
 	 * How many states are delivered at the same time.
@@ -138,12 +141,19 @@ public final class StateMerger {
 	}
 
 	private void begin(Offer offer) {
-		this.workers.execute(() -> bring(offer, offer.left().state()));
+		this.workers.execute(() -> bring(offer, this.context.now() + PATIENCE.toNanos()));
 	}
 
-	private void bring(Offer offer, byte[] state) {
-		this.sender.call(offer.id(), offer.left().assignment().replica(), new StateOffer(state), null, PATIENCE)
+	private void bring(Offer offer, long deadline) {
+		this.sender
+			.call(offer.id(), offer.left().assignment().replica(), new StateOffer(offer.left().state()), null, PATIENCE)
 			.whenComplete((nothing, failure) -> {
+				if (failure != null && FailureCode.unwrap(failure) instanceof MailboxFullException refusal
+						&& offer.id().equals(refusal.getProcessId()) && this.context.now() - deadline < 0) {
+					this.context.scheduler()
+						.schedule(RETRY_DELAY, () -> this.workers.execute(() -> bring(offer, deadline)));
+					return;
+				}
 				if (failure != null) {
 					this.warnings.warn(() -> ("Hub '%s', process '%s': the state of its instance on %s could not be "
 							+ "merged into the other instance, and is lost: %s")

@@ -8,11 +8,15 @@ package io.processhub.engine.persistence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -25,6 +29,7 @@ import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Suspended;
 
@@ -78,6 +83,8 @@ public final class StateSaver {
 
 	private final Duration interval;
 
+	private final MemoryBudget memory;
+
 	private Set<String> membersBefore = Set.of();
 
 	private int lineageBefore;
@@ -92,7 +99,8 @@ public final class StateSaver {
 	private long workNanos;
 
 	public StateSaver(HubContext context, DirectoryClient directory, Nodes nodes, ProcessSupervisor supervisor,
-			Clearance clearance, Membership membership, Duration interval) {
+			Clearance clearance, Membership membership, Duration interval, MemoryBudget memory) {
+		this.memory = memory;
 		this.context = context;
 		this.directory = directory;
 		this.nodes = nodes;
@@ -124,7 +132,7 @@ public final class StateSaver {
 		List<String> changed = saving ? this.supervisor.states().takeChanged() : new ArrayList<>();
 		// Each slot is asked once then, rather than once for each batch
 		changed.sort(Comparator.comparingInt(Slots::of));
-		CompletionStage<Void> saved = save(changed, 0);
+		CompletionStage<Void> saved = save(new ConcurrentLinkedDeque<>(changed));
 		saved.whenComplete((done, failure) -> start());
 	}
 
@@ -142,18 +150,18 @@ public final class StateSaver {
 		this.lineageBefore = lineage;
 	}
 
-	private CompletionStage<Void> save(List<String> ids, int from) {
-		if (from >= ids.size()) {
+	private CompletionStage<Void> save(Deque<String> ids) {
+		List<String> next = Stream.generate(ids::poll).limit(this.batch).takeWhile(Objects::nonNull).toList();
+		if (next.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		int to = Math.min(from + this.batch, ids.size());
 		long began = this.context.now();
-		return this.supervisor.states().copyStates(ids.subList(from, to), COPY_LIMIT).thenApply((copies) -> {
+		return this.supervisor.states().copyStates(next, COPY_LIMIT, ids::addFirst).thenApply((copies) -> {
 			long took = this.context.now() - began;
 			// More would mean that a process was busy
 			this.workNanos += (took < COPY_LIMIT.toNanos()) ? took : 0;
 			return copies;
-		}).thenComposeAsync(this::keep, this.context.background()).thenCompose((kept) -> save(ids, to));
+		}).thenComposeAsync(this::keep, this.context.background()).thenCompose((kept) -> save(ids));
 	}
 
 	private CompletionStage<Void> keep(Map<String, Suspended> copies) {
@@ -165,6 +173,7 @@ public final class StateSaver {
 			.mapToLong((copy) -> (copy.state() != null) ? copy.state().length : 0)
 			.sum();
 		this.batch = (size > BATCH_SIZE) ? Math.max(1, this.batch / 2) : Math.min(BATCH, 2 * this.batch);
+		this.memory.resize(0, size);
 		long began = this.context.now();
 		List<SlotOperation> operations = new ArrayList<>(copies.size());
 		copies
@@ -172,6 +181,7 @@ public final class StateSaver {
 		CompletionStage<Map<String, DirectoryClient.Answer>> kept = TimeLimit.answered(this.context,
 				this.directory.change(operations), this.context.now() + DIRECTORY_LIMIT.toNanos());
 		return kept.handle((answers, failure) -> {
+			this.memory.resize(size, 0);
 			this.workNanos += this.context.now() - began;
 			if (failure != null) {
 				logger.debug("Hub '" + this.context.hubId() + "' will save " + copies.size() + " states again",

@@ -41,6 +41,14 @@ public record Frame(MessageKind kind, long correlation, WireReader body) {
 		return Duration.ofMillis(Math.max(1, Math.min(reader.readLong(), MAX_PATIENCE)));
 	}
 
+	/**
+	 * Return whether a result of {@link #readPatience} is the time that the sender waits,
+	 * rather than the upper limit.
+	 */
+	public static boolean isExact(Duration patience) {
+		return patience.toMillis() < MAX_PATIENCE;
+	}
+
 	public static Frame read(byte[] message) {
 		WireReader reader = new WireReader(message);
 		int version = reader.readByte();

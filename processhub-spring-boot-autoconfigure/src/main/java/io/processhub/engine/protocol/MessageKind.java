@@ -130,7 +130,10 @@ public enum MessageKind {
 	PROBE_STORE,
 
 	/** Look up processes in the registry; the reply has the ids that were found. */
-	FIND;
+	FIND,
+
+	/** Ask for the load of the receiver, which is the reply. */
+	REPORT;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -24,7 +24,7 @@ public final class Protocol {
 	/**
 	 * The version that this node speaks.
 	 */
-	public static final int NEWEST = 6;
+	public static final int NEWEST = 7;
 
 	/**
 	 * The version from which nodes replicate the state of {@code CLUSTER} processes.
@@ -48,6 +48,11 @@ public final class Protocol {
 	 * ordering of every value.
 	 */
 	public static final int EXACT_VALUES = 6;
+
+	/**
+	 * The version from which a node reports its load to another on request.
+	 */
+	public static final int LOAD_REPORTS = 7;
 
 	private Protocol() {
 	}

@@ -10,8 +10,8 @@
  * speaks. The release {@code 96ec812d} speaks {@code 4}, and nodes of older releases are
  * left alone; {@code 5} adds replicated state, failover from a node without its store,
  * and the confirmation that a process does not exist; {@code 6} adds value formats, which
- * the codecs write only while {@code PeerVersions} reports no older node. Rules for
- * changing the messages between nodes:
+ * the codecs write only while {@code PeerVersions} reports no older node; {@code 7} adds
+ * reports of the load. Rules for changing the messages between nodes:
  * <ul>
  * <li>a new field in a message: Write it last, and read it only if {@code remaining() >
  * 0}</li>

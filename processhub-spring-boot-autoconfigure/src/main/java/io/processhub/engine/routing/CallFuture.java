@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,11 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	private HubObservation observation = HubObservation.NONE;
 
 	public CallFuture(CallContext calls) {
-		super(calls.continuations());
+		this(calls, calls.continuations());
+	}
+
+	CallFuture(CallContext calls, Executor callbacks) {
+		super(callbacks);
 		this.calls = calls;
 	}
 

@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessHubException;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.Membership;
 import io.processhub.cluster.Messaging;
@@ -48,6 +50,8 @@ public final class Courier {
 
 	private final BiConsumer<String, Frame> here;
 
+	private final Consumer<Parcel> rejected;
+
 	private final RateLimitedLog warnings;
 
 	private final Cancellations cancellations;
@@ -66,9 +70,11 @@ public final class Courier {
 	/**
 	 * Create a courier.
 	 * @param here receives what goes back to this member
+	 * @param rejected counts a message for which the queue to another member has no room
 	 */
 	public Courier(HubContext context, Membership membership, Messaging messaging, PayloadSerializer payloads,
-			Executor continuations, BiConsumer<String, Frame> here) {
+			Executor continuations, BiConsumer<String, Frame> here, Consumer<Parcel> rejected) {
+		this.rejected = rejected;
 		this.context = context;
 		this.membership = membership;
 		this.messaging = messaging;
@@ -139,6 +145,19 @@ public final class Courier {
 		this.messaging.send(member, Lane.MESSAGE, processId.hashCode(), message);
 	}
 
+	/**
+	 * Send a call or a message of the application, and count it if the queue is full.
+	 */
+	void deliver(String member, Parcel parcel, byte[] message) {
+		try {
+			send(member, parcel.processId(), message);
+		}
+		catch (ProcessUnavailableException ex) {
+			this.rejected.accept(parcel);
+			throw ex;
+		}
+	}
+
 	void passOn(RemoteParcel parcel, String member) {
 		String origin = parcel.origin().isEmpty() ? local() : parcel.origin();
 		long left = millisUntil(parcel.deadline());
@@ -146,7 +165,7 @@ public final class Courier {
 			tellCaller(origin, parcel.correlation(), member);
 		}
 		try {
-			send(member, parcel.processId(),
+			deliver(member, parcel,
 					RemoteParcel.write(parcel, parcel.hops(), left, origin, parcel.payload(), parcel.correlation()));
 		}
 		catch (ProcessHubException ex) {

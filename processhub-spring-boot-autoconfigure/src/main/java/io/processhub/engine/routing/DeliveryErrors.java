@@ -113,10 +113,23 @@ public final class DeliveryErrors {
 				: null;
 	}
 
-	ProcessHubException mailboxFull(String id) {
-		return new MailboxFullException(this.context.hubId(), id,
+	ProcessHubException mailboxFull(Parcel parcel) {
+		return rejection(parcel,
 				"The mailbox of process '%s' in hub '%s' is full: it gets messages faster than it handles them"
-					.formatted(id, this.context.hubId()));
+					.formatted(parcel.processId(), this.context.hubId()));
+	}
+
+	ProcessHubException noMemory(Parcel parcel) {
+		return rejection(parcel,
+				("Node %s has no memory left for messages to process '%s' in hub '%s'. Send fewer or smaller messages, "
+						+ "or raise 'processhub.messages.memory-limit'")
+					.formatted(this.context.node().name(), parcel.processId(), this.context.hubId()));
+	}
+
+	private ProcessHubException rejection(Parcel parcel, String text) {
+		// A MailboxFullException promises that no instance has handled the call
+		return parcel.isRepeated() ? new ProcessUnavailableException(this.context.hubId(), parcel.processId(), text)
+				: new MailboxFullException(this.context.hubId(), parcel.processId(), text);
 	}
 
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
 import io.processhub.engine.events.Observer;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
@@ -125,9 +126,9 @@ public final class MessageSender {
 	 */
 	public CompletableFuture<@Nullable Object> call(String id, int replica, @Nullable ProcessSpec creation,
 			Object message, @Nullable Class<?> answerType, Duration timeout) {
-		this.supervisor.callers().sendNow();
+
 		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, message, context(),
-				answerType, this.courier.deadline(timeout));
+				answerType, timeout, this.supervisor.callers().beginCall());
 		return route(this.copiesLocalCalls ? call.copying() : call.probed(), message);
 	}
 
@@ -136,11 +137,13 @@ public final class MessageSender {
 	 * @param starting whether the process is started or woken if it does not run
 	 */
 	public CompletableFuture<@Nullable Object> call(StreamRequest request, StreamCall message, boolean starting) {
-		this.supervisor.callers().sendNow();
-		return route(new PendingCall(this.calls, this.router, request.processId(), request.replica(),
-				starting ? request.creation() : null, message, SenderContext.of(request.context()), byte[].class,
-				this.courier.deadline(request.timeout()))
-			.demanding(starting), message);
+
+		return route(
+				new PendingCall(this.calls, this.router, request.processId(), request.replica(),
+						starting ? request.creation() : null, message, SenderContext.of(request.context()),
+						byte[].class, request.timeout(), this.supervisor.callers().beginCall())
+					.demanding(starting),
+				message);
 	}
 
 	Flow.Publisher<Object> stream(String id, int replica, @Nullable ProcessSpec creation, MethodInvocation invocation,
@@ -181,10 +184,11 @@ public final class MessageSender {
 	private void send(String id, int replica, @Nullable ProcessSpec creation, byte[] payload, Map<String, String> trace,
 			SenderContext context) {
 		this.supervisor.callers()
-			.sendWhenSafe(() -> this.router.route(new RemoteParcel(this.courier, id, replica, payload, trace, 0, "",
-					this.courier.deadline(this.callTimeout), 0)
-				.creating(creation)
-				.in(context), false));
+			.sendWhenSafe(MemoryBudget.MESSAGE_OVERHEAD + payload.length,
+					() -> this.router.route(new RemoteParcel(this.courier, id, replica, payload, trace, 0, "",
+							this.courier.deadline(this.callTimeout), 0)
+						.creating(creation)
+						.in(context), false));
 	}
 
 	/**

@@ -47,6 +47,7 @@ public interface Parcel extends Envelope {
 	/**
 	 * Return the deadline as a reading of the monotonic clock.
 	 */
+	@Override
 	long deadline();
 
 	/**

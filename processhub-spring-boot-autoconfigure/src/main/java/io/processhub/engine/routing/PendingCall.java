@@ -5,6 +5,7 @@
 
 package io.processhub.engine.routing;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
+import io.processhub.MailboxFullException;
 import io.processhub.MessageHandlerException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
@@ -21,8 +23,13 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.PayloadSerializer;
+import io.processhub.memory.MemoryBudget;
+import io.processhub.memory.ObjectSize;
+import io.processhub.supervisor.CallOrigin;
 import io.processhub.supervisor.PreparedReply;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.handler.MethodInvocation;
+import io.processhub.time.Durations;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -42,6 +49,17 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private final @Nullable Class<?> answerType;
 
 	private final long deadline;
+
+	private final long timeout;
+
+	private final int callers;
+
+	private int size;
+
+	/**
+	 * The share of the memory budget that the serialized call has until it ends.
+	 */
+	private volatile long reserved;
 
 	private long correlation;
 
@@ -85,8 +103,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private volatile boolean repeated;
 
 	PendingCall(CallContext calls, Router router, String processId, int replica, @Nullable ProcessSpec creation,
-			Object message, SenderContext context, @Nullable Class<?> answerType, long deadline) {
-		super(calls);
+			Object message, SenderContext context, @Nullable Class<?> answerType, Duration timeout, CallOrigin origin) {
+		super(calls, origin.propagateTo(calls.continuations()));
 		this.context = context;
 		this.router = router;
 		this.processId = processId;
@@ -94,7 +112,9 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		this.creation = creation;
 		this.message = message;
 		this.answerType = answerType;
-		this.deadline = deadline;
+		this.deadline = router.courier().deadline(timeout);
+		this.timeout = Math.max(1, Durations.bounded(timeout).toNanos());
+		this.callers = origin.calling(this);
 	}
 
 	@Override
@@ -115,6 +135,34 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	@Override
 	public @Nullable ProcessSpec creation() {
 		return this.creation;
+	}
+
+	@Override
+	public long timeout() {
+		return this.timeout;
+	}
+
+	@Override
+	public int callers() {
+		return this.callers;
+	}
+
+	@Override
+	public int size() {
+		int known = this.size;
+		if (known == 0) {
+			Object content = (this.message instanceof MethodInvocation call) ? call.arguments() : this.message;
+			known = MemoryBudget.MESSAGE_OVERHEAD + (int) ObjectSize.estimate(content, PayloadSerializer.MAX_SIZE);
+			this.size = known;
+		}
+		return known;
+	}
+
+	/**
+	 * Return the message as the caller has passed it.
+	 */
+	Object original() {
+		return this.message;
 	}
 
 	PendingCall demanding(boolean demand) {
@@ -278,6 +326,9 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		try {
 			payload();
 		}
+		catch (MailboxFullException ex) {
+			fail(ex);
+		}
 		catch (ProcessHubException ex) {
 			// The call fails only if its process turns out to be on another node
 		}
@@ -288,9 +339,41 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		if (known != null) {
 			return known;
 		}
-		byte[] bytes = this.router.courier().payloads().encode(this.processId, "message", this.message);
-		this.payload = bytes;
-		return bytes;
+		reserve(size() + MemoryBudget.withCopies(size()));
+		long retained = 0;
+		try {
+			byte[] bytes = this.router.courier().payloads().encode(this.processId, "message", this.message);
+			retained = (long) size() + bytes.length;
+			this.payload = bytes;
+			return bytes;
+		}
+		finally {
+			retain(retained);
+		}
+	}
+
+	private void reserve(long bytes) {
+		if (bytes > MemoryBudget.ALLOWANCE) {
+			synchronized (this) {
+				this.router.reserve(this, bytes);
+				this.reserved += bytes;
+			}
+		}
+	}
+
+	/**
+	 * Change the reservation, which ends when the call has ended.
+	 */
+	private void retain(long bytes) {
+		if (this.reserved != 0 || bytes > MemoryBudget.ALLOWANCE) {
+			synchronized (this) {
+				this.router.serializedCalls().change(this.processId, bytes - this.reserved);
+				this.reserved = bytes;
+			}
+			if (bytes != 0 && isAnswered()) {
+				retain(0);
+			}
+		}
 	}
 
 	@Override
@@ -342,6 +425,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	public boolean cancel(boolean mayInterrupt) {
 		boolean answered = isAnswered();
 		boolean cancelled = super.cancel(mayInterrupt);
+		retain(0);
 		if (cancelled && !answered) {
 			this.router.cancel(this);
 		}
@@ -404,6 +488,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		}
 		ended(null);
 		succeed(answer);
+		retain(0);
 	}
 
 	/**
@@ -426,12 +511,13 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	void replied(SentAnswer answer) {
 		answer(answer);
 		answer.arrived();
+		retain(0);
 	}
 
 	@Override
 	public boolean complete(@Nullable Object value) {
 		if (!(value instanceof SentAnswer sent)) {
-			return super.complete(value);
+			return released(super.complete(value));
 		}
 		byte[] bytes = sent.isLeftTo(defaultExecutor(), () -> complete(sent)) ? null : sent.take();
 		if (bytes == null) {
@@ -476,8 +562,22 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 			return;
 		}
 		ProcessHubException failure = FailureCode.typed(this.router.hub(), this.processId, error);
+		if (!isAnswered()) {
+			this.router.failed(this, failure);
+		}
 		ended(failure);
 		end(failure);
+		retain(0);
+	}
+
+	@Override
+	public boolean completeExceptionally(Throwable error) {
+		return released(super.completeExceptionally(error));
+	}
+
+	private boolean released(boolean completed) {
+		retain(0);
+		return completed;
 	}
 
 }

@@ -23,6 +23,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.protocol.TraceFields;
 import io.processhub.logging.ErrorText;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.supervisor.PreparedReply;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
@@ -45,6 +46,10 @@ final class RemoteParcel extends PassedParcel {
 	private long settledBelow = Long.MIN_VALUE;
 
 	private boolean forwarded;
+
+	private long timeout;
+
+	private int callers;
 
 	private @Nullable ProcessSpec creation;
 
@@ -81,6 +86,8 @@ final class RemoteParcel extends PassedParcel {
 		RemoteParcel parcel = new RemoteParcel(courier, processId, replica, payload, trace, correlation,
 				origin.isEmpty() ? sender : origin, courier.deadline(patience), hops);
 		parcel.forwarded = !origin.isEmpty();
+		// A caller that waits for longer than a frame can express has no known deadline
+		parcel.timeout = (parcel.isCall() && Frame.isExact(patience)) ? patience.toNanos() : 0;
 		if (reader.remaining() > 0 && reader.readBoolean()) {
 			parcel.repeat();
 		}
@@ -90,6 +97,9 @@ final class RemoteParcel extends PassedParcel {
 		}
 		if (reader.remaining() > 0) {
 			parcel.context = SenderContext.read(reader.readBytes());
+		}
+		if (reader.remaining() > 0) {
+			parcel.callers = reader.readInt();
 		}
 		return parcel;
 	}
@@ -104,14 +114,15 @@ final class RemoteParcel extends PassedParcel {
 		byte[] context = parcel.sentContext();
 		long unsettled = correlation - parcel.settledBelow();
 		boolean known = parcel.isCall() && unsettled >= 0 && unsettled < Integer.MAX_VALUE;
-		if (known || context.length > 0) {
+		boolean withContext = context.length > 0 || parcel.callers() != 0;
+		if (known || withContext) {
 			writer.writeBoolean(parcel.isRepeated()).writeInt(known ? (int) unsettled : Integer.MAX_VALUE);
 		}
 		else if (parcel.isRepeated()) {
 			writer.writeBoolean(true);
 		}
-		if (context.length > 0) {
-			writer.writeBytes(context);
+		if (withContext) {
+			writer.writeBytes(context).writeInt(parcel.callers());
 		}
 		return writer.toByteArray();
 	}
@@ -154,6 +165,21 @@ final class RemoteParcel extends PassedParcel {
 	@Override
 	public Map<String, String> trace() {
 		return this.trace;
+	}
+
+	@Override
+	public int size() {
+		return MemoryBudget.MESSAGE_OVERHEAD + (int) MemoryBudget.withCopies(this.payload.length);
+	}
+
+	@Override
+	public long timeout() {
+		return this.timeout;
+	}
+
+	@Override
+	public int callers() {
+		return this.callers;
 	}
 
 	byte[] payload() {

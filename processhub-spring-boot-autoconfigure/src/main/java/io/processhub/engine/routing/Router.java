@@ -11,10 +11,14 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.CallTimeoutException;
 import io.processhub.HubNode;
+import io.processhub.MailboxFullException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
+import io.processhub.diagnostics.Histogram;
+import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.placement.Replicas;
@@ -25,11 +29,14 @@ import io.processhub.engine.store.LostProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.memory.KeyedQueues;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.Envelope;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.wire.WireException;
 
 /**
@@ -67,9 +74,16 @@ public final class Router {
 
 	private final MessageSequence sequence;
 
+	/**
+	 * The serialized calls of this node that wait for a reply, by process id.
+	 */
+	private final KeyedQueues serializedCalls;
+
 	public Router(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
 			ProcessSupervisor supervisor, Replicas replicas, HubMonitor monitor, Courier courier, CallTable table,
-			DeliveryErrors errors, LostProcesses lost, AbsenceCheck absence, ProcessCreator creator) {
+			DeliveryErrors errors, LostProcesses lost, AbsenceCheck absence, ProcessCreator creator,
+			MemoryBudget memory) {
+		this.serializedCalls = new KeyedQueues(memory);
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
@@ -79,10 +93,10 @@ public final class Router {
 		this.courier = courier;
 		this.table = table;
 		this.errors = errors;
-		this.waiting = new WaitingRoom(context, registry, directory, lost, absence, creator,
-				(parcel) -> attempt(parcel, false, From.WAITING));
-		this.held = new WaitingRoom(context, registry, directory, lost, absence, creator,
-				(parcel) -> attempt(parcel, false, From.HELD));
+		this.waiting = new WaitingRoom(context, registry, directory, lost, absence, creator, new KeyedQueues(memory),
+				this::rejectForMemory, (parcel) -> attempt(parcel, false, From.WAITING));
+		this.held = new WaitingRoom(context, registry, directory, lost, absence, creator, new KeyedQueues(memory),
+				this::rejectForMemory, (parcel) -> attempt(parcel, false, From.HELD));
 		this.sequence = new MessageSequence(context, registry, nodes, courier, (recordId) -> wake(this.held, recordId));
 	}
 
@@ -299,12 +313,16 @@ public final class Router {
 			case ACCEPTED -> {
 				return Attempt.DONE;
 			}
+			case NO_MEMORY -> {
+				parcel.fail(rejectForMemory(parcel));
+				return Attempt.DONE;
+			}
 			case FULL -> {
 				if (parcel.isFlush()) {
 					return Attempt.WAIT;
 				}
-				this.monitor.mailboxFull();
-				parcel.fail(this.errors.mailboxFull(parcel.processId()));
+				rejected(parcel);
+				parcel.fail(this.errors.mailboxFull(parcel));
 				return Attempt.DONE;
 			}
 			default -> {
@@ -318,6 +336,60 @@ public final class Router {
 		}
 	}
 
+	private ProcessHubException rejectForMemory(Parcel parcel) {
+		rejected(parcel);
+		return this.errors.noMemory(parcel);
+	}
+
+	/**
+	 * Count a message for which this node has no room. The method of a call is counted on
+	 * the node of its caller.
+	 * @param parcel the message
+	 */
+	public void rejected(Parcel parcel) {
+		this.monitor.mailboxFull();
+		if (!parcel.isCall()) {
+			this.supervisor.statistics()
+				.of(typeName(parcel), MessageStatistics.DROPPED)
+				.failed(this.context.now(), Histogram.Failure.REJECTION);
+		}
+	}
+
+	private String typeName(Parcel parcel) {
+		ProcessType type = type(parcel.processId(), parcel.creation());
+		ProcessRecord record = this.registry.get(parcel.processId());
+		return (type != null) ? type.name() : (record != null) ? record.spec().type() : "unknown";
+	}
+
+	KeyedQueues serializedCalls() {
+		return this.serializedCalls;
+	}
+
+	/**
+	 * Reserve the memory that is needed to serialize a call.
+	 * @throws ProcessHubException if the budget has no room
+	 */
+	void reserve(PendingCall call, long bytes) {
+		if (!this.serializedCalls.tryAdd(call.processId(), bytes, true)) {
+			throw rejectForMemory(call);
+		}
+	}
+
+	/**
+	 * Count a call of this node that has timed out or was refused.
+	 */
+	void failed(PendingCall call, ProcessHubException failure) {
+		boolean timeout = failure instanceof CallTimeoutException;
+		if (!(timeout || failure instanceof MailboxFullException) || !call.processId().equals(failure.getProcessId())) {
+			return;
+		}
+		ProcessType type = type(call.processId(), call.creation());
+		Object message = (type != null) ? type.handlers().unwrap(call.original()) : call.original();
+		this.supervisor.statistics()
+			.of(typeName(call), MessageNames.of(message))
+			.failed(this.context.now(), timeout ? Histogram.Failure.TIMEOUT : Histogram.Failure.REJECTION);
+	}
+
 	void sendCall(PendingCall call, String member) {
 		byte[] message;
 		this.table.track(call);
@@ -325,7 +397,7 @@ public final class Router {
 			message = RemoteParcel.write(call, 1, this.courier.millisUntil(call.deadline()), "", call.payload(),
 					call.correlation());
 			call.member(member);
-			this.courier.send(member, call.processId(), message);
+			this.courier.deliver(member, call, message);
 		}
 		catch (ProcessHubException ex) {
 			call.fail(ex);

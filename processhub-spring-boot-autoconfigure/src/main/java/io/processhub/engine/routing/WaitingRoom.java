@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
@@ -36,6 +37,7 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.routing.Router.Attempt;
 import io.processhub.engine.store.LostProcesses;
 import io.processhub.engine.support.HubContext;
+import io.processhub.memory.KeyedQueues;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 
@@ -70,6 +72,13 @@ final class WaitingRoom {
 
 	private final ProcessCreator creator;
 
+	private final KeyedQueues memory;
+
+	/**
+	 * Creates the failure of a message for which the memory budget has no room.
+	 */
+	private final Function<Parcel, ProcessHubException> rejection;
+
 	private final Function<Parcel, Attempt> attempt;
 
 	private final Map<String, Queue> queues = new ConcurrentHashMap<>();
@@ -81,7 +90,10 @@ final class WaitingRoom {
 	private volatile @Nullable ProcessHubException closed;
 
 	WaitingRoom(HubContext context, Registry registry, DirectoryClient directory, LostProcesses lost,
-			AbsenceCheck absence, ProcessCreator creator, Function<Parcel, Attempt> attempt) {
+			AbsenceCheck absence, ProcessCreator creator, KeyedQueues memory,
+			Function<Parcel, ProcessHubException> rejection, Function<Parcel, Attempt> attempt) {
+		this.memory = memory;
+		this.rejection = rejection;
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -141,9 +153,23 @@ final class WaitingRoom {
 							.formatted(this.context.hubId()))));
 			return;
 		}
+		if (!reserve(parcel) && !(makeRoom() && reserve(parcel))) {
+			this.size.decrementAndGet();
+			this.context.background().execute(() -> parcel.fail(this.rejection.apply(parcel)));
+			return;
+		}
 		synchronized (queue) {
 			queue.parcels.add(parcel);
 		}
+	}
+
+	private boolean reserve(Parcel parcel) {
+		return this.memory.tryAdd(parcel.recordId(), parcel.size(), parcel.isCall());
+	}
+
+	private void removed(Parcel parcel) {
+		this.size.decrementAndGet();
+		this.memory.change(parcel.recordId(), -parcel.size());
 	}
 
 	/**
@@ -155,7 +181,7 @@ final class WaitingRoom {
 		long now = this.context.now();
 		long last = this.madeRoomAt.get();
 		if (now - last > ROOM_INTERVAL_NANOS && this.madeRoomAt.compareAndSet(last, now)) {
-			this.queues.values().forEach((queue) -> this.size.addAndGet(-queue.dropOver()));
+			this.queues.values().forEach((queue) -> queue.dropOver(now).forEach(this::removed));
 		}
 		return this.size.get() <= CAPACITY;
 	}
@@ -223,7 +249,7 @@ final class WaitingRoom {
 			result = settle(queue, head);
 			if (result == Attempt.DONE) {
 				queue.poll();
-				this.size.decrementAndGet();
+				removed(head);
 			}
 		}
 		if (queue.leave()) {
@@ -472,14 +498,14 @@ final class WaitingRoom {
 
 		/**
 		 * Drop the messages that nobody waits for, unless they are being delivered.
-		 * @return how many there were
+		 * @return the dropped messages
 		 */
-		synchronized int dropOver() {
-			int before = this.parcels.size();
+		synchronized List<Parcel> dropOver(long now) {
+			List<Parcel> dropped = new ArrayList<>();
 			if (!this.draining) {
-				this.parcels.removeIf(Parcel::isOver);
+				this.parcels.removeIf((parcel) -> (parcel.isOver() || parcel.isExpired(now)) && dropped.add(parcel));
 			}
-			return before - this.parcels.size();
+			return dropped;
 		}
 
 		synchronized boolean enter() {

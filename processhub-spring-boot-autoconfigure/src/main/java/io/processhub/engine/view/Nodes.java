@@ -454,6 +454,16 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return whether the heartbeats of a member are overdue. Only a hub with a quorum
+	 * sends heartbeats.
+	 * @param member the member
+	 * @return whether it is suspected to be down
+	 */
+	public boolean isSilent(String member) {
+		return this.heartbeats.isSilent(member);
+	}
+
+	/**
 	 * Return whether this node hides from the others, so that they run its processes.
 	 * @return whether it must not reply to announcements
 	 */

@@ -5,7 +5,6 @@
 
 package io.processhub.store.jackson;
 
-import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +27,9 @@ import tools.jackson.databind.ser.std.DelegatingSerializer;
 
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.LimitedOutputStream;
 
 /**
  * Supports the two forms of enums that have labels, that is, their own
@@ -75,12 +77,12 @@ final class EnumModule extends SimpleModule {
 	/**
 	 * A buffer that learns whether an enum with labels was written to it.
 	 */
-	static final class Output extends ByteArrayOutputStream {
+	static final class Output extends LimitedOutputStream {
 
 		private boolean labels;
 
 		Output() {
-			super(256);
+			super(PayloadCodec.MAX_SIZE);
 		}
 
 		boolean hasLabels() {

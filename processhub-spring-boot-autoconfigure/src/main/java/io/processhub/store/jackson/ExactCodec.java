@@ -129,6 +129,10 @@ final class ExactCodec implements KeyModule.KeyCodec {
 				part.write(value, generator, inspection);
 			}
 		}
+		catch (RuntimeException ex) {
+			json.checkLimit();
+			throw ex;
+		}
 		TypeHints hints = inspection.hints();
 		boolean member = !hints.isEmpty() && (named || root.parts().get(0).slot().plan(value).ignoresUnknownMembers());
 		byte[] bytes = new StoredDocument(json.toByteArray(), hints.isEmpty() ? null : hints.toJson(mapper), member,

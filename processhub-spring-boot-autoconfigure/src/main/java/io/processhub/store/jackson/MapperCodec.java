@@ -17,6 +17,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.LimitedOutputStream;
 import io.processhub.store.NamedValues;
 import io.processhub.store.StoreCodec;
 
@@ -39,7 +41,7 @@ final class MapperCodec implements StoreCodec {
 
 	@Override
 	public byte[] write(Object value, Type type) {
-		ByteArrayOutputStream json = new ByteArrayOutputStream();
+		ByteArrayOutputStream json = new LimitedOutputStream(PayloadCodec.MAX_SIZE);
 		Set<String> sorted = write(value, type, json);
 		if (!sorted.isEmpty() && isToBeChecked(type)) {
 			checkOrder(sorted, json.toByteArray(), type);

@@ -49,6 +49,12 @@ public interface MessageOutput {
 	 */
 	int sentMessages();
 
+	/**
+	 * Return the heap that the message, its reply and the sent messages take.
+	 * @return a constant number of bytes
+	 */
+	long size();
+
 	void discardSentMessages();
 
 	/**

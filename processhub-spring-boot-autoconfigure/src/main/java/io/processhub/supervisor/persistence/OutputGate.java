@@ -52,6 +52,20 @@ final class OutputGate {
 	private int sentMessages;
 
 	/**
+	 * The size of the buffered output and of the snapshot in flight.
+	 */
+	private long bytes;
+
+	private int snapshotSize;
+
+	/**
+	 * Whether the cell has ended. A handler that was abandoned may still return.
+	 */
+	private boolean closed;
+
+	private final CellHandle cell;
+
+	/**
 	 * The last output in {@link #unflushed} whose changes an explicit checkpoint has
 	 * persisted.
 	 */
@@ -128,6 +142,10 @@ final class OutputGate {
 	 */
 	private @Nullable Throwable refusal;
 
+	OutputGate(CellHandle cell) {
+		this.cell = cell;
+	}
+
 	/**
 	 * Begin with the snapshot of a new instance.
 	 * @param stored whether the snapshot was read from the store, which still has it
@@ -154,6 +172,25 @@ final class OutputGate {
 	 */
 	int size() {
 		return this.unflushed.size() + this.flushing.size() + this.crashReplies.size() + this.sentMessages;
+	}
+
+	/**
+	 * Return whether no further message may be handled until the flush has ended.
+	 */
+	boolean isFull() {
+		return size() >= CAPACITY || (size() > 0
+				&& !this.cell.persistenceContext().memory().admitsCall(this.bytes - this.snapshotSize, 1));
+	}
+
+	private void resize(long change) {
+		long after = this.closed ? 0 : this.bytes + change;
+		this.cell.persistenceContext().memory().resize(this.bytes, after);
+		this.bytes = after;
+	}
+
+	private void snapshotInFlight(int size) {
+		resize(size - this.snapshotSize);
+		this.snapshotSize = size;
 	}
 
 	/**
@@ -208,6 +245,7 @@ final class OutputGate {
 			this.confirmationDue |= output.source() == MessageOutput.Source.CALL || output.sentMessages() > 0;
 		}
 		this.sentMessages += output.sentMessages();
+		resize(output.size());
 		(this.flushRequested ? this.unflushed : this.flushing).add(output);
 	}
 
@@ -229,6 +267,7 @@ final class OutputGate {
 	 */
 	void holdCrashReply(MessageOutput output) {
 		this.crashReplies.add(output);
+		resize(output.size());
 		beginExplicitWrite();
 	}
 
@@ -237,7 +276,9 @@ final class OutputGate {
 	 * @return {@code false} if it was taken when the cell ended
 	 */
 	boolean takeCrashReply(MessageOutput output) {
-		return this.crashReplies.remove(output);
+		boolean held = this.crashReplies.remove(output);
+		resize(held ? -output.size() : 0);
+		return held;
 	}
 
 	/**
@@ -254,6 +295,7 @@ final class OutputGate {
 	}
 
 	List<MessageOutput> takeAll() {
+		this.closed = true;
 		List<MessageOutput> all = new ArrayList<>(this.flushing);
 		all.addAll(this.unflushed);
 		all.addAll(this.crashReplies);
@@ -261,12 +303,14 @@ final class OutputGate {
 		this.flushing = new ArrayList<>(1);
 		this.unflushed = new ArrayList<>(1);
 		this.flushRequested = false;
+		snapshotInFlight(0);
 		return taken(all);
 	}
 
 	private List<MessageOutput> taken(List<MessageOutput> outputs) {
 		for (MessageOutput output : outputs) {
 			this.sentMessages -= output.sentMessages();
+			resize(-output.size());
 		}
 		return outputs;
 	}
@@ -350,6 +394,7 @@ final class OutputGate {
 		this.writeRequested = false;
 		this.changes = 0;
 		this.flushingSequence = nextSequence();
+		snapshotInFlight((!same && state != null) ? state.bytes().length : 0);
 		return !same;
 	}
 
@@ -369,6 +414,7 @@ final class OutputGate {
 	}
 
 	void endFlush() {
+		snapshotInFlight(0);
 		this.flushInFlight = false;
 		this.flushAcknowledged = false;
 	}

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -22,10 +23,11 @@ import io.processhub.time.HubScheduler;
  * @param scheduler the source of time
  * @param workers the executor for continuations of the application
  * @param changed the ids of the processes whose periodic checkpoint is out of date
+ * @param memory the budget for buffered output
  * @since 0.1.0
  */
 public record PersistenceContext(String hub, PayloadCodec codec, HubScheduler scheduler, Executor workers,
-		Set<String> changed) {
+		Set<String> changed, MemoryBudget memory) {
 
 	/**
 	 * Prefix a message with the hub and the process that it is about.

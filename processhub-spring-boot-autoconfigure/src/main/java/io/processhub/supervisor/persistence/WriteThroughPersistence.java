@@ -40,7 +40,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	private static final long POLL_MILLIS = 100;
 
-	private final OutputGate gate = new OutputGate();
+	private final OutputGate gate;
 
 	private final boolean stored;
 
@@ -68,6 +68,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	WriteThroughPersistence(CellHandle cell, boolean stored) {
 		super(cell);
+		this.gate = new OutputGate(cell);
 		this.stored = stored;
 	}
 
@@ -87,7 +88,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	public boolean acceptsMessage(boolean durable) {
 		// A failed durable message restarts the instance, which must not cost earlier
 		// calls
-		return this.gate.size() < OutputGate.CAPACITY && !(durable && this.gate.isLastAtRisk());
+		return !this.gate.isFull() && !(durable && this.gate.isLastAtRisk());
 	}
 
 	@Override

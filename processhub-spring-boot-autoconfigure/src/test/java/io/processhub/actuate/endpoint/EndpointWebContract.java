@@ -189,8 +189,8 @@ abstract class EndpointWebContract {
 		assertThat(reason(get("/processhub/none", 404)))
 			.isEqualTo("There is no hub 'none' in this application. Its hubs are [orders, guarded]");
 		assertThat(reason(get("/processhub/none/nodes", 404))).startsWith("There is no hub 'none'");
-		assertThat(reason(get("/processhub/orders/nothing", 404)))
-			.isEqualTo("A hub has 'nodes', 'processes', 'stored', 'messages' and 'state-problems', but no 'nothing'");
+		assertThat(reason(get("/processhub/orders/nothing", 404))).isEqualTo(
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'diagnostics' and 'state-problems', but no 'nothing'");
 		assertThat(reason(get(PROCESSES + "/nobody", 404))).isEqualTo("There is no process 'nobody' in hub 'orders'");
 		assertThat(reason(exchange("DELETE", PROCESSES + "/nobody", null, 404))).contains("'nobody'");
 		assertThat(reason(exchange("POST", "/processhub/orders/nothing", null, 404))).contains("'rebalance'");

@@ -26,6 +26,7 @@ import io.processhub.cluster.Membership;
 import io.processhub.cluster.Registration;
 import io.processhub.cluster.direct.Links.HubLinks;
 import io.processhub.cluster.direct.Links.LinkListener;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -40,6 +41,8 @@ final class Wires implements HubScheduler {
 	static final Duration LOSS_TIMEOUT = Duration.ofSeconds(10);
 
 	final Random random;
+
+	MemoryBudget memory = MemoryBudget.ofHeap();
 
 	final Map<String, Member> members = new LinkedHashMap<>();
 
@@ -187,7 +190,7 @@ final class Wires implements HubScheduler {
 
 		void begin() {
 			this.messaging = new DirectMessaging("test", this, this, this,
-					new DirectSettings(this, 0, Wires.this, Runnable::run, Wires.this.random));
+					new DirectSettings(this, 0, Wires.this, Runnable::run, Wires.this.random, Wires.this.memory));
 			this.messaging.receive((member, lane, message, replying) -> this.arrived
 				.computeIfAbsent(member + lane + message[0], (key) -> new ArrayList<>())
 				.add((message[1] & 0xff) << 8 | message[2] & 0xff));

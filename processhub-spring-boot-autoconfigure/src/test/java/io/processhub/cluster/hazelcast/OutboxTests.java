@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.cluster.hazelcast.Outbox.Limits;
 import io.processhub.cluster.hazelcast.Outbox.Message;
+import io.processhub.memory.MemoryBudget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OutboxTests {
 
 	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+
+	private final MemoryBudget memory = new MemoryBudget(4 << 20);
 
 	private final List<List<Message>> shipped = new ArrayList<>();
 
@@ -44,7 +47,7 @@ class OutboxTests {
 
 	@Test
 	void firstMessageGoesAtOnceAndTheOthersTogether() {
-		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
+		Outbox outbox = outbox(new Limits(100, 1000, this.memory), this::ship);
 		for (int i = 0; i < 10; i++) {
 			assertThat(outbox.send(7, new byte[] { (byte) i })).isTrue();
 		}
@@ -61,7 +64,7 @@ class OutboxTests {
 	@Test
 	void lostBatchExpiresEvenIfNoMessageFollowsIt() {
 		AtomicLong now = new AtomicLong();
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer, now::get, false);
+		Outbox outbox = new Outbox(new Limits(100, 1000, this.memory), this::ship, this.timer, now::get, false);
 		outbox.send(7, new byte[] { 0 });
 		now.addAndGet(TimeUnit.SECONDS.toNanos(9));
 		assertThat(outbox.isIdle()).isFalse();
@@ -72,7 +75,7 @@ class OutboxTests {
 	@Test
 	void probingOutboxGivesUpABatchThatAProbeHasOvertaken() {
 		AtomicLong now = new AtomicLong();
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer, now::get, true);
+		Outbox outbox = new Outbox(new Limits(100, 1000, this.memory), this::ship, this.timer, now::get, true);
 		outbox.send(7, new byte[] { 0 });
 		outbox.send(7, new byte[] { 1 });
 		now.addAndGet(TimeUnit.SECONDS.toNanos(1));
@@ -89,7 +92,7 @@ class OutboxTests {
 	@Test
 	void otherOutboxKeepsTheOrderBehindABatchThatWasOvertaken() {
 		AtomicLong now = new AtomicLong();
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer, now::get, false);
+		Outbox outbox = new Outbox(new Limits(100, 1000, this.memory), this::ship, this.timer, now::get, false);
 		outbox.send(7, new byte[] { 0 });
 		outbox.send(7, new byte[] { 1 });
 		now.addAndGet(TimeUnit.SECONDS.toNanos(5));
@@ -102,7 +105,7 @@ class OutboxTests {
 
 	@Test
 	void backlogCountsQueuedAndInFlightMessages() {
-		Outbox outbox = new Outbox(new Limits(100, 1000), this::ship, this.timer, () -> 0, false);
+		Outbox outbox = new Outbox(new Limits(100, 1000, this.memory), this::ship, this.timer, () -> 0, false);
 		for (int i = 0; i < 10; i++) {
 			outbox.send(7, new byte[] { (byte) i });
 		}
@@ -116,7 +119,7 @@ class OutboxTests {
 
 	@Test
 	void overdueBatchHoldsItsOwnKeysOnly() {
-		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
+		Outbox outbox = outbox(new Limits(100, 1000, this.memory), this::ship);
 		outbox.send(1, new byte[] { 0 });
 		outbox.send(1, new byte[] { 1 });
 		outbox.send(2, new byte[] { 2 });
@@ -131,7 +134,7 @@ class OutboxTests {
 
 	@Test
 	void batchesInFlightAreBounded() {
-		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
+		Outbox outbox = outbox(new Limits(100, 1000, this.memory), this::ship);
 		for (int i = 0; i < 40; i++) {
 			int sent = contents().size();
 			outbox.send(i, new byte[] { (byte) i });
@@ -147,7 +150,7 @@ class OutboxTests {
 
 	@Test
 	void batchesAreBoundedByMessagesAndBytes() {
-		Outbox outbox = outbox(new Limits(100_000, 100L << 20), this::ship);
+		Outbox outbox = outbox(new Limits(100_000, 100L << 20, this.memory), this::ship);
 		for (int i = 0; i < 1500; i++) {
 			outbox.send(0, new byte[1]);
 		}
@@ -164,10 +167,10 @@ class OutboxTests {
 
 	@Test
 	void messagePastTheBoundIsRefused() {
-		Outbox outbox = outbox(new Limits(3, 1000), this::ship);
+		Outbox outbox = outbox(new Limits(3, 1000, this.memory), this::ship);
 		assertThat(IntStream.range(0, 4).allMatch((i) -> outbox.send(0, new byte[1]))).isTrue();
 		assertThat(outbox.send(0, new byte[1])).isFalse();
-		Outbox bytes = outbox(new Limits(1000, 10), this::ship);
+		Outbox bytes = outbox(new Limits(1000, 10, this.memory), this::ship);
 		assertThat(bytes.send(0, new byte[100])).isTrue();
 		assertThat(bytes.send(0, new byte[10])).isTrue();
 		assertThat(bytes.send(0, new byte[1])).isFalse();
@@ -176,7 +179,7 @@ class OutboxTests {
 	@Test
 	void failedBatchIsFollowedByTheNext() {
 		List<Integer> sizes = new ArrayList<>();
-		Outbox outbox = outbox(new Limits(100, 1000), (messages, returned) -> {
+		Outbox outbox = outbox(new Limits(100, 1000, this.memory), (messages, returned) -> {
 			synchronized (sizes) {
 				sizes.add(messages.size());
 			}
@@ -189,7 +192,7 @@ class OutboxTests {
 
 	@Test
 	void closedOutboxSendsNothing() {
-		Outbox outbox = outbox(new Limits(100, 1000), this::ship);
+		Outbox outbox = outbox(new Limits(100, 1000, this.memory), this::ship);
 		outbox.send(0, new byte[1]);
 		outbox.send(0, new byte[1]);
 		outbox.close();
@@ -208,7 +211,7 @@ class OutboxTests {
 			.<List<Integer>>mapToObj((i) -> new ArrayList<>())
 			.toList();
 		CountDownLatch all = new CountDownLatch(senders * messages);
-		Outbox outbox = outbox(new Limits(100_000, 1 << 20), (batch, returned) -> {
+		Outbox outbox = outbox(new Limits(100_000, 1 << 20, this.memory), (batch, returned) -> {
 			handlers.execute(() -> {
 				for (Message message : batch) {
 					if (batch.size() == 1 && message.bytes()[1] == 0) {

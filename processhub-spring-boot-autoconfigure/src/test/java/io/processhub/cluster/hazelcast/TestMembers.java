@@ -24,6 +24,7 @@ import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.ClusterSettings.FailureDetection;
 import io.processhub.cluster.ClusterSettings.Threads;
 import io.processhub.cluster.tls.NodeTls;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.testing.FreePorts;
 
 /**
@@ -123,7 +124,7 @@ final class TestMembers implements AutoCloseable {
 	}
 
 	HazelcastClusterPorts open(HazelcastInstance instance, String hub) {
-		return new HazelcastCluster(instance, this.callbacks, null).open(hub);
+		return new HazelcastCluster(instance, this.callbacks, null, MemoryBudget.ofHeap()).open(hub);
 	}
 
 	HazelcastClusterPorts startAndOpen(String hub) {

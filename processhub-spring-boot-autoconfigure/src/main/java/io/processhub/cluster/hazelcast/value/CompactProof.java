@@ -5,6 +5,7 @@
 
 package io.processhub.cluster.hazelcast.value;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -128,6 +129,8 @@ final class CompactProof {
 		ValueType valueType = this.types.of(type);
 		return (element == NEVER) ? NEVER : (value, visit, depth) -> {
 			visit.add(value, valueType);
+			// Compact packs booleans into bits
+			visit.addContent(Array.getLength(value) / ((value instanceof boolean[]) ? Byte.SIZE : 1));
 			return value.getClass() == type
 					&& (!(value instanceof Object[] array) || all(Arrays.asList(array), element, visit, depth));
 		};
@@ -141,7 +144,10 @@ final class CompactProof {
 			return ALWAYS;
 		}
 		if (type == String.class) {
-			return (value, visit, depth) -> value instanceof String text && ValueAdapter.isWellFormed(text);
+			return (value, visit, depth) -> {
+				visit.addContent((value instanceof String text) ? text.length() : 0);
+				return value instanceof String text && ValueAdapter.isWellFormed(text);
+			};
 		}
 		if (type == BigDecimal.class) {
 			return (value, visit, depth) -> value.getClass() == BigDecimal.class;
@@ -156,6 +162,7 @@ final class CompactProof {
 	}
 
 	private static boolean all(Collection<?> elements, Check check, VisitedObjects visit, int depth) {
+		visit.addContent(elements.size());
 		if (check == ALWAYS) {
 			return true;
 		}

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.cluster.PayloadCodec;
-import io.processhub.cluster.hazelcast.value.ValueWriter.TooLargeException;
 import io.processhub.logging.ErrorText;
+import io.processhub.memory.SizeLimitException;
 import io.processhub.value.PeerVersions;
 import io.processhub.value.ProcessHandles;
 
@@ -93,7 +93,7 @@ public final class InstancePayloadCodec implements PayloadCodec {
 		try {
 			return ValueWriter.toBytes(value, this.context);
 		}
-		catch (TooLargeException ex) {
+		catch (SizeLimitException ex) {
 			throw new MessageSerializationException(this.hub, null,
 					"A %s takes more than the limit of %d bytes".formatted(typeOf(value), MAX_SIZE), ex);
 		}

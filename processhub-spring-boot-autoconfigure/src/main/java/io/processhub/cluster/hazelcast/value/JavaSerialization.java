@@ -23,6 +23,9 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.LimitedOutputStream;
+
 /**
  * Java serialization of the {@link AllowedClasses}. Every other object in the graph, such
  * as a record in a subclass of {@code ArrayList}, is replaced by a placeholder and
@@ -34,7 +37,7 @@ final class JavaSerialization {
 	}
 
 	static Result write(Object value, AllowedClasses allowed) {
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+		LimitedOutputStream bytes = new LimitedOutputStream(PayloadCodec.MAX_SIZE);
 		try (Output output = new Output(bytes, value, allowed)) {
 			output.writeObject(value);
 			output.flush();
@@ -43,6 +46,7 @@ final class JavaSerialization {
 					? withOriginalTrees(result, output, bytes) : result;
 		}
 		catch (IOException | RuntimeException ex) {
+			bytes.checkLimit();
 			throw Refusals.failed(value.getClass(), ex);
 		}
 		catch (StackOverflowError ex) {

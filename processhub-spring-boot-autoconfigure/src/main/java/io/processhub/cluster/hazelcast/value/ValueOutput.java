@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.SizeLimitException;
 import io.processhub.wire.WireWriter;
 
 /**
@@ -72,8 +73,16 @@ final class ValueOutput {
 	}
 
 	void checkSize() {
-		if (this.writer.size() > PayloadCodec.MAX_SIZE) {
-			throw new ValueWriter.TooLargeException();
+		checkSize(0);
+	}
+
+	/**
+	 * Fail if the value would exceed the limit.
+	 * @param more the least number of bytes that are about to be written
+	 */
+	void checkSize(int more) {
+		if ((long) this.writer.size() + more > PayloadCodec.MAX_SIZE) {
+			throw new SizeLimitException(PayloadCodec.MAX_SIZE);
 		}
 	}
 

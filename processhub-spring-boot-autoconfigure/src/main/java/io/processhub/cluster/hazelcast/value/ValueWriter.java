@@ -6,6 +6,7 @@
 package io.processhub.cluster.hazelcast.value;
 
 import java.io.Serializable;
+import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 import org.springframework.util.StringUtils;
 
+import io.processhub.memory.SizeLimitException;
 import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
@@ -50,7 +52,7 @@ final class ValueWriter {
 		try {
 			return new ValueWriter(context, false).toBytes(value);
 		}
-		catch (TooLargeException ex) {
+		catch (SizeLimitException ex) {
 			return new ValueWriter(context, true).toBytes(value);
 		}
 	}
@@ -94,7 +96,7 @@ final class ValueWriter {
 				write(value, type);
 			}
 		}
-		catch (TooLargeException ex) {
+		catch (SizeLimitException ex) {
 			throw ex;
 		}
 		catch (RuntimeException ex) {
@@ -147,6 +149,9 @@ final class ValueWriter {
 	}
 
 	private void writeByHazelcast(Object value) {
+		// Checked first, because Hazelcast makes two copies
+		this.out.checkSize((value instanceof String text) ? text.length()
+				: value.getClass().isArray() ? Array.getLength(value) : 0);
 		this.out.writeData(this.context.serialization().toBytes(value));
 	}
 
@@ -209,6 +214,7 @@ final class ValueWriter {
 	private void writeObject(Object value) {
 		VisitedObjects visited = this.out.visited();
 		int mark = visited.mark();
+		visited.resetContentSize();
 		if (this.context.compact().holds(value, visited) && writeCompact(value, mark)) {
 			return;
 		}
@@ -338,15 +344,6 @@ final class ValueWriter {
 			.embedded()
 			.stream()
 			.anyMatch((each) -> each == embedded);
-	}
-
-	/**
-	 * Thrown when the limit is reached.
-	 */
-	static final class TooLargeException extends RuntimeException {
-
-		private static final long serialVersionUID = 1L;
-
 	}
 
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.SizeLimitException;
 
 /**
  * The mutable objects that one value consists of, to find those that are reachable twice.
@@ -26,14 +27,31 @@ final class VisitedObjects {
 
 	private int count;
 
+	private long contentSize;
+
 	void add(Object value, ValueType type) {
 		// Bounds the time for a graph that expands exponentially when it is copied
 		if (++this.count > PayloadCodec.MAX_SIZE) {
-			throw new ValueWriter.TooLargeException();
+			throw new SizeLimitException(PayloadCodec.MAX_SIZE);
 		}
 		if (type.mutable()) {
 			this.mutable.add(value);
 		}
+	}
+
+	/**
+	 * Add to a lower bound for the size of an object in Compact, which is written without
+	 * any limit.
+	 */
+	void addContent(long bytes) {
+		this.contentSize += bytes;
+		if (this.contentSize > PayloadCodec.MAX_SIZE) {
+			throw new SizeLimitException(PayloadCodec.MAX_SIZE);
+		}
+	}
+
+	void resetContentSize() {
+		this.contentSize = 0;
 	}
 
 	int mark() {

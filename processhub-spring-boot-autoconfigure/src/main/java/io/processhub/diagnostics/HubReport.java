@@ -1,0 +1,104 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.diagnostics;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The load of a whole hub, as one node has collected it.
+ *
+ * @param quorum whether the side of that node may work
+ * @param failedProcesses the number of processes that have failed permanently
+ * @param nodes the nodes, the oldest first
+ * @param backlog the durable messages, or {@code null} if the hub has no table for them
+ * @since 0.1.0
+ */
+public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @Nullable Backlog backlog) {
+
+	/**
+	 * Return the methods of all nodes, by type and name.
+	 */
+	List<Method> methods() {
+		Map<List<String>, Method> methods = new HashMap<>();
+		forEachReport((node, report) -> report.methods().forEach((history) -> {
+			double seconds = Math.max(1, report.window().toMillis() / 1000.0);
+			methods.merge(List.of(history.type(), history.method()),
+					new Method(history, history.lastMinute().handled() / seconds),
+					(one, other) -> new Method(one.history().plus(other.history()), one.rate() + other.rate()));
+		}));
+		return methods.values()
+			.stream()
+			.sorted(Comparator.comparing((Method each) -> each.history().type())
+				.thenComparing((each) -> each.history().method()))
+			.toList();
+	}
+
+	/**
+	 * Pass the name and the report of each node that has replied.
+	 */
+	void forEachReport(BiConsumer<String, NodeReport> action) {
+		for (Node node : this.nodes) {
+			if (node.report() != null) {
+				action.accept(node.name(), node.report());
+			}
+		}
+	}
+
+	/**
+	 * A node of the hub.
+	 *
+	 * @param name its name
+	 * @param status whether it has replied
+	 * @param report its reply, or {@code null} if there is none
+	 */
+	public record Node(String name, Status status, @Nullable NodeReport report) {
+
+	}
+
+	/**
+	 * The result of asking a node.
+	 */
+	public enum Status {
+
+		/**
+		 * The node has replied.
+		 */
+		UP,
+
+		/**
+		 * The node has not replied in time.
+		 */
+		UNRESPONSIVE,
+
+		/**
+		 * The heartbeats of the node are overdue.
+		 */
+		SUSPECTED,
+
+		/**
+		 * The node was not asked, because the hub has nodes of an earlier release.
+		 */
+		UNKNOWN
+
+	}
+
+	/**
+	 * A method on all nodes.
+	 *
+	 * @param history its recent messages
+	 * @param rate the messages per second that were handled in the last minute
+	 */
+	record Method(MethodHistory history, double rate) {
+
+	}
+
+}

@@ -1,0 +1,57 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.diagnostics;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * The recent messages of one method.
+ *
+ * @param type the process type
+ * @param method the method, or the class of the messages
+ * @param intervals the histograms, of which the last one is still incomplete
+ * @since 0.1.0
+ */
+public record MethodHistory(String type, String method, List<Histogram> intervals) {
+
+	/**
+	 * Return the sum of the intervals of the last minute.
+	 */
+	public Histogram lastMinute() {
+		Histogram sum = new Histogram();
+		this.intervals.subList(Intervals.COUNT - Intervals.LAST_MINUTE, Intervals.COUNT).forEach(sum::add);
+		return sum;
+	}
+
+	MethodHistory plus(MethodHistory other) {
+		return new MethodHistory(this.type, this.method, IntStream.range(0, Intervals.COUNT).mapToObj((index) -> {
+			Histogram sum = new Histogram();
+			sum.add(this.intervals.get(index));
+			sum.add(other.intervals.get(index));
+			return sum;
+		}).toList());
+	}
+
+	boolean isEmpty() {
+		return this.intervals.stream().allMatch(Histogram::isEmpty);
+	}
+
+	void writeTo(WireWriter writer) {
+		writer.writeString(this.type).writeString(this.method);
+		this.intervals.forEach((histogram) -> histogram.writeTo(writer));
+	}
+
+	static MethodHistory readFrom(WireReader reader) {
+		return new MethodHistory(reader.readString(), reader.readString(),
+				Stream.generate(() -> Histogram.readFrom(reader)).limit(Intervals.COUNT).toList());
+	}
+
+}

@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.diagnostics;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * The load of one node. A later version may append further fields to its wire format.
+ *
+ * @param window the time that the last minute of the methods covers
+ * @param workerThreads the size of the thread pool, or 0 if it has no limit
+ * @param memoryUsed the bytes in the queues of all hubs of the node
+ * @param memoryLimit the limit for those bytes
+ * @param storeLag how long requests have been waiting for the store
+ * @param stateProblems the number of processes whose state cannot be handed over
+ * @param processes what the processes are doing
+ * @param methods the methods that have had messages in the last five minutes
+ * @since 0.1.0
+ */
+public record NodeReport(Duration window, int workerThreads, long memoryUsed, long memoryLimit, Duration storeLag,
+		int stateProblems, ProcessLoad processes, List<MethodHistory> methods) {
+
+	public void writeTo(WireWriter writer) {
+		writer.writeLong(this.window.toMillis())
+			.writeInt(this.workerThreads)
+			.writeLong(this.memoryUsed)
+			.writeLong(this.memoryLimit)
+			.writeLong(this.storeLag.toMillis())
+			.writeInt(this.stateProblems);
+		this.processes.writeTo(writer);
+		writer.writeAll(this.methods, (out, method) -> method.writeTo(out));
+	}
+
+	public static NodeReport readFrom(WireReader reader) {
+		return new NodeReport(Duration.ofMillis(reader.readLong()), reader.readInt(), reader.readLong(),
+				reader.readLong(), Duration.ofMillis(reader.readLong()), reader.readInt(), ProcessLoad.readFrom(reader),
+				reader.readAll(MethodHistory::readFrom));
+	}
+
+}

@@ -1,0 +1,120 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+import io.processhub.diagnostics.Backlog;
+import io.processhub.diagnostics.HubDiagnostics;
+import io.processhub.diagnostics.HubReport;
+import io.processhub.diagnostics.MessageStatistics;
+import io.processhub.diagnostics.NodeReport;
+import io.processhub.engine.durable.MessageGroups;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Protocol;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Cluster;
+import io.processhub.memory.MemoryBudget;
+import io.processhub.work.WorkerPool;
+
+/**
+ * Collects the load of all nodes when it is asked for.
+ */
+final class ReportCollector implements HubDiagnostics {
+
+	private static final Duration MAX_AGE = Duration.ofSeconds(1);
+
+	private static final Duration MAX_BACKLOG_AGE = Duration.ofSeconds(10);
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private final HubParts hub;
+
+	private @Nullable CompletableFuture<List<HubReport.Node>> nodes;
+
+	private long askedAt;
+
+	ReportCollector(HubParts hub) {
+		this.hub = hub;
+	}
+
+	@Override
+	public CompletionStage<HubReport> report() {
+		return nodes().thenCombine(backlog(), (nodes, backlog) -> new HubReport(this.hub.nodes.cluster().quorum(),
+				this.hub.registry.failed(), nodes, backlog.orElse(null)));
+	}
+
+	private synchronized CompletionStage<List<HubReport.Node>> nodes() {
+		CompletableFuture<List<HubReport.Node>> current = this.nodes;
+		if (current == null || (current.isDone() && this.hub.context.now() - this.askedAt >= MAX_AGE.toNanos())) {
+			this.askedAt = this.hub.context.now();
+			Cluster cluster = this.hub.nodes.cluster();
+			List<CompletableFuture<HubReport.Node>> replies = cluster.view()
+				.nodes()
+				.stream()
+				.map((node) -> ask(cluster, node))
+				.toList();
+			current = CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+				.thenApply((all) -> replies.stream().map(CompletableFuture::join).toList());
+			this.nodes = current;
+		}
+		return current;
+	}
+
+	private CompletableFuture<HubReport.Node> ask(Cluster cluster, HubNode node) {
+		String member = cluster.member(node.id());
+		if (cluster.isHere(node)) {
+			return CompletableFuture.completedFuture(new HubReport.Node(node.name(), HubReport.Status.UP, local()));
+		}
+		if (member == null || this.hub.nodes.isSilent(member)) {
+			return CompletableFuture.completedFuture(new HubReport.Node(node.name(), HubReport.Status.SUSPECTED, null));
+		}
+		if (cluster.protocol() < Protocol.LOAD_REPORTS) {
+			return CompletableFuture.completedFuture(new HubReport.Node(node.name(), HubReport.Status.UNKNOWN, null));
+		}
+		return this.hub.requests.ask(member, MessageKind.REPORT, 0, TIMEOUT, (writer) -> {
+		})
+			.thenApply((reply) -> new HubReport.Node(node.name(), HubReport.Status.UP, NodeReport.readFrom(reply)))
+			.exceptionally((failure) -> new HubReport.Node(node.name(), HubReport.Status.UNRESPONSIVE, null));
+	}
+
+	/**
+	 * Return the load of this node.
+	 */
+	NodeReport local() {
+		MessageStatistics statistics = this.hub.supervisor.statistics();
+		MemoryBudget memory = this.hub.ports.memory();
+		return new NodeReport(statistics.window(),
+				(this.hub.ports.workers() instanceof WorkerPool pool) ? pool.threads() : 0, memory.used(),
+				memory.limit(), this.hub.store.lag(), this.hub.diagnosis.problems().count(),
+				this.hub.supervisor.inspect(true), statistics.histories());
+	}
+
+	private CompletionStage<Optional<Backlog>> backlog() {
+		if (this.hub.durable == null) {
+			return CompletableFuture.completedStage(Optional.empty());
+		}
+		MessageGroups groups = this.hub.durable.groups();
+		return TimeLimit.bound(this.hub.context, groups.count(MAX_BACKLOG_AGE), TIMEOUT, groups::last)
+			.thenApply(Optional::of);
+	}
+
+	@Override
+	public CompletionStage<Long> retry(Backlog.Key group) {
+		if (!this.hub.nodes.cluster().quorum()) {
+			throw this.hub.context.refusal(null);
+		}
+		return this.hub.messages().groups().retry(group);
+	}
+
+}

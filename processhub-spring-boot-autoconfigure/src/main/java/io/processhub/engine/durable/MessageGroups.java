@@ -1,0 +1,160 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.diagnostics.Backlog;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.support.HubContext;
+import io.processhub.logging.ErrorText;
+import io.processhub.store.MessageStore;
+
+/**
+ * Counts the durable messages of a hub by their status and error, and retries such
+ * groups. Messages are read in pages, so no statement takes long however large the table
+ * is.
+ *
+ * @since 0.1.0
+ */
+public final class MessageGroups {
+
+	private static final int PAGE = 1000;
+
+	/**
+	 * The number of pages of each status after which counting ends.
+	 */
+	private static final int MAX_PAGES = 20;
+
+	/**
+	 * A retry takes a commit for each message.
+	 */
+	private static final int RETRY_PAGE = 100;
+
+	private static final List<MessageStatus> STORED = List.of(MessageStatus.FAILED, MessageStatus.DELAYED,
+			MessageStatus.WAITING);
+
+	private final HubContext context;
+
+	private final MessageTable table;
+
+	private final MessageNotices notices;
+
+	private volatile Backlog last = Backlog.UNKNOWN;
+
+	private @Nullable CompletableFuture<Backlog> counting;
+
+	private long countedAt;
+
+	public MessageGroups(HubContext context, MessageTable table, MessageNotices notices) {
+		this.context = context;
+		this.table = table;
+		this.notices = notices;
+	}
+
+	/**
+	 * Return the result of the last count that has ended.
+	 */
+	public Backlog last() {
+		return this.last;
+	}
+
+	/**
+	 * Count the messages, unless that is in progress or has been done recently.
+	 * @param maxAge how old the result may be
+	 * @return the result, which also describes a failure
+	 */
+	public synchronized CompletionStage<Backlog> count(Duration maxAge) {
+		CompletableFuture<Backlog> current = this.counting;
+		if (current == null || (current.isDone() && this.context.now() - this.countedAt >= maxAge.toNanos())) {
+			this.countedAt = this.context.now();
+			current = count().thenApply((backlog) -> this.last = backlog).toCompletableFuture();
+			this.counting = current;
+		}
+		return current;
+	}
+
+	private CompletionStage<Backlog> count() {
+		Map<Backlog.Key, Backlog.Group> groups = new HashMap<>();
+		CompletionStage<Boolean> complete = CompletableFuture.completedStage(true);
+		for (MessageStatus status : STORED) {
+			complete = complete.thenCompose((before) -> scan(status, null, PAGE, MAX_PAGES, (store, message) -> {
+				Backlog.Key key = keyOf(message);
+				if (key != null) {
+					groups.merge(key, new Backlog.Group(key, 1, message), Backlog.Group::plus);
+				}
+			}).thenApply((all) -> before && all));
+		}
+		return complete.handle((all, failure) -> (failure != null)
+				? new Backlog(List.of(), false, ErrorText.message(FailureCode.unwrap(failure)))
+				: new Backlog(groups.values()
+					.stream()
+					.sorted(Comparator.comparingLong((Backlog.Group group) -> -group.count())
+						.thenComparingLong((group) -> group.oldest().id()))
+					.toList(), all, null));
+	}
+
+	private Backlog.@Nullable Key keyOf(MessageInfo message) {
+		return (message.status() == MessageStatus.WAITING && this.notices.isStuck(message.processId()))
+				? new Backlog.Key(Backlog.Status.STUCK, message.name(), "") : Backlog.Key.of(message);
+	}
+
+	/**
+	 * Make the messages of a group due now.
+	 * @return the number of messages
+	 */
+	public CompletionStage<Long> retry(Backlog.Key group) {
+		AtomicLong retried = new AtomicLong();
+		MessageStatus status = (group.status() == Backlog.Status.DEAD) ? MessageStatus.FAILED : MessageStatus.DELAYED;
+		return scan(status, null, RETRY_PAGE, Integer.MAX_VALUE, (store, message) -> {
+			if (group.equals(Backlog.Key.of(message)) && store.repeat(this.context.hubId(), message.id()).isPresent()) {
+				retried.incrementAndGet();
+				this.notices.give(message.processId());
+			}
+		}).whenComplete((all, failure) -> forget()).thenApply((all) -> retried.get());
+	}
+
+	private synchronized void forget() {
+		this.counting = null;
+	}
+
+	/**
+	 * Visit the messages of a status on the threads of the store, a page at a time.
+	 * @param after the last message of the previous page
+	 * @return whether all messages have been visited
+	 */
+	private CompletionStage<Boolean> scan(MessageStatus status, @Nullable MessageInfo after, int size, int pages,
+			BiConsumer<MessageStore, MessageInfo> action) {
+		if (pages == 0 || this.table.isClosed()) {
+			return CompletableFuture.completedStage(false);
+		}
+		return this.table.askForCaller((store, hub) -> {
+			List<MessageInfo> page = new ArrayList<>(
+					(after != null) ? store.listOf(hub, status, after.processId(), after.id(), size) : List.of());
+			if (page.size() < size) {
+				page.addAll(store.listAfter(hub, status, (after != null) ? after.processId() : "", size - page.size()));
+			}
+			page.forEach((message) -> action.accept(store, message));
+			return page;
+		})
+			.thenComposeAsync((page) -> (page.size() < size) ? CompletableFuture.completedStage(true)
+					: scan(status, page.get(size - 1), size, pages - 1, action), this.context.background());
+	}
+
+}

@@ -1,0 +1,12 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+/**
+ * Limits the heap that queued messages and serialized values take.
+ */
+@NullMarked
+package io.processhub.memory;
+
+import org.jspecify.annotations.NullMarked;

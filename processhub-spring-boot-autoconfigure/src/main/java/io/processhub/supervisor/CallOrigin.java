@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The handlers on whose behalf a call is made. The callbacks of the reply inherit the
+ * origin, so that a {@link Bulkhead} recognizes a chain of calls on any thread.
+ *
+ * @since 0.1.0
+ */
+public final class CallOrigin {
+
+	/**
+	 * The origin of a call that no handler has made.
+	 */
+	static final CallOrigin OUTSIDE = new CallOrigin(0, List.of(), new ThreadLocal<>());
+
+	private final int flags;
+
+	private final List<Bulkhead.Permit> permits;
+
+	private final ThreadLocal<@Nullable CallOrigin> inherited;
+
+	CallOrigin(int flags, List<Bulkhead.Permit> permits, ThreadLocal<@Nullable CallOrigin> inherited) {
+		this.flags = flags;
+		this.permits = permits;
+		this.inherited = inherited;
+	}
+
+	/**
+	 * Note that the handlers wait for a call.
+	 * @param reply the future of the reply
+	 * @return the {@linkplain Envelope#callers() flags} for the call
+	 */
+	public int calling(Future<?> reply) {
+		for (Bulkhead.Permit permit : this.permits) {
+			permit.calling(reply);
+		}
+		return this.flags;
+	}
+
+	/**
+	 * Return an executor whose tasks make their calls with this origin.
+	 * @param callbacks the executor for the callbacks of replies
+	 * @return the executor for a call with this origin
+	 */
+	public Executor propagateTo(Executor callbacks) {
+		return (this == OUTSIDE) ? callbacks : (task) -> callbacks.execute(() -> run(task));
+	}
+
+	private void run(Runnable task) {
+		CallOrigin previous = this.inherited.get();
+		this.inherited.set(this);
+		try {
+			task.run();
+		}
+		finally {
+			this.inherited.set(previous);
+		}
+	}
+
+}

@@ -1,0 +1,72 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.processhub.CallTimeoutException;
+import io.processhub.memory.MemoryBudget;
+
+/**
+ * Fails the calls whose deadline has passed. A process drops such a call when its turn
+ * comes. While room is scarce, they are also removed from all mailboxes at intervals,
+ * because a process that hangs would keep them forever. Thread-safe.
+ */
+final class ExpiredCalls {
+
+	private static final Duration INTERVAL = Duration.ofMillis(500);
+
+	private final Supervision supervision;
+
+	private final AtomicBoolean scheduled = new AtomicBoolean();
+
+	ExpiredCalls(Supervision supervision) {
+		this.supervision = supervision;
+	}
+
+	/**
+	 * Count a call that is dropped, and create the failure for its caller.
+	 */
+	CallTimeoutException drop(Cell cell) {
+		cell.monitor().expired();
+		return new CallTimeoutException(this.supervision.hub, cell.id,
+				"Process '%s' in hub '%s' did not answer in time: the call waited in its mailbox for too long"
+					.formatted(cell.id, this.supervision.hub));
+	}
+
+	void purgeIfScarce() {
+		MemoryBudget memory = this.supervision.memory;
+		if (memory.used() > memory.limit() / 4) {
+			purgeLater();
+		}
+	}
+
+	void purgeLater() {
+		if (!this.scheduled.get() && this.scheduled.compareAndSet(false, true)) {
+			this.supervision.scheduler.schedule(INTERVAL, () -> this.supervision.execute(this::purge));
+		}
+	}
+
+	private void purge() {
+		this.scheduled.set(false);
+		long now = this.supervision.scheduler.nanoTime();
+		for (Cell cell : this.supervision.cells.values()) {
+			List<Envelope> expired;
+			synchronized (cell) {
+				expired = cell.takeExpired(now);
+				if (!cell.isEmpty()) {
+					purgeIfScarce();
+				}
+			}
+			for (Envelope call : expired) {
+				Outcome.undeliverable(this.supervision, cell.id, call, drop(cell)).answer(this.supervision, cell.id);
+			}
+		}
+	}
+
+}

@@ -1,0 +1,171 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.diagnostics.MethodStatistics;
+import io.processhub.diagnostics.ProcessLoad;
+import io.processhub.supervisor.handler.MessageHandler;
+
+/**
+ * One pass over all cells that finds the busy threads, the deepest mailboxes and the
+ * slowest handlers. Not thread-safe.
+ */
+final class LoadInspection {
+
+	/**
+	 * The age from which a handler is listed.
+	 */
+	private static final long SLOW_NANOS = Duration.ofMillis(200).toNanos();
+
+	private static final int MAX_FRAMES = 60;
+
+	private final long now;
+
+	private final Map<String, TypeTally> types = new TreeMap<>();
+
+	private final Queue<ProcessLoad.Mailbox> deepest = new PriorityQueue<>(
+			Comparator.comparingInt(ProcessLoad.Mailbox::depth));
+
+	private final Map<MethodStatistics, Slow> slowest = new LinkedHashMap<>();
+
+	private LoadInspection(long now) {
+		this.now = now;
+	}
+
+	/**
+	 * Inspect the cells of a supervisor.
+	 * @param withStacks whether to take stack traces, each of which pauses the JVM
+	 * briefly
+	 */
+	static ProcessLoad run(Supervision supervision, boolean withStacks) {
+		LoadInspection inspection = new LoadInspection(supervision.scheduler.nanoTime());
+		supervision.cells.values().forEach(inspection::visit);
+		supervision.stopping.forEach((id, cell) -> {
+			if (supervision.cells.get(id) != cell) {
+				inspection.visit(cell);
+			}
+		});
+		return inspection.result(withStacks);
+	}
+
+	private void visit(Cell cell) {
+		if (cell.turn() == null && cell.isEmpty()) {
+			return;
+		}
+		synchronized (cell) {
+			TypeTally type = this.types.computeIfAbsent(cell.type().name(), (name) -> new TypeTally(cell));
+			type.waiting += cell.waiting();
+			type.deepest = Math.max(type.deepest, cell.waiting());
+			if (!cell.isEmpty()) {
+				this.deepest.add(new ProcessLoad.Mailbox(cell.id, cell.type().name(), cell.waiting(), cell.bytes()));
+				if (this.deepest.size() > ProcessLoad.LISTED) {
+					this.deepest.remove();
+				}
+			}
+			Turn turn = cell.turn();
+			if (turn != null) {
+				visit(turn, type);
+			}
+		}
+	}
+
+	private void visit(Turn turn, TypeTally type) {
+		type.busyThreads += (turn.thread() != null) ? 1 : 0;
+		MethodStatistics method = turn.method();
+		long nanos = this.now - turn.methodBegan();
+		if (method != null && nanos >= SLOW_NANOS) {
+			type.longestNanos = Math.max(type.longestNanos, nanos);
+			this.slowest.merge(method, new Slow(turn.cell().id, method, nanos, turn.thread(), 1), Slow::plus);
+		}
+	}
+
+	private ProcessLoad result(boolean withStacks) {
+		return new ProcessLoad(this.types.values().stream().map(TypeTally::result).toList(),
+				this.deepest.stream().sorted(Comparator.comparingInt((mailbox) -> -mailbox.depth())).toList(),
+				this.slowest.values()
+					.stream()
+					.sorted(Comparator.comparingLong((slow) -> -slow.nanos()))
+					.limit(ProcessLoad.LISTED)
+					.map((slow) -> slow.result(withStacks))
+					.toList());
+	}
+
+	/**
+	 * Return the frames of the application, which end where the supervisor calls it. The
+	 * middle of a deep stack is left out, because its two ends say the most.
+	 */
+	private static List<String> stackOf(Thread thread) {
+		List<String> frames = new ArrayList<>(Stream.of(thread.getStackTrace())
+			.takeWhile((frame) -> !frame.getClassName().equals(MessageHandler.class.getName()))
+			.map((frame) -> new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
+					frame.getLineNumber())
+				.toString())
+			.toList());
+		if (frames.size() > MAX_FRAMES) {
+			List<String> middle = frames.subList(MAX_FRAMES / 3, frames.size() - 2 * MAX_FRAMES / 3);
+			String omission = "... %d more".formatted(middle.size());
+			middle.clear();
+			middle.add(omission);
+		}
+		return frames;
+	}
+
+	private static final class TypeTally {
+
+		private final ProcessType type;
+
+		private final @Nullable Bulkhead bulkhead;
+
+		private int busyThreads;
+
+		private int waiting;
+
+		private int deepest;
+
+		private long longestNanos;
+
+		TypeTally(Cell cell) {
+			this.type = cell.type();
+			this.bulkhead = cell.load.bulkhead;
+		}
+
+		ProcessLoad.Type result() {
+			return new ProcessLoad.Type(this.type.name(), this.busyThreads, this.waiting, this.deepest,
+					Duration.ofNanos(this.longestNanos), this.type.maxConcurrency(),
+					(this.bulkhead != null) ? this.bulkhead.waiting() : 0);
+		}
+
+	}
+
+	private record Slow(String process, MethodStatistics method, long nanos, @Nullable Thread thread, int count) {
+
+		Slow plus(Slow other) {
+			Slow slower = (other.nanos > this.nanos) ? other : this;
+			return new Slow(slower.process, this.method, slower.nanos, slower.thread, this.count + other.count);
+		}
+
+		ProcessLoad.Handler result(boolean withStack) {
+			return new ProcessLoad.Handler(this.process, this.method.type(), this.method.method(),
+					Duration.ofNanos(this.nanos), this.count, (this.thread != null) ? this.thread.getName() : null,
+					(this.thread != null && withStack) ? stackOf(this.thread) : List.of());
+		}
+
+	}
+
+}

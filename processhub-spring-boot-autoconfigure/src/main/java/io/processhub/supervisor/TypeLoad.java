@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.diagnostics.MessageStatistics;
+import io.processhub.diagnostics.MethodStatistics;
+import io.processhub.supervisor.handler.MessageNames;
+import io.processhub.supervisor.handler.MethodInvocation;
+
+/**
+ * The load of one process type on this node. Thread-safe.
+ */
+final class TypeLoad {
+
+	/**
+	 * The number of messages in the mailboxes of the type.
+	 */
+	final LongAdder waiting = new LongAdder();
+
+	final @Nullable Bulkhead bulkhead;
+
+	private final String name;
+
+	private final MessageStatistics statistics;
+
+	/**
+	 * The statistics by the signature of a method or the class of a message.
+	 */
+	private final Map<Object, MethodStatistics> methods = new ConcurrentHashMap<>();
+
+	/**
+	 * The time at which a call last missed its deadline, if any has.
+	 */
+	private volatile @Nullable Long missedAt;
+
+	TypeLoad(Supervision supervision, ProcessType type) {
+		this.name = type.name();
+		this.statistics = supervision.statistics;
+		this.bulkhead = (type.maxConcurrency() > 0) ? new Bulkhead(supervision, this, type) : null;
+	}
+
+	MethodStatistics statisticsOf(Object message) {
+		if (message instanceof MessageNames.Named named) {
+			return this.statistics.of(this.name, named.messageName());
+		}
+		Object key = (message instanceof MethodInvocation) ? message.toString() : message.getClass();
+		MethodStatistics method = this.methods.get(key);
+		if (method == null) {
+			method = this.statistics.of(this.name, MessageNames.of(message));
+			if (this.methods.size() < MessageStatistics.MAX_METHODS) {
+				this.methods.put(key, method);
+			}
+		}
+		return method;
+	}
+
+	/**
+	 * Return whether a call is not worth handling any more.
+	 * <p>
+	 * Under sustained overload, the first call that has not expired is always about to.
+	 * Its reply would be late, and so would all others. While calls of the type miss
+	 * their deadlines and there is a backlog, a call is therefore dropped a little
+	 * earlier.
+	 * @param handlerNanos the expected duration of the handler
+	 */
+	boolean isTooLate(Envelope call, long now, long handlerNanos) {
+		long timeout = call.timeout();
+		long remaining = call.deadline() - now;
+		if (timeout == 0 || remaining >= timeout / 2) {
+			return false;
+		}
+		Long missed = this.missedAt;
+		boolean late = remaining < 0
+				|| (missed != null && now - missed < timeout && remaining < Math.max(timeout / 10, 2 * handlerNanos)
+						&& (double) this.waiting.sum() * handlerNanos > remaining);
+		if (late) {
+			this.missedAt = now;
+		}
+		return late;
+	}
+
+	/**
+	 * Record that the handler of a message has ended.
+	 */
+	void handled(Envelope envelope, long now) {
+		if (envelope.isExpired(now)) {
+			this.missedAt = now;
+		}
+	}
+
+}

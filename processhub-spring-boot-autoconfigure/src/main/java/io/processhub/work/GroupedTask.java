@@ -1,0 +1,44 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.work;
+
+/**
+ * A task that belongs to a group, such as a process type. A {@link WorkerPool} does not
+ * let the tasks of one group starve those of another. All other tasks form one group.
+ *
+ * @since 0.1.0
+ */
+public interface GroupedTask extends Runnable {
+
+	/**
+	 * Return the group.
+	 * @return an object of which there are few, and which is compared by identity
+	 */
+	Object group();
+
+	/**
+	 * Assign a task to a group.
+	 * @param group the group
+	 * @param task the task
+	 * @return the task of that group
+	 */
+	static GroupedTask of(Object group, Runnable task) {
+		return new GroupedTask() {
+
+			@Override
+			public Object group() {
+				return group;
+			}
+
+			@Override
+			public void run() {
+				task.run();
+			}
+
+		};
+	}
+
+}

@@ -1,0 +1,190 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.work;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps some groups of tasks from starving the others in a {@link WorkerPool}. While the
+ * pool is saturated, each group that holds less than a quarter of its threads gets that
+ * many additional ones. A task of such a group then waits in both queues, and runs on
+ * whichever thread is free first. Thread-safe.
+ */
+final class ReserveThreads {
+
+	private static final Object NO_GROUP = new Object();
+
+	private final WorkQueue queue;
+
+	private final int share;
+
+	private final Function<Integer, WorkerPool> poolFactory;
+
+	private final Map<Object, WorkerPool> pools = new IdentityHashMap<>();
+
+	/**
+	 * The groups that hold their share, or {@code null} unless the pool is saturated.
+	 */
+	private volatile @Nullable Set<Object> served;
+
+	/**
+	 * The task that measures the delay of the queue.
+	 */
+	private @Nullable Ticket probe;
+
+	private boolean probeOverdue;
+
+	private boolean closed;
+
+	/**
+	 * Create a new {@code ReserveThreads}.
+	 * @param queue the queue of the pool
+	 * @param threads the number of threads of the pool
+	 * @param poolFactory creates the pool of a group, given its number of threads
+	 */
+	ReserveThreads(WorkQueue queue, int threads, Function<Integer, WorkerPool> poolFactory) {
+		this.queue = queue;
+		this.share = Math.max(1, threads / 4);
+		this.poolFactory = poolFactory;
+	}
+
+	static Object groupOf(Runnable task) {
+		return (task instanceof GroupedTask grouped) ? grouped.group() : NO_GROUP;
+	}
+
+	boolean isActive() {
+		return this.served != null;
+	}
+
+	/**
+	 * Return the task to put into the queue of the pool.
+	 */
+	Runnable prepare(Runnable task) {
+		Set<Object> groups = this.served;
+		if (groups == null) {
+			return task;
+		}
+		Ticket ticket = new Ticket(task);
+		offer(ticket, groups);
+		return ticket;
+	}
+
+	/**
+	 * Update the saturation, at short intervals while tasks wait. The pool is saturated
+	 * if a task has waited from one update to the next.
+	 * @param workers the threads of the pool
+	 */
+	synchronized void update(Collection<Worker> workers) {
+		if (this.probe != null && !Ticket.isTaken(this.probe)) {
+			this.probeOverdue = true;
+			divert(groupsWithShare(workers));
+			return;
+		}
+		boolean congested = this.queue.isCongested();
+		if (!congested || !this.probeOverdue) {
+			this.served = null;
+		}
+		this.probeOverdue = false;
+		this.probe = null;
+		if (congested) {
+			this.probe = new Ticket(() -> {
+			});
+			this.probe.offered = true;
+			this.queue.offer(this.probe);
+		}
+	}
+
+	private Set<Object> groupsWithShare(Collection<Worker> workers) {
+		Map<Object, Integer> threads = new IdentityHashMap<>();
+		workers.stream()
+			.map(Worker::group)
+			.filter(Objects::nonNull)
+			.forEach((group) -> threads.merge(group, 1, Integer::sum));
+		threads.values().removeIf((count) -> count < this.share);
+		return threads.keySet();
+	}
+
+	private void divert(Set<Object> groups) {
+		this.served = groups;
+		if (!this.queue.stream().allMatch(Ticket.class::isInstance)) {
+			List<Runnable> tasks = new ArrayList<>();
+			this.queue.drainTo(tasks, this.queue.size());
+			tasks.forEach((task) -> this.queue.offer((task instanceof Ticket) ? task : new Ticket(task)));
+		}
+		this.queue.removeIf(Ticket::isTaken);
+		this.pools.values().forEach((pool) -> pool.getQueue().removeIf(Ticket::isTaken));
+		for (Runnable task : this.queue) {
+			if (task instanceof Ticket ticket) {
+				offer(ticket, groups);
+			}
+		}
+	}
+
+	private void offer(Ticket ticket, Set<Object> served) {
+		if (!served.contains(ticket.group())) {
+			offer(ticket);
+		}
+	}
+
+	private synchronized void offer(Ticket ticket) {
+		if (!ticket.offered && !this.closed) {
+			ticket.offered = true;
+			this.pools.computeIfAbsent(ticket.group(), (group) -> this.poolFactory.apply(this.share)).execute(ticket);
+		}
+	}
+
+	synchronized void shutdownNow() {
+		this.closed = true;
+		this.served = null;
+		this.pools.values().forEach(WorkerPool::shutdownNow);
+	}
+
+	/**
+	 * A task that may be in two queues, and runs once.
+	 */
+	private static final class Ticket implements GroupedTask {
+
+		private final AtomicReference<@Nullable Runnable> task;
+
+		private final Object group;
+
+		private boolean offered;
+
+		Ticket(Runnable task) {
+			this.task = new AtomicReference<>(task);
+			this.group = groupOf(task);
+		}
+
+		static boolean isTaken(Runnable task) {
+			return task instanceof Ticket ticket && ticket.task.get() == null;
+		}
+
+		@Override
+		public Object group() {
+			return this.group;
+		}
+
+		@Override
+		public void run() {
+			Runnable taken = this.task.getAndSet(null);
+			if (taken != null) {
+				taken.run();
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,49 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure;
+
+import java.util.UUID;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+import io.processhub.annotation.HubProcess;
+import io.processhub.testing.FreePorts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for invalid limits on memory and concurrency.
+ */
+class OverloadPropertiesTests {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(ProcessHubAutoConfiguration.class))
+		.withPropertyValues("processhub.cluster.name=test-" + UUID.randomUUID(),
+				"processhub.cluster.port=" + FreePorts.firstOf(2), "processhub.cluster.port-count=2")
+		.withUserConfiguration(Payment.class);
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "limit=0 | The maxConcurrency '0'", "limit=-1 | The maxConcurrency '-1'",
+					"limit=many | The maxConcurrency 'many'", "limit=99999999999 | The maxConcurrency '99999999999'",
+					"processhub.messages.memory-limit=0 | processhub.messages.memory-limit",
+					"processhub.messages.memory-limit=-5MB | processhub.messages.memory-limit" })
+	void invalidLimitIsNamed(String property, String text) {
+		this.runner.withPropertyValues(property)
+			.run((context) -> assertThat(FailureAnalyses.of(context.getStartupFailure()).getDescription())
+				.contains(text));
+	}
+
+	@HubProcess(value = "payment", maxConcurrency = "${limit:8}")
+	static class Payment {
+
+	}
+
+}
