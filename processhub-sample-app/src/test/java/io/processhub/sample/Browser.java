@@ -94,6 +94,8 @@ final class Browser implements AutoCloseable {
 				Map.of("width", width, "height", 800, "deviceScaleFactor", 1, "mobile", false));
 		this.driver.executeCdpCommand("Emulation.setEmulatedMedia",
 				Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
+		// An address that differs only in its fragment would not load the page again
+		this.driver.get("about:blank");
 		this.driver.get(url);
 	}
 

@@ -54,7 +54,7 @@ class DashboardE2eTests {
 	void processesOfAKilledNodeAreSeenToMove() {
 		SampleNode shown = cluster.node(0);
 		SampleNode victim = cluster.node(2);
-		browser.open(shown.address() + "/processhub", "light");
+		browser.open(shown.address() + "/processhub#page=cluster", "light");
 		awaitTexts("#summary", "10,051 processes on 3 nodes");
 		assertThat(browser.texts(".node h2")).hasSize(3).anyMatch((name) -> name.startsWith(victim.name()));
 		browser.takeScreenshot("three-nodes");
@@ -68,15 +68,15 @@ class DashboardE2eTests {
 				.anyMatch((event) -> event.endsWith("taken over by node-2: node-3 was lost with their states")));
 		browser.takeScreenshot("after-a-kill");
 
-		browser.openOnPhone(shown.address() + "/processhub");
+		browser.openOnPhone(shown.address() + "/processhub#page=cluster");
 		awaitTexts(".gone h2", victim.name());
 		assertThat(Stream.of("#happenings", ".gone", ".node:not(.gone)").map(DashboardE2eTests::top)).isSorted();
 		browser.takeScreenshot("phone");
-		browser.open(shown.address() + "/processhub", "light");
+		browser.open(shown.address() + "/processhub#page=cluster", "light");
 		awaitTexts("#summary", "10,051 processes on 2 nodes");
 
 		findAndShow("twin-12");
-		browser.open(cluster.node(1).address() + "/processhub/", "dark");
+		browser.open(cluster.node(1).address() + "/processhub/#page=cluster", "dark");
 		awaitTexts("#summary", "10,051 processes on 2 nodes");
 		browser.takeScreenshot("dark");
 		assertThat(browser.problems()).isEmpty();
@@ -90,7 +90,7 @@ class DashboardE2eTests {
 	@Test
 	void nodesAreDrainedAndProcessesMovedFromThePage() {
 		cluster.ensureNodes(3);
-		browser.open(cluster.node(0).address() + "/processhub", "light");
+		browser.open(cluster.node(0).address() + "/processhub#page=cluster", "light");
 		awaitTexts(".node:not(.gone) button", "Drain", "Drain", "Drain");
 		browser.confirm(".node:not(.gone):nth-child(2) button");
 		awaitTexts(".node:not(.gone):nth-child(2) .load strong", "0");

@@ -5,7 +5,8 @@
 
 package io.processhub.dashboard;
 
-import jakarta.servlet.http.HttpServletResponse;
+import java.net.HttpURLConnection;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record DashboardReply(int status, String type, String body) {
 
 	static DashboardReply json(String json) {
-		return new DashboardReply(HttpServletResponse.SC_OK, "application/json", json);
+		return new DashboardReply(HttpURLConnection.HTTP_OK, "application/json", json);
 	}
 
 	static DashboardReply text(int status, @Nullable String text) {

@@ -5,6 +5,7 @@
 
 package io.processhub.dashboard;
 
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +16,6 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.json.JsonWriter;
@@ -28,9 +28,14 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.Backlog;
+import io.processhub.diagnostics.HubDiagnostics;
+import io.processhub.diagnostics.ReportJson;
 
 /**
- * Serves the pages that need the database: durable messages and stored processes.
+ * Serves the pages that need the database: the overview, durable messages and stored
+ * processes.
  */
 final class DashboardStore {
 
@@ -84,7 +89,7 @@ final class DashboardStore {
 			case "/list-stored" -> Optional.of(await(() -> processes(hub, parameters)));
 			case "/stored-state" ->
 				Optional.of(this.showStates ? await(() -> state(hub, parameters.apply("id"))) : DashboardReply
-					.text(HttpServletResponse.SC_FORBIDDEN, "States are hidden: 'processhub.show-states' is off."));
+					.text(HttpURLConnection.HTTP_FORBIDDEN, "States are hidden: 'processhub.show-states' is off."));
 			default -> Optional.empty();
 		};
 	}
@@ -101,10 +106,26 @@ final class DashboardStore {
 		};
 	}
 
+	DashboardReply report(ProcessHubs hubs, String hub) {
+		return await(() -> HubDiagnostics.of(hubs, hub)
+			.report()
+			.thenApply((report) -> DashboardReply.json(JsonWriter.standard().writeToString(ReportJson.of(report))))
+			.toCompletableFuture());
+	}
+
+	DashboardReply retry(ProcessHubs hubs, DashboardRequest request) {
+		return await(() -> HubDiagnostics.of(hubs, request.hub())
+			.retry(Backlog.Key.toRetry(request.parameter("status"), request.parameter("message"),
+					request.parameter("exception")))
+			.thenApply((count) -> DashboardReply.text(HttpURLConnection.HTTP_OK,
+					(count == 1) ? "1 message is delivered again." : count + " messages are delivered again."))
+			.toCompletableFuture());
+	}
+
 	private DashboardReply change(String id, LongFunction<CompletableFuture<Boolean>> change, String done) {
 		return await(() -> change.apply(Long.parseLong(id))
-			.thenApply((found) -> found ? DashboardReply.text(HttpServletResponse.SC_OK, done) : DashboardReply
-				.text(HttpServletResponse.SC_NOT_FOUND, "The message was delivered or dropped meanwhile.")));
+			.thenApply((found) -> found ? DashboardReply.text(HttpURLConnection.HTTP_OK, done) : DashboardReply
+				.text(HttpURLConnection.HTTP_NOT_FOUND, "The message was delivered or dropped meanwhile.")));
 	}
 
 	private static CompletableFuture<DashboardReply> messages(ProcessHubOperations hub,
@@ -126,7 +147,7 @@ final class DashboardStore {
 	private static CompletableFuture<DashboardReply> state(ProcessHubOperations hub, String id) {
 		return hub.storedState(id)
 			.thenApply((state) -> state.map(DashboardReply::json)
-				.orElse(DashboardReply.text(HttpServletResponse.SC_NOT_FOUND, "It has no saved state.")));
+				.orElse(DashboardReply.text(HttpURLConnection.HTTP_NOT_FOUND, "It has no saved state.")));
 	}
 
 	private static @Nullable String optional(UnaryOperator<String> parameters, String name) {
@@ -142,24 +163,24 @@ final class DashboardStore {
 	}
 
 	private DashboardReply await(Supplier<CompletableFuture<DashboardReply>> request) {
-		DashboardReply late = DashboardReply.text(HttpServletResponse.SC_SERVICE_UNAVAILABLE,
-				"The database has not answered in time.");
+		DashboardReply late = DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE,
+				"The database has not answered in time. It may still carry out the request.");
 		try {
 			return request.get().completeOnTimeout(late, this.timeout.toMillis(), TimeUnit.MILLISECONDS).join();
 		}
 		catch (IllegalArgumentException ex) {
-			return DashboardReply.text(HttpServletResponse.SC_BAD_REQUEST, ex.getMessage());
+			return DashboardReply.text(HttpURLConnection.HTTP_BAD_REQUEST, ex.getMessage());
 		}
 		catch (IllegalStateException ex) {
 			// There is no store, or no table of messages
-			return DashboardReply.text(HttpServletResponse.SC_NOT_FOUND, ex.getMessage());
+			return DashboardReply.text(HttpURLConnection.HTTP_NOT_FOUND, ex.getMessage());
 		}
 		catch (ProcessHubException ex) {
-			return DashboardReply.text(HttpServletResponse.SC_SERVICE_UNAVAILABLE, ex.getMessage());
+			return DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE, ex.getMessage());
 		}
 		catch (CompletionException ex) {
 			if (ex.getCause() instanceof ProcessHubException failure) {
-				return DashboardReply.text(HttpServletResponse.SC_SERVICE_UNAVAILABLE, failure.getMessage());
+				return DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE, failure.getMessage());
 			}
 			throw ex;
 		}

@@ -5,151 +5,26 @@
 
 package io.processhub.dashboard;
 
-import java.io.IOException;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
-
-import jakarta.servlet.AsyncContext;
-import jakarta.servlet.ServletOutputStream;
-import jakarta.servlet.WriteListener;
-
 /**
- * Someone who looks at a hub: a stream of server-sent events that is never waited for.
- * <p>
- * No lock is held when the container is called, because it holds locks of its own when it
- * calls back. A thread that finds the stream in use leaves the work to the one that uses
- * it.
+ * An open page, which receives server-sent events. No method blocks.
  */
-final class Viewer implements WriteListener {
-
-	private static final int MAX_WAITING = 32;
-
-	private final String hub;
-
-	private final AsyncContext request;
-
-	private final ServletOutputStream output;
-
-	private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
-
-	private final AtomicInteger waitingCount = new AtomicInteger();
+interface Viewer {
 
 	/**
-	 * How often {@link #write()} was asked for since it was last done.
+	 * The number of events that may wait before a slow viewer is disconnected.
 	 */
-	private final AtomicInteger demand = new AtomicInteger();
+	int MAX_WAITING = 32;
 
-	private volatile boolean ready;
+	String hub();
 
-	private volatile boolean ended;
-
-	private boolean completed;
-
-	private boolean flushed = true;
-
-	Viewer(String hub, AsyncContext request) throws IOException {
-		this.hub = hub;
-		this.request = request;
-		this.output = request.getResponse().getOutputStream();
-	}
+	boolean isGone();
 
 	/**
-	 * Let the container say when the stream can be written to.
-	 */
-	void open() {
-		try {
-			this.output.setWriteListener(this);
-		}
-		catch (IllegalStateException ex) {
-			// Ended in the meantime
-			end();
-		}
-	}
-
-	String hub() {
-		return this.hub;
-	}
-
-	boolean isGone() {
-		return this.ended;
-	}
-
-	/**
-	 * Send a message. A viewer that reads too slowly is disconnected.
+	 * Send an event.
 	 * @param message the text in UTF-8, which viewers may share
 	 */
-	void send(byte[] message) {
-		if (this.waitingCount.incrementAndGet() > MAX_WAITING) {
-			end();
-			return;
-		}
-		this.waiting.add(message);
-		write();
-	}
+	void send(byte[] message);
 
-	void end() {
-		this.ended = true;
-		write();
-	}
-
-	@Override
-	public void onWritePossible() {
-		this.ready = true;
-		write();
-	}
-
-	@Override
-	public void onError(Throwable error) {
-		end();
-	}
-
-	private void write() {
-		int demand = this.demand.incrementAndGet();
-		if (demand > 1) {
-			return;
-		}
-		while (demand > 0) {
-			try {
-				writeWaiting();
-			}
-			catch (IOException | RuntimeException ex) {
-				// The browser has gone; Tomcat may throw a NullPointerException then
-				this.ended = true;
-			}
-			if (this.ended && !this.completed) {
-				this.completed = true;
-				complete();
-			}
-			demand = this.demand.addAndGet(-demand);
-		}
-	}
-
-	private void writeWaiting() throws IOException {
-		while (!this.ended && this.ready && this.output.isReady()) {
-			byte[] message = this.waiting.poll();
-			if (message != null) {
-				this.waitingCount.decrementAndGet();
-				this.flushed = false;
-				this.output.write(message);
-			}
-			else if (!this.flushed) {
-				this.flushed = true;
-				this.output.flush();
-			}
-			else {
-				return;
-			}
-		}
-	}
-
-	private void complete() {
-		try {
-			this.request.complete();
-		}
-		catch (IllegalStateException ex) {
-			// The container has ended the request already
-		}
-	}
+	void end();
 
 }

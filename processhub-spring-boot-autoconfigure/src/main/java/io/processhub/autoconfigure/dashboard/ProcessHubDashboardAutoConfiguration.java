@@ -21,25 +21,28 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
+import org.springframework.web.reactive.HandlerMapping;
 
 import io.processhub.autoconfigure.InvalidHubPropertyException;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.ProcessHubProperties;
 import io.processhub.core.ProcessHubs;
 import io.processhub.dashboard.DashboardFeed;
+import io.processhub.dashboard.DashboardHandlerMapping;
 import io.processhub.dashboard.DashboardServlet;
 
 /**
- * Auto-configuration for the dashboard, in applications with servlets.
+ * Auto-configuration for the dashboard, in servlet and WebFlux applications.
  *
  * @since 0.1.0
  */
 @AutoConfiguration(after = ProcessHubAutoConfiguration.class)
-@ConditionalOnClass(HttpServlet.class)
-@ConditionalOnWebApplication(type = Type.SERVLET)
+@ConditionalOnWebApplication
 @ConditionalOnBooleanProperty("processhub.dashboard.enabled")
 @ConditionalOnBean(ProcessHubs.class)
 @EnableConfigurationProperties(ProcessHubProperties.class)
@@ -54,30 +57,58 @@ public final class ProcessHubDashboardAutoConfiguration {
 		return new DashboardFeed(hubs);
 	}
 
-	@Bean
-	@ConditionalOnMissingBean(name = "processHubDashboard")
-	ServletRegistrationBean<DashboardServlet> processHubDashboard(ProcessHubs hubs, DashboardFeed feed,
-			ProcessHubProperties properties, Environment environment) {
+	private static String path(ProcessHubProperties properties) {
 		String path = properties.dashboard().path();
 		if (!PATH.matcher(path).matches()) {
 			throw new InvalidHubPropertyException("processhub.dashboard.path", path,
 					"Use a path such as /processhub or /admin/hubs, without a slash at its end.");
 		}
-		boolean readOnly = properties.dashboard().readOnly();
-		boolean showStates = properties.showStates();
-		ServletRegistrationBean<DashboardServlet> servlet = isOfEndpoint(path, environment)
-				? new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, path),
-						DashboardServlet.mappings(path))
-				: new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, ""),
-						path + "/*");
-		servlet.setName("processHubDashboard");
-		return servlet;
+		return path;
 	}
 
 	private static boolean isOfEndpoint(String path, Environment environment) {
 		String base = environment.getProperty("management.endpoints.web.base-path", "/actuator");
 		String name = environment.getProperty("management.endpoints.web.path-mapping.processhub", "processhub");
 		return path.equals((base.equals("/") ? "" : base) + "/" + name);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(HttpServlet.class)
+	@ConditionalOnWebApplication(type = Type.SERVLET)
+	static class ServletConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(name = "processHubDashboard")
+		ServletRegistrationBean<DashboardServlet> processHubDashboard(ProcessHubs hubs, DashboardFeed feed,
+				ProcessHubProperties properties, Environment environment) {
+			String path = path(properties);
+			boolean readOnly = properties.dashboard().readOnly();
+			boolean showStates = properties.showStates();
+			ServletRegistrationBean<DashboardServlet> servlet = isOfEndpoint(path, environment)
+					? new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, path),
+							DashboardServlet.mappings(path))
+					: new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, ""),
+							path + "/*");
+			servlet.setName("processHubDashboard");
+			return servlet;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(HandlerMapping.class)
+	@ConditionalOnWebApplication(type = Type.REACTIVE)
+	static class ReactiveConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(name = "processHubDashboard")
+		DashboardHandlerMapping processHubDashboard(ApplicationContext context, DashboardFeed feed,
+				ProcessHubProperties properties) {
+			String path = path(properties);
+			return new DashboardHandlerMapping(context, feed, properties.dashboard().readOnly(),
+					properties.showStates(), path, isOfEndpoint(path, context.getEnvironment()));
+		}
+
 	}
 
 	static final class PageHints implements RuntimeHintsRegistrar {

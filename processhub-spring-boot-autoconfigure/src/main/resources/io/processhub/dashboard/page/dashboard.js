@@ -1,6 +1,7 @@
 import { Columns } from "./columns.js";
 import { Details } from "./details.js";
 import { ask, byId, element } from "./elements.js";
+import { Overview } from "./overview.js";
 import { Search } from "./search.js";
 import { durableMessages, storedProcesses } from "./store.js";
 import { count, describe, processes, setClock, time } from "./words.js";
@@ -16,10 +17,11 @@ const details = new Details(remember, locate, () => columns.open ? columns.targe
 const open = (process) => details.open(choice.value, process);
 const columns = new Columns(() => choice.value, open);
 const search = new Search(() => choice.value, open, (found) => columns.mark(found));
+const overview = new Overview(() => choice.value, open, () => columns.open);
 const tabs = document.querySelectorAll("nav button");
 const listings = new Map();
 
-let page = "cluster";
+let page = "overview";
 let stream = null;
 let heardAt = 0;
 let nodes = 0;
@@ -132,7 +134,7 @@ async function locate(process) {
 }
 
 function turnTo(name) {
-	page = listings.has(name) ? name : "cluster";
+	page = listings.has(name) || name === "cluster" ? name : "overview";
 	for (const tab of tabs) {
 		tab.setAttribute("aria-current", tab.value === page ? "page" : "false");
 		byId(tab.value).hidden = tab.value !== page;
@@ -140,13 +142,14 @@ function turnTo(name) {
 	// The lists are not live, and the search finds only what is awake
 	byId("finder").hidden = byId("connection").hidden = listings.has(page);
 	listings.get(page)?.open();
+	overview.show(page === "overview");
 	remember();
 }
 
 /** Keeps hub, page and process in the address, so that it can be passed on. */
 function remember() {
 	const parameters = new URLSearchParams({ hub: choice.value });
-	if (listings.has(page)) {
+	if (page !== "overview") {
 		parameters.set("page", page);
 	}
 	if (details.process !== null) {
@@ -176,11 +179,10 @@ async function begin() {
 	listings.set("stored", storedProcesses(() => choice.value, known.states));
 	listings.set("messages", durableMessages(() => choice.value, known.open));
 	tabs.forEach((tab) => tab.addEventListener("click", () => turnTo(tab.value)));
-	if (wanted.has("page")) {
-		turnTo(wanted.get("page"));
-	}
+	turnTo(wanted.get("page") ?? (wanted.has("process") ? "cluster" : "overview"));
 	// Nothing is sent to a page that nobody sees
 	document.addEventListener("visibilitychange", () => {
+		overview.show(page === "overview");
 		if (document.hidden) {
 			stream?.close();
 			stream = null;

@@ -26,6 +26,7 @@ import org.springframework.context.ApplicationContext;
 import io.processhub.autoconfigure.InvalidHubPropertyException;
 import io.processhub.core.ProcessHubs;
 import io.processhub.dashboard.DashboardFeed;
+import io.processhub.dashboard.DashboardHandlerMapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -91,17 +92,20 @@ class ProcessHubDashboardAutoConfigurationTests {
 	void backsOffWithoutServlets() {
 		this.runner.withPropertyValues(ENABLED)
 			.withClassLoader(new FilteredClassLoader(HttpServlet.class))
-			.run((context) -> assertThat(context).hasNotFailed()
-				.doesNotHaveBean(ProcessHubDashboardAutoConfiguration.class));
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ServletRegistrationBean.class));
 	}
 
 	@Test
-	void backsOffInReactiveApplicationsAndThoseWithoutWeb() {
-		new ReactiveWebApplicationContextRunner()
+	void reactiveApplicationNeedsNoServlets() {
+		new ReactiveWebApplicationContextRunner().withClassLoader(new FilteredClassLoader("jakarta.servlet"))
 			.withConfiguration(AutoConfigurations.of(ProcessHubDashboardAutoConfiguration.class))
 			.withPropertyValues(ENABLED)
 			.withBean(ProcessHubs.class, () -> mock(ProcessHubs.class))
-			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(DashboardFeed.class));
+			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(DashboardHandlerMapping.class));
+	}
+
+	@Test
+	void backsOffWithoutWeb() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(ProcessHubDashboardAutoConfiguration.class))
 			.withPropertyValues(ENABLED)

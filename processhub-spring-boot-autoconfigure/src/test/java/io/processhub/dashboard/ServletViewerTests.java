@@ -23,22 +23,22 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 
 /**
- * Tests for {@link Viewer}.
+ * Tests for {@link ServletViewer}.
  */
-class ViewerTests {
+class ServletViewerTests {
 
 	private final AsyncContext request = mock(AsyncContext.class);
 
 	private final ServletOutputStream output = mock(ServletOutputStream.class);
 
-	private Viewer viewer;
+	private ServletViewer viewer;
 
 	@BeforeEach
 	void open() throws IOException {
 		ServletResponse response = mock(ServletResponse.class);
 		given(this.request.getResponse()).willReturn(response);
 		given(response.getOutputStream()).willReturn(this.output);
-		this.viewer = new Viewer("orders", this.request);
+		this.viewer = new ServletViewer("orders", this.request);
 	}
 
 	@Test

@@ -1,0 +1,92 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.sample;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.StaleElementReferenceException;
+
+import org.springframework.http.HttpStatus;
+
+import io.processhub.shop.ShopController;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the first page of the dashboard names what is wrong on any node.
+ */
+@Tag("browser")
+@Tag("slow")
+class DashboardOverviewE2eTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	@RegisterExtension
+	static final SampleCluster cluster = new SampleCluster("400m", "--processhub.node-name={name}",
+			"--sample.replay.enabled=false", "--processhub.dashboard.read-only=false",
+			"--processhub.executor.worker-threads=16", "--processhub.messages.retry.max-attempts=1",
+			"--spring.main.sources=" + ShopController.class.getName())
+		.withDatabase();
+
+	@TempDir
+	static Path classes;
+
+	@AutoClose
+	private final Browser browser = Browser.start();
+
+	@Test
+	void hangingProviderIsNamedWhileOtherTypesAreServed() {
+		cluster.use(() -> UnpackedSample.present().withPackageOf(ShopController.class, classes));
+		cluster.ensureNodes(2);
+		List<SampleNode> nodes = List.of(cluster.node(0), cluster.node(1));
+		SampleNode shown = nodes.get(0);
+		nodes.get(1).post("/shop/customers").expect(HttpStatus.OK);
+		this.browser.open(shown.address() + "/processhub", "light");
+		awaitText("#methods", "cart ShopController.Cart.add");
+		this.browser.takeScreenshot("overview");
+
+		nodes.forEach((node) -> node.post("/shop/outage").expect(HttpStatus.OK));
+		shown.post("/shop/orders").expect(HttpStatus.OK);
+		awaitText("#verdict .critical", "order ShopController.Order.pay", "timed out in the last minute",
+				"On node-1 and node-2, 32 handlers have been running");
+		awaitText("#handlers", "OrderProcess.chargeCard(ShopController.java:");
+		awaitText("#load", "order 16");
+		shown.post("/shop/carts").expect(HttpStatus.OK);
+		this.browser.takeScreenshot("overview-hanging");
+		this.browser.openOnPhone(shown.address() + "/processhub");
+		awaitText("#verdict .critical", "ShopController.Order.pay");
+		this.browser.takeScreenshot("overview-phone");
+
+		shown.post("/shop/receipts").expect(HttpStatus.OK);
+		this.browser.open(shown.address() + "/processhub", "dark");
+		awaitText("#backlog", "12 dead", "java.lang.IllegalStateException", "Retry 12");
+		this.browser.takeScreenshot("overview-messages");
+		nodes.forEach((node) -> node.delete("/shop/outage").expect(HttpStatus.OK));
+		await(() -> this.browser.confirm("#backlog button"));
+		awaitText("#answer", "12 messages are delivered again.");
+		awaitText("#backlog", "0 dead");
+		assertThat(this.browser.problems()).isEmpty();
+	}
+
+	private void awaitText(String selector, String... parts) {
+		await(() -> assertThat(String.join("\n", this.browser.texts(selector))).contains(parts));
+	}
+
+	/**
+	 * Repeat a step, also if the page has replaced an element meanwhile.
+	 */
+	private static void await(Runnable step) {
+		SampleCluster.await(TIMEOUT).ignoreException(StaleElementReferenceException.class).untilAsserted(step::run);
+	}
+
+}

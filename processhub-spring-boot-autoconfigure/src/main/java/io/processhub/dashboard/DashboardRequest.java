@@ -1,0 +1,40 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.dashboard;
+
+import java.util.Objects;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request of the page, independent of the web stack.
+ *
+ * @param method the HTTP method
+ * @param mapping the path to which the dashboard is mapped
+ * @param path the rest of the path, which is empty or begins with a slash
+ * @param parameters returns a query parameter, or {@code null} if it is missing
+ * @param fromPage whether the request has the header that only the page can send
+ */
+record DashboardRequest(String method, String mapping, String path, Function<String, @Nullable String> parameters,
+		boolean fromPage) {
+
+	/**
+	 * Return a parameter, which is empty if it is missing.
+	 */
+	String parameter(String name) {
+		return Objects.requireNonNullElse(this.parameters.apply(name), "");
+	}
+
+	String hub() {
+		return parameter("hub");
+	}
+
+	boolean isRead() {
+		return this.method.equals("GET") || this.method.equals("HEAD");
+	}
+
+}

@@ -1,0 +1,187 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.dashboard;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StreamUtils;
+
+import io.processhub.ProcessHubOperations;
+import io.processhub.core.ProcessHubs;
+
+/**
+ * Answers the requests of the page, for both web stacks. Only reads, unless the
+ * application allows more. Methods may block.
+ */
+final class DashboardRoutes {
+
+	/**
+	 * The page can only load what comes with it, and makes no markup of text.
+	 */
+	static final Map<String, String> HEADERS = Map.of("Content-Security-Policy",
+			"default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+					+ "base-uri 'self'; form-action 'none'; frame-ancestors 'none'; "
+					+ "require-trusted-types-for 'script'; trusted-types 'none'",
+			"X-Content-Type-Options", "nosniff", "Referrer-Policy", "no-referrer", "X-Frame-Options", "DENY",
+			"Cross-Origin-Resource-Policy", "same-origin", "Cache-Control", "no-store",
+			// Nginx would otherwise buffer the events
+			"X-Accel-Buffering", "no");
+
+	/**
+	 * Everything that is below the page. A name here hides the hub of that name in an
+	 * Actuator endpoint with the same path.
+	 */
+	static final List<String> PARTS = List.of("actions.js", "cells.js", "charts.js", "columns.js", "dashboard.css",
+			"dashboard.js", "details.js", "elements.js", "icon.svg", "listing.js", "overview.css", "overview.js",
+			"search.js", "store.js", "words.js", "hubs", "events", "process", "search", "places", "names", "move",
+			"drain", "undrain", "list-messages", "list-stored", "stored-state", "repeat-message", "drop-message",
+			"load-report", "retry-messages");
+
+	static final DashboardReply TOO_MANY_VIEWERS = DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE,
+			"Too many pages are connected, or this node is shutting down.");
+
+	private static final DashboardReply NOT_FOUND = DashboardReply.text(HttpURLConnection.HTTP_NOT_FOUND, "Not found.");
+
+	private static final Pattern FILE = Pattern.compile("/([a-z]+\\.(css|js|svg))");
+
+	private static final Map<String, String> TYPES = Map.of("css", "text/css", "js", "text/javascript", "svg",
+			"image/svg+xml");
+
+	private final ProcessHubs hubs;
+
+	private final DashboardFeed feed;
+
+	private final DashboardStore store;
+
+	private final boolean readOnly;
+
+	DashboardRoutes(ProcessHubs hubs, DashboardFeed feed, boolean readOnly, boolean showStates) {
+		this.hubs = hubs;
+		this.feed = feed;
+		this.store = new DashboardStore(showStates, DashboardStore.TIMEOUT);
+		this.readOnly = readOnly;
+	}
+
+	/**
+	 * Return whether a request for the path of the page is meant for the Actuator
+	 * endpoint with the same path.
+	 * @param accept the header of that name
+	 */
+	static boolean isForEndpoint(@Nullable String accept) {
+		return accept != null && accept.contains("json") && !accept.contains("text/html");
+	}
+
+	String allowedMethods() {
+		return this.readOnly ? "GET, HEAD" : "GET, HEAD, POST";
+	}
+
+	/**
+	 * Return whether a request needs a {@link Viewer} instead of a reply.
+	 */
+	boolean isStream(DashboardRequest request) {
+		return request.method().equals("GET") && request.path().equals("/events")
+				&& this.hubs.ids().contains(request.hub());
+	}
+
+	boolean add(Viewer viewer) {
+		return this.feed.add(viewer);
+	}
+
+	DashboardReply reply(DashboardRequest request) throws IOException {
+		if (!this.readOnly && request.method().equals("POST")) {
+			return act(request);
+		}
+		if (!request.isRead()) {
+			return DashboardReply.text(HttpURLConnection.HTTP_BAD_METHOD, "The dashboard is read-only.");
+		}
+		Matcher file = FILE.matcher(request.path());
+		if (request.path().isEmpty() || request.path().equals("/")) {
+			return page(request);
+		}
+		if (file.matches()) {
+			String content = read(file.group(1));
+			return content.isEmpty() ? NOT_FOUND : new DashboardReply(HttpURLConnection.HTTP_OK,
+					TYPES.getOrDefault(file.group(2), "text/plain"), content);
+		}
+		if (request.path().equals("/hubs")) {
+			return DashboardReply.json(DashboardJson.write(this.hubs, !this.readOnly, this.store.showsStates()));
+		}
+		return this.hubs.ids().contains(request.hub()) ? query(request, this.hubs.get(request.hub())) : NOT_FOUND;
+	}
+
+	/**
+	 * Return the page. Its files are beside it or below it, depending on whether the
+	 * address ends with a slash. A proxy may have added any prefix.
+	 */
+	private static DashboardReply page(DashboardRequest request) throws IOException {
+		String address = request.mapping() + request.path();
+		String base = address.endsWith("/") ? "./" : address.substring(address.lastIndexOf('/') + 1) + "/";
+		return new DashboardReply(HttpURLConnection.HTTP_OK, "text/html",
+				read("index.html").replace("<base href=\"./\">", "<base href=\"" + base + "\">"));
+	}
+
+	private static String read(String name) throws IOException {
+		try (InputStream content = DashboardRoutes.class.getResourceAsStream("page/" + name)) {
+			return StreamUtils.copyToString(content, StandardCharsets.UTF_8);
+		}
+	}
+
+	private DashboardReply query(DashboardRequest request, ProcessHubOperations hub) {
+		return switch (request.path()) {
+			case "/events" -> new DashboardReply(HttpURLConnection.HTTP_OK, "text/event-stream", "");
+			case "/load-report" -> this.store.report(this.hubs, request.hub());
+			case "/process" -> json(hub.lookup(request.parameter("id"))
+				.map((process) -> DashboardJson.write(ProcessDetails.of(hub, process))));
+			case "/search" -> DashboardReply
+				.json(DashboardJson.writeMatches(this.feed.picture(hub.hubId()), request.parameter("prefix").strip()));
+			case "/places" ->
+				DashboardReply.json(DashboardJson.writePlaces(this.feed.picture(hub.hubId()), request.parameter("id")));
+			case "/names" ->
+				json(Optional.ofNullable(this.feed.picture(hub.hubId()).nodes().get(request.parameter("node")))
+					.map((node) -> DashboardJson.writeNames(node, index(request.parameter("from")))));
+			default -> this.store.read(hub, request.path(), request::parameter).orElse(NOT_FOUND);
+		};
+	}
+
+	private static DashboardReply json(Optional<String> json) {
+		return json.map(DashboardReply::json).orElse(NOT_FOUND);
+	}
+
+	private static int index(String from) {
+		return from.matches("\\d{1,9}") ? Integer.parseInt(from) : 0;
+	}
+
+	private DashboardReply act(DashboardRequest request) {
+		if (!request.fromPage()) {
+			return DashboardReply.text(HttpURLConnection.HTTP_FORBIDDEN,
+					"Only the dashboard itself can do this. Use the Actuator endpoint instead.");
+		}
+		if (!this.hubs.ids().contains(request.hub())) {
+			return NOT_FOUND;
+		}
+		if (request.path().equals("/retry-messages")) {
+			return this.store.retry(this.hubs, request);
+		}
+		ProcessHubOperations hub = this.hubs.get(request.hub());
+		String id = request.parameter("id");
+		return DashboardActions.run(hub, request.path(), id, request.parameter("node"))
+			.map((answer) -> DashboardReply
+				.text(answer.done() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_CONFLICT, answer.text()))
+			.or(() -> this.store.change(hub, request.path(), id))
+			.orElse(NOT_FOUND);
+	}
+
+}

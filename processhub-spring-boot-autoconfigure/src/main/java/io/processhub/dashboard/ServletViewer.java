@@ -1,0 +1,153 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.dashboard;
+
+import java.io.IOException;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.ServletOutputStream;
+import jakarta.servlet.WriteListener;
+
+/**
+ * A page that receives its events through a servlet container.
+ * <p>
+ * No lock is held when the container is called, because it holds locks of its own when it
+ * calls back. A thread that finds the stream in use leaves the work to the one that uses
+ * it.
+ */
+final class ServletViewer implements Viewer, WriteListener {
+
+	private final String hub;
+
+	private final AsyncContext request;
+
+	private final ServletOutputStream output;
+
+	private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
+
+	private final AtomicInteger waitingCount = new AtomicInteger();
+
+	/**
+	 * How often {@link #write()} was asked for since it was last done.
+	 */
+	private final AtomicInteger demand = new AtomicInteger();
+
+	private volatile boolean ready;
+
+	private volatile boolean ended;
+
+	private boolean completed;
+
+	private boolean flushed = true;
+
+	ServletViewer(String hub, AsyncContext request) throws IOException {
+		this.hub = hub;
+		this.request = request;
+		this.output = request.getResponse().getOutputStream();
+	}
+
+	/**
+	 * Let the container say when the stream can be written to.
+	 */
+	void open() {
+		try {
+			this.output.setWriteListener(this);
+		}
+		catch (IllegalStateException ex) {
+			// Ended in the meantime
+			end();
+		}
+	}
+
+	@Override
+	public String hub() {
+		return this.hub;
+	}
+
+	@Override
+	public boolean isGone() {
+		return this.ended;
+	}
+
+	@Override
+	public void send(byte[] message) {
+		if (this.waitingCount.incrementAndGet() > MAX_WAITING) {
+			end();
+			return;
+		}
+		this.waiting.add(message);
+		write();
+	}
+
+	@Override
+	public void end() {
+		this.ended = true;
+		write();
+	}
+
+	@Override
+	public void onWritePossible() {
+		this.ready = true;
+		write();
+	}
+
+	@Override
+	public void onError(Throwable error) {
+		end();
+	}
+
+	private void write() {
+		int demand = this.demand.incrementAndGet();
+		if (demand > 1) {
+			return;
+		}
+		while (demand > 0) {
+			try {
+				writeWaiting();
+			}
+			catch (IOException | RuntimeException ex) {
+				// The browser has gone; Tomcat may throw a NullPointerException then
+				this.ended = true;
+			}
+			if (this.ended && !this.completed) {
+				this.completed = true;
+				complete();
+			}
+			demand = this.demand.addAndGet(-demand);
+		}
+	}
+
+	private void writeWaiting() throws IOException {
+		while (!this.ended && this.ready && this.output.isReady()) {
+			byte[] message = this.waiting.poll();
+			if (message != null) {
+				this.waitingCount.decrementAndGet();
+				this.flushed = false;
+				this.output.write(message);
+			}
+			else if (!this.flushed) {
+				this.flushed = true;
+				this.output.flush();
+			}
+			else {
+				return;
+			}
+		}
+	}
+
+	private void complete() {
+		try {
+			this.request.complete();
+		}
+		catch (IllegalStateException ex) {
+			// The container has ended the request already
+		}
+	}
+
+}
