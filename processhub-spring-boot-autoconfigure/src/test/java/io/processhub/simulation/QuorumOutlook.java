@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.processhub.ProcessState;
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.Lane;
 
@@ -37,6 +38,12 @@ final class QuorumOutlook {
 
 	private int crashes;
 
+	/**
+	 * Whether a node has shut down during a partition, and so is missing for the other
+	 * side.
+	 */
+	private boolean leftUnseen;
+
 	private long lastShortage = Long.MIN_VALUE;
 
 	QuorumOutlook(SimulatedCluster cluster) {
@@ -51,6 +58,10 @@ final class QuorumOutlook {
 	void crashed(SimulatedMember member) {
 		this.absent.add(member.name());
 		this.crashes++;
+	}
+
+	void left() {
+		this.leftUnseen |= !this.cluster.isWhole();
 	}
 
 	/**
@@ -108,6 +119,14 @@ final class QuorumOutlook {
 				&& isTooFew((int) up.stream().filter(this.caughtUp::contains).count());
 	}
 
+	private boolean waitsForNodeThatHasLeft(SimulatedMember member) {
+		return this.leftUnseen && member.hub()
+			.dump()
+			.values()
+			.stream()
+			.anyMatch((process) -> process.instance().state() == ProcessState.WAITING);
+	}
+
 	private boolean isTooFew(int nodes) {
 		return this.cluster.plan().mayLackQuorum(nodes, this.largest, this.crashes);
 	}
@@ -121,12 +140,14 @@ final class QuorumOutlook {
 		if (up.isEmpty() || !this.cluster.isUndisturbed()) {
 			return;
 		}
-		if (mayMissState() || (lacksQuorum() && up.stream().allMatch((member) -> member.hub().isPartitioned()))) {
+		if (mayMissState() || waitsForNodeThatHasLeft(up.get(0))
+				|| (lacksQuorum() && up.stream().allMatch((member) -> member.hub().isPartitioned()))) {
 			this.cluster.note("reset of the quorum on " + up.get(0).name());
 			this.cluster.members().forEach(SimulatedMember::quorumReset);
 			this.caughtUp.addAll(up);
 			this.largest = this.cluster.members().size();
 			this.crashes = 0;
+			this.leftUnseen = false;
 			this.absent.clear();
 			up.get(0).hub().resetQuorum();
 		}

@@ -9,8 +9,8 @@ import java.time.Duration;
 
 /**
  * Tracks whether a member may have come to count fewer nodes than the cluster has had,
- * which is how a minority gets a dynamic quorum. The count is complete again when the
- * member sees all nodes.
+ * which is how a minority gets a dynamic quorum. The count is complete again when the hub
+ * of the member sees all nodes.
  */
 final class Shrinkage {
 
@@ -27,13 +27,21 @@ final class Shrinkage {
 	 * @param all the largest number of nodes so far
 	 */
 	void see(int seen, int all, long now) {
-		this.longest = (seen >= all) ? 0 : longest(now);
+		this.longest = longest(now);
 		if (seen >= all || 2 * seen <= all) {
 			this.since = -1;
 		}
 		else if (this.since < 0) {
 			this.since = now;
 		}
+	}
+
+	/**
+	 * Record that the hub sees all nodes. It learns of a new member a moment later than
+	 * the cluster library does.
+	 */
+	void complete() {
+		this.longest = 0;
 	}
 
 	/**

@@ -393,6 +393,7 @@ final class SimulatedCluster {
 			}
 			else if (member.isAlive()) {
 				note(member.name() + " has left");
+				this.quorum.left();
 				gone(member);
 				this.ledger.left(member);
 				remove(member);

@@ -273,7 +273,14 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	 * cluster has had.
 	 */
 	boolean mayCountFewerNodes(Duration thresholdTime) {
+		checkCountIsComplete();
 		return this.shrinkage.isPossible(thresholdTime, this.world.millis());
+	}
+
+	private void checkCountIsComplete() {
+		if (this.seenNames.size() >= this.mostSeen && (!isUp() || this.template.nodes().size() >= this.mostSeen)) {
+			this.shrinkage.complete();
+		}
 	}
 
 	/**
@@ -385,6 +392,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	}
 
 	private void trackShrinkage(List<String> members) {
+		checkCountIsComplete();
 		long now = this.world.millis();
 		for (String uuid : this.seenNames) {
 			SimulatedMember other = this.cluster.member(uuid);
