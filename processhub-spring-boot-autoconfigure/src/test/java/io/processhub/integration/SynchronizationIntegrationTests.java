@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import com.hazelcast.replicatedmap.ReplicatedMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Integration tests for the ways in which nodes learn of changes, on three members.
  */
+@Tag("slow")
 class SynchronizationIntegrationTests {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(2);

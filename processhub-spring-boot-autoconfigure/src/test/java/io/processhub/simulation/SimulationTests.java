@@ -61,6 +61,7 @@ import io.processhub.annotation.Durability;
  * apply.
  */
 @Tag("simulation")
+@Tag("slow")
 class SimulationTests {
 
 	private String name = "";
