@@ -68,7 +68,7 @@ class SmokeTests {
 
 	@Test
 	void webFlux() throws Exception {
-		assertThat(run(STARTER + WEBFLUX + ACTUATOR + MICROMETER)).contains("Hello from a process", "/processhub 404",
+		assertThat(run(STARTER + WEBFLUX + ACTUATOR + MICROMETER)).contains("Hello from a process", "/processhub 200",
 				"/actuator/health 200", "/actuator/processhub 200");
 	}
 
