@@ -35,8 +35,8 @@ public final class TracedPorts implements BeanPostProcessor {
 			return bean;
 		}
 		return (HubEngineFactory) (settings, strategies, types) -> {
-			HubEnginePorts ports = (HubEnginePorts) Objects
-				.requireNonNull(new DirectFieldAccessor(factory.create(settings, strategies, types)).getPropertyValue("ports"));
+			HubEnginePorts ports = (HubEnginePorts) Objects.requireNonNull(
+					new DirectFieldAccessor(factory.create(settings, strategies, types)).getPropertyValue("ports"));
 			return new HubEngine(settings, strategies, traced(ports), types);
 		};
 	}
@@ -45,7 +45,7 @@ public final class TracedPorts implements BeanPostProcessor {
 		return new HubEnginePorts(ports.membership(), new TracedDirectory(ports.directory()),
 				new TracedMessaging(ports.messaging()), ports.broadcast(), ports.codec(), ports.scheduler(),
 				ports.workers(), ports.background(), ports.loopThreads(), ports.random(), ports.load(), ports.monitor(),
-				ports.observations(), ports.propagation(), ports.continuations(), ports.store());
+				ports.observations(), ports.propagation(), ports.continuations(), ports.store(), ports.memory());
 	}
 
 	private record TracedMessaging(Messaging messaging) implements Messaging {
