@@ -5,6 +5,7 @@
 
 package io.processhub.value;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -55,6 +56,15 @@ public final class ContainerViews {
 		return view == View.UNMODIFIABLE || view == View.SORTED_KEYS;
 	}
 
+	/**
+	 * Return the keys of a map, or the elements of a collection.
+	 * @param container a map or a collection
+	 * @return the keys or the elements, which are not copied
+	 */
+	public static Collection<?> keysOf(Object container) {
+		return (container instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) container;
+	}
+
 	static boolean delegates(Object container) {
 		View view = viewOf(container.getClass());
 		return view == View.UNMODIFIABLE || view == View.CHECKED;
@@ -80,7 +90,7 @@ public final class ContainerViews {
 
 		static View of(Class<?> type) {
 			String name = type.getName();
-			boolean sorted = SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
+			boolean sorted = SortedContainers.isSorted(type);
 			if (sorted && name.startsWith("java.util.") && name.endsWith("$KeySet")) {
 				return SORTED_KEYS;
 			}

@@ -52,6 +52,15 @@ public final class SortedContainers {
 	}
 
 	/**
+	 * Return whether a class is a sorted set or a sorted map.
+	 * @param type any class
+	 * @return whether the class is sorted
+	 */
+	public static boolean isSorted(Class<?> type) {
+		return SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
+	}
+
+	/**
 	 * Return the class that takes the place of a sorted view.
 	 * @param type the class of a sorted set or map
 	 * @return a public class that implements the same interfaces of the JDK

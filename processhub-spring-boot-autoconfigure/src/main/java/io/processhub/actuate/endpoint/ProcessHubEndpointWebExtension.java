@@ -116,10 +116,7 @@ public class ProcessHubEndpointWebExtension {
 
 	@WriteOperation
 	public WebEndpointResponse<Object> run(@Selector String hub, @Selector String action) {
-		return on(hub,
-				(operations) -> HubCommands.RETRY_MESSAGES.equals(action)
-						? this.store.retry(this.hubs, hub, null, null, null)
-						: this.commands.run(operations, action, null, null, null));
+		return runWith(hub, action, null, null, null, null, null, null);
 	}
 
 	// What takes parameters is for requests with a body alone

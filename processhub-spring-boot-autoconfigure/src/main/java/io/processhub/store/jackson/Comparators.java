@@ -6,7 +6,6 @@
 package io.processhub.store.jackson;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
+import io.processhub.value.ContainerViews;
 import io.processhub.value.SortedContainers;
 
 /**
@@ -51,7 +51,7 @@ final class Comparators {
 		if (order == null || order == SortedContainers.comparatorOf(container)) {
 			return true;
 		}
-		Object[] elements = ((container instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) container).toArray();
+		Object[] elements = ContainerViews.keysOf(container).toArray();
 		boolean heap = container instanceof Queue || Queue.class.isAssignableFrom(ContainerKind.of(container).type());
 		try {
 			return IntStream.range(1, elements.length)

@@ -128,7 +128,7 @@ final class ContainerPlan extends Plan {
 	}
 
 	private static void checkIdentities(Object value, Position position, Inspection inspection) {
-		Collection<?> keys = elements(value);
+		Collection<?> keys = ContainerViews.keysOf(value);
 		if (new HashSet<>(keys).size() < keys.size()) {
 			throw new Doubt("it has keys that are equal but not identical", "Use a HashMap whose keys are ids")
 				.refuse(value, position, null);
@@ -139,7 +139,7 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Record what is needed to restore the kind of a container.
+	 * Record the hint that restores the kind of a container.
 	 * @return whether the elements will be added to the initial container
 	 */
 	private boolean keepKind(ContainerKind kind, Object value, Position position, Inspection inspection,
@@ -195,17 +195,13 @@ final class ContainerPlan extends Plan {
 
 	private static boolean isInOrdinalOrder(Object container) {
 		int last = -1;
-		for (Object element : elements(container)) {
+		for (Object element : ContainerViews.keysOf(container)) {
 			if (!(element instanceof Enum<?> constant) || constant.ordinal() < last) {
 				return false;
 			}
 			last = constant.ordinal();
 		}
 		return true;
-	}
-
-	private static Collection<?> elements(Object container) {
-		return (container instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) container;
 	}
 
 	/**
@@ -224,7 +220,7 @@ final class ContainerPlan extends Plan {
 		String name = kind.type().getName();
 		Comparator<?> comparator = kind.comparator();
 		if (kind.isOfEnums()) {
-			return (this.ofEnum || !elements(value).isEmpty()) ? name : describeEmpty(name, value);
+			return (this.ofEnum || !ContainerViews.keysOf(value).isEmpty()) ? name : describeEmpty(name, value);
 		}
 		if (!kind.isStandard()) {
 			return (this.nameable && kind.type() == value.getClass() && comparator == null) ? name : null;

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,8 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 import tools.jackson.databind.type.TypeFactory;
+import tools.jackson.databind.util.ClassUtil;
 
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Tells data from what cannot be stored: services, locks, and references back to what a
@@ -166,6 +169,14 @@ final class DataTypes {
 			.filter((field) -> !field.isSynthetic() && !NameableClasses.isJdk(field.getDeclaringClass())
 					&& field.trySetAccessible())
 			.toList();
+	}
+
+	/**
+	 * Return whether an accessible field has a value other than the default of its type.
+	 */
+	static boolean isSet(Field field, Object owner) {
+		return !Objects.equals(ReflectionUtils.getField(field, owner),
+				field.getType().isPrimitive() ? ClassUtil.defaultValue(field.getType()) : null);
 	}
 
 	static boolean isPlainField(Field field) {

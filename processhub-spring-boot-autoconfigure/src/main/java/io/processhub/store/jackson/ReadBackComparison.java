@@ -36,7 +36,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.util.ClassUtil;
 
 import org.springframework.util.ReflectionUtils;
 
@@ -45,8 +44,8 @@ import io.processhub.value.SortedContainers;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Compares a value with what was read back from its JSON, and refuses it at the first
- * part that differs.
+ * Compares a value with its deserialized copy, and refuses the value at the first part
+ * that differs.
  */
 final class ReadBackComparison {
 
@@ -223,9 +222,7 @@ final class ReadBackComparison {
 			compareFields(fields, value, read, position, doubt);
 			return true;
 		}
-		return fields.stream()
-			.allMatch((field) -> Objects.equals(ReflectionUtils.getField(field, value),
-					field.getType().isPrimitive() ? ClassUtil.defaultValue(field.getType()) : null));
+		return fields.stream().noneMatch((field) -> DataTypes.isSet(field, value));
 	}
 
 	private boolean hasSameElements(Collection<?> elements, Collection<?> read, Position position, Doubt doubt) {

@@ -6,7 +6,6 @@
 package io.processhub.store.jackson;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 
@@ -19,6 +18,8 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.module.SimpleModule;
+
+import io.processhub.value.Singletons;
 
 /**
  * Reads the one instance of a class that has no other, such as an {@code object} of
@@ -42,15 +43,7 @@ final class SingletonModule extends SimpleModule {
 			.allMatch(Modifier::isPrivate)) {
 			return null;
 		}
-		try {
-			Field instance = type.getDeclaredField("INSTANCE");
-			boolean one = Modifier.isStatic(instance.getModifiers()) && instance.getType() == type
-					&& instance.trySetAccessible();
-			return one ? instance.get(null) : null;
-		}
-		catch (ReflectiveOperationException ex) {
-			return null;
-		}
+		return Singletons.instanceOf(type);
 	}
 
 	/**

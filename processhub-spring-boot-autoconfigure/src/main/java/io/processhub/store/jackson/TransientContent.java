@@ -14,11 +14,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.util.ClassUtil;
 
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
@@ -46,7 +44,7 @@ final class TransientContent {
 					&& !NameableClasses.isJdk(field.getDeclaringClass()) && field.trySetAccessible())
 			.toList();
 		return Plan.of((value, position, inspection) -> {
-			if (fields.stream().anyMatch((field) -> isSet(field, value))) {
+			if (fields.stream().anyMatch((field) -> DataTypes.isSet(field, value))) {
 				throw Doubt.TRANSIENT_CONTENT.refuse(value, position, null);
 			}
 			plan.inspect(value, position, inspection);
@@ -64,11 +62,6 @@ final class TransientContent {
 						&& DataTypes.fields(type).findAny().isEmpty())
 				|| Stream.<Class<?>>iterate(type, (each) -> !NameableClasses.isJdk(each), Class::getSuperclass)
 					.anyMatch(TransientContent::writesMoreThanItsFields);
-	}
-
-	private static boolean isSet(Field field, Object owner) {
-		return !Objects.equals(ReflectionUtils.getField(field, owner),
-				field.getType().isPrimitive() ? ClassUtil.defaultValue(field.getType()) : null);
 	}
 
 	private static boolean writesMoreThanItsFields(Class<?> type) {

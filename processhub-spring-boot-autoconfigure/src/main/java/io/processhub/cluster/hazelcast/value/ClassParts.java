@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
 
+import io.processhub.value.Singletons;
+
 /**
  * The parts of a class by which its objects travel: the components of a record, or the
  * fields of another class. Names tie the parts of a sender to those of a receiver, so
@@ -215,7 +217,7 @@ abstract sealed class ClassParts {
 				.filter((each) -> each.getParameterCount() == 0 && each.trySetAccessible())
 				.findFirst()
 				.orElse(null);
-			this.only = super.parts.isEmpty() ? KotlinDefaults.only(type) : null;
+			this.only = super.parts.isEmpty() ? Singletons.instanceOf(type) : null;
 			this.defaults = KotlinDefaults.of(type, super.parts);
 		}
 

@@ -80,7 +80,7 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 		if (added != null) {
 			throw Refusals.addedField(added);
 		}
-		if (ValueTypes.isSorted(value.getClass())) {
+		if (SortedContainers.isSorted(value.getClass())) {
 			writeContainer(value, SortedContainers.standardClass(value.getClass()));
 		}
 		else {

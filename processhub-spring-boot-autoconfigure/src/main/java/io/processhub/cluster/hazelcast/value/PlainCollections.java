@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
 
+import io.processhub.value.SortedContainers;
+
 /**
  * The lists, sets and maps that have no behavior beyond their kind and iteration order.
  * They are read as {@code ArrayList}, {@code LinkedHashSet} and {@code LinkedHashMap}.
@@ -43,7 +45,8 @@ final class PlainCollections {
 		if (CLASSES.contains(type) || isDoubleBraceInitialized(type)) {
 			return true;
 		}
-		return (isView(type) || isWrapper(type)) && !ValueTypes.isSorted(type) && !Queue.class.isAssignableFrom(type);
+		return (isView(type) || isWrapper(type)) && !SortedContainers.isSorted(type)
+				&& !Queue.class.isAssignableFrom(type);
 	}
 
 	/**
@@ -60,7 +63,7 @@ final class PlainCollections {
 	 * Return whether releases before protocol 6 wrote a class as a plain collection.
 	 */
 	static boolean wasPlain(Class<?> type) {
-		return isView(type) || (isWrapper(type) && !ValueTypes.isSorted(type)) || EnumMap.class == type
+		return isView(type) || (isWrapper(type) && !SortedContainers.isSorted(type)) || EnumMap.class == type
 				|| EnumSet.class.isAssignableFrom(type);
 	}
 

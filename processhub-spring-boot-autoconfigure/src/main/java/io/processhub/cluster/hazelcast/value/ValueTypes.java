@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -33,6 +31,7 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.ProcessReference;
 import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
+import io.processhub.value.SortedContainers;
 
 /**
  * Decides once per class how its objects are written.
@@ -108,7 +107,7 @@ final class ValueTypes {
 			return Form.PARTS;
 		}
 		if (collection) {
-			return isSorted(type) ? Form.SORTED_VIEW : Form.LIBRARY_COLLECTION;
+			return SortedContainers.isSorted(type) ? Form.SORTED_VIEW : Form.LIBRARY_COLLECTION;
 		}
 		return (serializer == Serializer.BUILT_IN) ? Form.CONFIGURED : Form.REFUSED;
 	}
@@ -126,7 +125,7 @@ final class ValueTypes {
 		if (PlainCollections.contains(type)) {
 			return Form.PLAIN_COLLECTION;
 		}
-		if (isSorted(type) && PlainCollections.isView(type)) {
+		if (SortedContainers.isSorted(type) && PlainCollections.isView(type)) {
 			return Form.SORTED_VIEW;
 		}
 		if (Map.Entry.class.isAssignableFrom(type) && !ClassParts.isOfApplication(type)
@@ -153,10 +152,6 @@ final class ValueTypes {
 	static boolean isListSetOrMap(Class<?> type) {
 		return List.class.isAssignableFrom(type) || Set.class.isAssignableFrom(type)
 				|| Map.class.isAssignableFrom(type);
-	}
-
-	static boolean isSorted(Class<?> type) {
-		return SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
 	}
 
 	private static boolean isMutable(Class<?> type) {

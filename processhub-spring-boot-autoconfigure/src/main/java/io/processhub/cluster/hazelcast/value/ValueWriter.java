@@ -261,6 +261,7 @@ final class ValueWriter {
 		ClassParts type = this.context.classes().parts(value.getClass());
 		List<ClassParts.Part> parts = type.parts();
 		this.out.begin(ValueKind.RECORD, value).writeString(value.getClass().getName()).writeInt(parts.size());
+		WrapperWriter wrappers = wrappers();
 		this.out.inside(value, !parts.isEmpty(), () -> {
 			for (int i = 0; i < parts.size(); i++) {
 				ClassParts.Part part = parts.get(i);
@@ -268,7 +269,7 @@ final class ValueWriter {
 				try {
 					Object content = part.of(value);
 					CollectionWriter.checkDeclared(content, part.type(), this.context.types());
-					wrappers().writePart(value, type, i, content);
+					wrappers.writePart(value, type, i, content);
 				}
 				catch (ValueRefusedException ex) {
 					// The map inside Spring's case-insensitive map is not part of the

@@ -6,7 +6,6 @@
 package io.processhub.cluster.hazelcast.value;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -83,7 +82,7 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 		int mark = this.out.visited().mark();
 		try {
 			if (content != null && ContainerViews.hasFixedOrder(content)
-					&& ValueTypes.isSorted(TypeFit.raw(parts.parts().get(index).type()))) {
+					&& SortedContainers.isSorted(TypeFit.raw(parts.parts().get(index).type()))) {
 				// The field offers the comparator, so the present order is not enough
 				this.collections.writeSubstitute(content);
 			}
@@ -131,7 +130,7 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 	}
 
 	private static List<?> keys(Object container) {
-		return new ArrayList<>((container instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) container);
+		return new ArrayList<>(ContainerViews.keysOf(container));
 	}
 
 }
