@@ -193,7 +193,7 @@ final class Problems {
 	}
 
 	/**
-	 * What several nodes may report about the same type or method.
+	 * A kind of problem that several nodes may report for the same type or method.
 	 */
 	private enum Symptom {
 

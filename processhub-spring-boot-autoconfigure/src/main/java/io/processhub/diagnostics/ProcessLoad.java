@@ -14,7 +14,7 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * What the processes of one node are doing at one moment.
+ * A snapshot of the running handlers and the mailboxes of one node.
  *
  * @param types the types that have running handlers or waiting messages
  * @param mailboxes the deepest mailboxes, the deepest first

@@ -7,7 +7,7 @@
  * The figures for an operator: recent calls of each method, deep mailboxes and slow
  * handlers of each node, and the problems that follow from them.
  * <p>
- * Only {@link io.processhub.diagnostics.MethodStatistics} is updated while nobody asks.
+ * Only {@link io.processhub.diagnostics.MethodStatistics} is updated for each message.
  * All other figures are collected on request.
  */
 @NullMarked

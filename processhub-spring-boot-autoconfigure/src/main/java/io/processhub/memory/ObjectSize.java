@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Estimates the heap that a value takes, without serializing it. The estimate covers
  * arrays, strings, the containers of the JDK, and the fields of other classes except
- * transient ones. An object that is reachable twice counts twice.
+ * transient ones. A shared object is included once for each reference to it.
  *
  * @since 0.1.0
  */

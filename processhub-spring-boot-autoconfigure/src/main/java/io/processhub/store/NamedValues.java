@@ -44,13 +44,14 @@ public record NamedValues(Class<?> owner, Map<String, Type> types, Map<String, S
 	public enum Filling {
 
 		/**
-		 * Its elements are added to the container that the instance has created.
+		 * The elements of the value are added to the container that the instance has
+		 * created.
 		 */
 		REQUIRED,
 
 		/**
-		 * It replaces the container that the instance has created. That container is of
-		 * the same class and has the same comparator, so it can be filled instead.
+		 * The value normally replaces the container that the instance has created. Both
+		 * have the same class and comparator, so the container can be filled instead.
 		 */
 		POSSIBLE
 

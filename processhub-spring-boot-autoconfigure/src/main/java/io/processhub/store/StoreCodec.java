@@ -57,7 +57,7 @@ public interface StoreCodec {
 
 	/**
 	 * Return the codec for one hub. While the hub has older nodes, that codec writes only
-	 * what they can read.
+	 * formats that those nodes can read.
 	 * @param peers reports whether the hub has older nodes
 	 * @return the codec, which may be this one
 	 */

@@ -39,11 +39,11 @@
  * newer than the row, which gets it when the process is taken ({@code StoreTaker}).</li>
  * </ul>
  * <p>
- * What one version has stored must open in every later one: {@code SpecFormTests},
- * {@code ReleasedStatesTests} and {@code StoredValuesTests} have examples. JSON without a
- * line break at its end is of the release {@code c2f0cb6} or an older one, whose states
- * depended on annotations for the web ({@code StoredDocument}). A change of the table
- * needs a new column, or another {@code FORMAT}.
+ * Data that one version has stored must be readable by every later version:
+ * {@code SpecFormTests}, {@code ReleasedStatesTests} and {@code StoredValuesTests} have
+ * examples. JSON without a line break at its end is of the release {@code c2f0cb6} or an
+ * older one, whose states depended on annotations for the web ({@code StoredDocument}). A
+ * change of the table needs a new column, or another {@code FORMAT}.
  */
 @NullMarked
 package io.processhub.store;

@@ -23,8 +23,8 @@ import io.processhub.diagnostics.ProcessLoad;
 import io.processhub.supervisor.handler.MessageHandler;
 
 /**
- * One pass over all cells that finds the busy threads, the deepest mailboxes and the
- * slowest handlers. Not thread-safe.
+ * Finds the busy threads, the deepest mailboxes and the slowest handlers in a single pass
+ * over all cells. Not thread-safe.
  */
 final class LoadInspection {
 

@@ -19,7 +19,7 @@ import io.processhub.value.ValueRefusedException;
  * The result of serializing the state of an instance: either a snapshot or a failure.
  *
  * @param snapshot the snapshot, or {@code null} after a failure
- * @param failure what was thrown, or {@code null} if there is a snapshot
+ * @param failure the exception, or {@code null} if there is a snapshot
  */
 record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 

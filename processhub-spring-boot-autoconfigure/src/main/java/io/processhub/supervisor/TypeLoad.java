@@ -66,10 +66,9 @@ final class TypeLoad {
 	/**
 	 * Return whether a call is not worth handling any more.
 	 * <p>
-	 * Under sustained overload, the first call that has not expired is always about to.
-	 * Its reply would be late, and so would all others. While calls of the type miss
-	 * their deadlines and there is a backlog, a call is therefore dropped a little
-	 * earlier.
+	 * Under sustained overload, the oldest call that has not expired is always close to
+	 * its deadline, so every reply would be late. While calls of the type miss their
+	 * deadlines and there is a backlog, a call is therefore dropped a little earlier.
 	 * @param handlerNanos the expected duration of the handler
 	 */
 	boolean isTooLate(Envelope call, long now, long handlerNanos) {

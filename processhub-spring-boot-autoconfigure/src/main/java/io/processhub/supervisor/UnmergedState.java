@@ -44,7 +44,7 @@ public final class UnmergedState {
 	}
 
 	/**
-	 * Return the state as it was before the instance was told to stop.
+	 * Return the state as it was before the {@code stopping} callback of the instance.
 	 * @return the serialized snapshot
 	 */
 	public byte[] state() {

@@ -147,7 +147,7 @@ public final class ValueRefusedException extends RuntimeException {
 	}
 
 	/**
-	 * Return what the application can change.
+	 * Return the suggested change to the application.
 	 * @return the remedy
 	 */
 	public String getRemedy() {

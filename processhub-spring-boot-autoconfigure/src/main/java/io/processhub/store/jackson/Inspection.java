@@ -21,9 +21,9 @@ import tools.jackson.core.JacksonException;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * One pass over a value before it is written. For each part, the {@link Plan} of its
- * class compares it with what the declared type would read back. The part then needs
- * nothing, gets a {@link TypeHints hint}, is refused, or is in {@link Doubt doubt}
+ * Inspects a value before it is serialized. For each part, the {@link Plan} of its class
+ * checks whether deserializing the declared type would restore that part. The part then
+ * needs nothing, gets a {@link TypeHints hint}, is refused, or is in {@link Doubt doubt}
  * because code of the application takes part in reading it.
  */
 final class Inspection {

@@ -97,7 +97,7 @@ final class Mappers {
 	}
 
 	/**
-	 * Return the mapper that reads what the first release has written.
+	 * Return the mapper that reads the JSON format of the first release.
 	 */
 	JsonMapper first() {
 		return this.first.get();

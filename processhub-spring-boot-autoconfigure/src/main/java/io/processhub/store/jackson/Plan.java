@@ -17,7 +17,8 @@ abstract class Plan {
 	private volatile boolean confirmed;
 
 	/**
-	 * Record what the JSON of a value lacks, and visit its parts.
+	 * Record the type hints that the JSON of a value needs, and visit the parts of the
+	 * value.
 	 * @param value the value
 	 * @param position where it is
 	 * @param inspection collects the results

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.store.NamedValues;
 
 /**
- * The layout of what the default codec writes: the JSON, followed by white space that
- * says how to read it. Earlier releases and SQL functions ignore that white space.
+ * The format of the default codec: the JSON, followed by flags that are encoded as white
+ * space. Earlier releases and SQL functions ignore that white space.
  * <p>
  * The flags are, in this order: a carriage return if there are {@link TypeHints}, a tab
  * if enums with labels were written by name, a space for {@link NamedValues}, and a line

@@ -74,9 +74,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * The bytes of the default codec. What is in {@code values.properties} is in databases,
- * and must open in every later version. The entries named {@code released} were written
- * by the release before hints, and that release has read the entries named {@code mixed}.
+ * Tests for the stored format of the default codec. The entries of
+ * {@code values.properties} stand for rows in the databases of users, so every later
+ * version must read them. The entries named {@code released} were written by the release
+ * before hints, and that release has read the entries named {@code mixed}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StoredValuesTests {

@@ -7,7 +7,6 @@ package io.processhub.cluster.hazelcast.value;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -66,21 +65,6 @@ final class KotlinDefaults {
 
 	private static int bits(int count) {
 		return (count + Integer.SIZE - 1) / Integer.SIZE;
-	}
-
-	/**
-	 * Return the instance of an {@code object}, or {@code null} if the class is none.
-	 */
-	static @Nullable Object only(Class<?> type) {
-		try {
-			Field instance = type.getDeclaredField("INSTANCE");
-			boolean one = Modifier.isStatic(instance.getModifiers()) && instance.getType() == type
-					&& instance.trySetAccessible();
-			return one ? instance.get(null) : null;
-		}
-		catch (ReflectiveOperationException ex) {
-			return null;
-		}
 	}
 
 	/**
