@@ -75,6 +75,8 @@ import io.processhub.engine.move.Mover;
 import io.processhub.engine.move.Parking;
 import io.processhub.engine.move.ProcessReturner;
 import io.processhub.engine.move.SpecReplacer;
+import io.processhub.engine.move.StatePartReceiver;
+import io.processhub.engine.move.StatePartSender;
 import io.processhub.engine.persistence.DirectoryStateWriter;
 import io.processhub.engine.persistence.FailoverStateWriter;
 import io.processhub.engine.persistence.Fence;
@@ -220,6 +222,8 @@ final class HubParts {
 	private final Successors successors;
 
 	final IncomingProcesses incoming;
+
+	final StatePartReceiver stateParts;
 
 	final Starter starter;
 
@@ -421,6 +425,7 @@ final class HubParts {
 		ProcessReturner returner = new ProcessReturner(this.directory, this.synchronizer);
 		this.incoming = new IncomingProcesses(this.context, this.registry, this.directory, this.nodes, this.busy,
 				this.supervisor, observer, redirector, activator, returner);
+		this.stateParts = new StatePartReceiver(this.context, this.supervisor.states().oversized(), ports.memory());
 		Replicator replicator = new Replicator(this.context, this.registry, this.directory, this.synchronizer,
 				this.nodes, this.busy, this.supervisor, this.replicas, this.loads, this.trigger, orders, this.reports);
 		StartErrors startErrors = new StartErrors(this.context, this.nodes);
@@ -441,7 +446,8 @@ final class HubParts {
 				this.replicas, this.loads, this.stored, this.outageCopies, this.trigger, placement.maxMoveDelay());
 		MoveOrders moveOrders = new MoveOrders(this.context, this.nodes, this.requests, orders, this.unopened);
 		MoveBatches batches = new MoveBatches(this.context, this.registry, this.directory, this.synchronizer,
-				this.supervisor, this.router, this.sharedCopies, moveOrders, rollback);
+				this.supervisor, this.router, this.sharedCopies, moveOrders,
+				new StatePartSender(this.nodes, this.requests), rollback);
 		this.mover = new Mover(this.context, planner, batches, removal, observer, this.events, strategies.migration(),
 				settings.maxConcurrentMigrations());
 		Takeover takeover = new Takeover(this.context, this.registry, this.directory, this.synchronizer, this.nodes,

@@ -172,6 +172,10 @@ final class MessageDispatcher implements MessageReceiver {
 				answer(member, frame, this.hub.incoming.prepare(frame.body()).thenApply(MessageDispatcher::texts));
 			case HANDOVER ->
 				answer(member, frame, this.hub.incoming.take(member, frame.body()).thenApply(MessageDispatcher::back));
+			case STATE_PART -> {
+				String refusal = this.hub.stateParts.receive(frame.body());
+				this.hub.requests.answer(member, frame.correlation(), (writer) -> writer.writeString(refusal));
+			}
 			case ADOPT -> this.hub.adoption.adopt(frame.body());
 			case CHANGES -> this.hub.synchronizer.changed(frame.body());
 			case DIGESTS -> this.hub.synchronizer.compare(frame.body());

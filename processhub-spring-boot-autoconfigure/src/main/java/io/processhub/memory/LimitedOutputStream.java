@@ -15,6 +15,8 @@ import java.util.Arrays;
  */
 public class LimitedOutputStream extends ByteArrayOutputStream {
 
+	private static final byte[] EMPTY = {};
+
 	private final int limit;
 
 	private boolean exceeded;
@@ -48,6 +50,17 @@ public class LimitedOutputStream extends ByteArrayOutputStream {
 		if (needed > this.buf.length) {
 			this.buf = Arrays.copyOf(this.buf, (int) Math.min(this.limit, Math.max(needed, 2L * this.buf.length)));
 		}
+	}
+
+	/**
+	 * Return the content and release the buffer.
+	 * @return the bytes that have been written
+	 */
+	public final byte[] takeBytes() {
+		byte[] bytes = toByteArray();
+		this.buf = EMPTY;
+		this.count = 0;
+		return bytes;
 	}
 
 	/**

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.SizeLimit;
+import io.processhub.memory.SizeLimitException;
 
 /**
  * Converts between the state objects of a process type and their encoded form. All
@@ -32,9 +34,10 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 				: EncodedState.Encoding.UNSTORED_JSON;
 		EncodedState encoded = (json != null)
 				? new EncodedState(encoding, this.settings.version(), json.writeState(state)) : encodeAsBinary(state);
-		int size = encoded.bytes().length;
-		Assert.state(size <= PayloadCodec.MAX_SIZE,
-				() -> "The state takes %d bytes, more than the limit of %d".formatted(size, PayloadCodec.MAX_SIZE));
+		int limit = SizeLimit.current(PayloadCodec.MAX_SIZE);
+		if (encoded.bytes().length > limit) {
+			throw new SizeLimitException(limit);
+		}
 		return encoded;
 	}
 

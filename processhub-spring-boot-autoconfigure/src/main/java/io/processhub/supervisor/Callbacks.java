@@ -56,7 +56,7 @@ final class Callbacks {
 				instance.cell().supervision.stateWatch.forgetUnserializable(instance.id());
 			}
 			if (handoverAware != null && retained != null) {
-				retained.restore(handoverAware);
+				retained.restore(handoverAware, type, instance.cell().supervision.codec);
 				instance.restored();
 			}
 			else if (handoverAware != null) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
 import io.processhub.logging.SafeLog;
+import io.processhub.memory.SizeLimitException;
 import io.processhub.process.ConflictAware;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
@@ -76,7 +77,7 @@ final class Departure {
 	private void pause(Instance running, StopBatch batch) {
 		Snapshot snapshot = (batch.keep() != Keep.INSTANCE) ? captureOrRefuse(running, batch, false) : Snapshot.EMPTY;
 		if (snapshot != null) {
-			suspended(batch, snapshot, false);
+			suspended(batch, snapshot, null, false);
 		}
 	}
 
@@ -96,7 +97,7 @@ final class Departure {
 		running.endStreams(false);
 		// Cancelling a subscription runs application code, which may change the state
 		Snapshot latest = streaming ? StateCapture.of(running, false).snapshot() : null;
-		release(running, batch, (latest != null) ? latest : snapshot);
+		release(running, batch, (latest != null) ? latest : snapshot, null);
 	}
 
 	private @Nullable Snapshot captureOrRefuse(Instance running, StopBatch batch, boolean readBack) {
@@ -116,14 +117,20 @@ final class Departure {
 		StateCapture capture = StateCapture.of(closed, batch.canWait());
 		Snapshot snapshot = capture.snapshot();
 		if (snapshot != null) {
-			release(closed, batch, snapshot);
+			release(closed, batch, snapshot, null);
 			return;
 		}
 		// A write-through process would restart from its last save anyway
-		RetainedState retained = (batch.canWait() && !this.persistence.gatesOutput())
+		boolean oversized = batch.acceptsOversized() && SizeLimitException.isCauseOf(capture.failure());
+		RetainedState retained = ((batch.canWait() || oversized) && !this.persistence.gatesOutput())
 				? RetainedState.of(closed, capture.reason()) : null;
 		if (retained == null) {
-			release(closed, batch, withoutState(capture.reason(), capture.failure()));
+			reportLoss(capture.reason(), capture.failure());
+			release(closed, batch, fallback(), null);
+			return;
+		}
+		if (!batch.canWait()) {
+			release(closed, batch, fallback(), captureOversized(retained));
 			return;
 		}
 		this.cell.supervision.stateWatch.failed(this.cell, retained.reason(), capture.failure());
@@ -142,20 +149,33 @@ final class Departure {
 		RetainedState retained = (next != null) ? next.retained() : null;
 		if (retained == null) {
 			suspended(batch,
-					this.persistence.stateForHandover(SnapshotFormat.read((next != null) ? next.state() : null)), true);
+					this.persistence.stateForHandover(SnapshotFormat.read((next != null) ? next.state() : null)), null,
+					true);
 		}
 		else if (batch.canWait()) {
 			refuse(batch, retained.reason());
 		}
+		else if (batch.acceptsOversized()) {
+			suspended(batch, fallback(), captureOversized(retained), true);
+		}
 		else {
-			suspended(batch, withoutState(retained.reason(), null), true);
+			reportLoss(retained.reason(), null);
+			suspended(batch, fallback(), null, true);
 		}
 	}
 
-	private void release(Instance ended, StopBatch batch, Snapshot snapshot) {
+	private @Nullable Snapshot captureOversized(RetainedState retained) {
+		StateCapture capture = this.cell.supervision.oversized.capture(this.cell, retained);
+		if (capture.snapshot() == null) {
+			reportLoss(capture.reason(), capture.failure());
+		}
+		return capture.snapshot();
+	}
+
+	private void release(Instance ended, StopBatch batch, Snapshot snapshot, @Nullable Snapshot oversized) {
 		Callbacks.stopping(ended, batch.reason());
 		Callbacks.destroy(ended, this.cell.type());
-		suspended(batch, snapshot, true);
+		suspended(batch, snapshot, oversized, true);
 	}
 
 	private void refuse(StopBatch batch, String reason) {
@@ -164,8 +184,10 @@ final class Departure {
 		}
 	}
 
-	private Snapshot withoutState(String reason, @Nullable Throwable cause) {
-		reportLoss(reason, cause);
+	/**
+	 * Return the snapshot for the directory if the state of the instance cannot go there.
+	 */
+	private Snapshot fallback() {
 		Snapshot persisted;
 		synchronized (this.cell) {
 			persisted = this.persistence.stateAfterCrash();
@@ -184,12 +206,12 @@ final class Departure {
 				cause);
 	}
 
-	private void suspended(StopBatch batch, Snapshot snapshot, boolean released) {
+	private void suspended(StopBatch batch, Snapshot snapshot, @Nullable Snapshot oversized, boolean released) {
 		if (released) {
 			this.cell.supervision.stateWatch.forget(this.cell.id);
 		}
 		// From then on it may be resumed under another epoch
-		Suspended left = new Suspended(this.cell.epoch(), SnapshotFormat.write(snapshot));
+		Suspended left = new Suspended(this.cell.epoch(), SnapshotFormat.write(snapshot), oversized);
 		if (this.cell.endSuspending(batch, true, released)) {
 			batch.suspended(this.cell.id, left);
 		}

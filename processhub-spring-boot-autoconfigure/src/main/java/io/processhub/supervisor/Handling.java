@@ -153,7 +153,7 @@ final class Handling {
 					this.supervision.expired.drop(this.cell));
 		}
 		if (!handler.isReadOnly() && !(this.envelope instanceof Tick)
-				&& this.supervision.stateWatch.isContained(this.cell.id)) {
+				&& this.supervision.stateWatch.isContained(this.cell.id, method)) {
 			return settle(Outcome.undeliverable(this.supervision, this.cell.id, this.envelope,
 					this.supervision.stateWatch.refuse(this.instance)));
 		}
@@ -347,7 +347,7 @@ final class Handling {
 			.withPreparedReply();
 		if (!this.readOnly) {
 			this.persistence.onStateChanged();
-			this.supervision.stateWatch.afterChange(this.instance);
+			this.supervision.stateWatch.afterChange(this.instance, this.statistics);
 		}
 		HandlerOutput output = new HandlerOutput(this.cell, outcome, this.turn.takeSent(), this.turn.sentBytes());
 		return output.proceed(outcome.isFromHandler() && this.persistence.afterMessage(output, this.readOnly));

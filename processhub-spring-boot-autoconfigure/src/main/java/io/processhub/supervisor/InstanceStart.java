@@ -42,6 +42,10 @@ final class InstanceStart {
 			if (leftState != null) {
 				next.replaceState(leftState);
 			}
+			Snapshot oversized = this.supervision.oversized.take(this.cell.id, this.cell.assignment().token());
+			if (oversized != null && !next.isTaken()) {
+				next.replaceWithOversized(oversized);
+			}
 			saved = SnapshotFormat.read(next.state());
 			retained = next.retained();
 			instance = this.cell.beginInstance(next.cause(), saved);

@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor;
 
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.process.ProcessStart;
@@ -111,6 +113,15 @@ final class NextStart {
 	void replaceState(byte @Nullable [] other) {
 		this.state = other;
 		this.retained = null;
+	}
+
+	/**
+	 * Begin with an oversized state, which is newer than the copy in the directory.
+	 */
+	void replaceWithOversized(Snapshot snapshot) {
+		this.state = SnapshotFormat.write(snapshot.withState(null));
+		this.retained = new RetainedState(Objects.requireNonNull(snapshot.state()), "the state is too large");
+		this.origin = Origin.ENDED;
 	}
 
 	/**

@@ -81,6 +81,10 @@ public final class ProcessStates {
 		return this.supervision.stateWatch.unreadable();
 	}
 
+	public OversizedStates oversized() {
+		return this.supervision.oversized;
+	}
+
 	/**
 	 * Note that the copies of states are safe.
 	 * @param copies the copies by process id

@@ -328,6 +328,17 @@ public final class ProcessSupervisor {
 	}
 
 	/**
+	 * Suspend processes as {@link #suspend(Collection)} does, and also export states that
+	 * are too large for the directory.
+	 * @param ids the processes
+	 * @return completes as with {@link #suspend(Collection)}
+	 * @see Suspended#oversized()
+	 */
+	public CompletionStage<Map<String, Suspended>> suspendWithOversized(Collection<String> ids) {
+		return suspend(ids, new StopBatch(this.supervision).acceptingOversized());
+	}
+
+	/**
 	 * Suspend processes as {@link #suspend(Collection)} does, except for those whose
 	 * state cannot be serialized and read back. These keep running.
 	 * @param ids the processes
@@ -377,7 +388,8 @@ public final class ProcessSupervisor {
 	public CompletionStage<Map<String, Suspended>> pause(Collection<String> ids, boolean withState, Duration limit,
 			@Nullable BiConsumer<String, String> refusals) {
 		Assert.notNull(ids, "'ids' must not be null");
-		StopBatch batch = withState ? new StopBatch(this.supervision, Keep.INSTANCE_AND_STATE, refusals)
+		StopBatch batch = withState
+				? new StopBatch(this.supervision, Keep.INSTANCE_AND_STATE, refusals).acceptingOversized()
 				: new StopBatch(this.supervision, Keep.INSTANCE, null);
 		List<Cell> cells = new ArrayList<>(ids.size());
 		for (String id : ids) {

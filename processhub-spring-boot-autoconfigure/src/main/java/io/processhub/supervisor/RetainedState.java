@@ -7,15 +7,19 @@ package io.processhub.supervisor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.ErrorText;
 import io.processhub.process.HandoverAware;
+import io.processhub.state.EncodedState;
+import io.processhub.state.StateSerializer;
 import io.processhub.state.UnopenedStateException;
 
 /**
  * A state that cannot be serialized, and is passed by reference to the next instance of
  * its process on this node.
  *
- * @param value the state object of the previous instance
+ * @param value the state object of the previous instance, or the {@link EncodedState} of
+ * an oversized state that was handed over
  * @param reason why the state cannot be serialized
  */
 record RetainedState(Object value, String reason) {
@@ -36,8 +40,16 @@ record RetainedState(Object value, String reason) {
 		}
 	}
 
+	EncodedState encode(StateSerializer serializer) {
+		return (this.value instanceof EncodedState encoded) ? encoded : serializer.encode(this.value);
+	}
+
 	@SuppressWarnings("unchecked")
-	<S> void restore(HandoverAware<S> target) {
+	<S> void restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec) {
+		if (this.value instanceof EncodedState encoded) {
+			Callbacks.restore(target, type, codec, encoded);
+			return;
+		}
 		try {
 			target.restoreState((S) this.value);
 		}

@@ -7,6 +7,7 @@ package io.processhub.supervisor;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MailboxFullException;
+import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.memory.ObjectSize;
 import io.processhub.memory.SizeLimitException;
@@ -27,6 +29,11 @@ final class StateWatch {
 
 	private static final Duration RECHECK_DELAY = Duration.ofSeconds(5);
 
+	/**
+	 * The pause between two measurements of a state, as a multiple of their duration.
+	 */
+	private static final int MEASURING_PAUSE = 10;
+
 	private final Supervision supervision;
 
 	private final RateLimitedLog warnings;
@@ -38,7 +45,7 @@ final class StateWatch {
 	/**
 	 * The heap of the states that are too large to be copied, by process id.
 	 */
-	private final Map<String, Long> oversized = new ConcurrentHashMap<>();
+	private final Map<String, Measurement> oversized = new ConcurrentHashMap<>();
 
 	private final Set<String> rechecking = ConcurrentHashMap.newKeySet();
 
@@ -74,40 +81,67 @@ final class StateWatch {
 	}
 
 	private void measureIfOversized(Instance instance, StateCapture capture) {
+		if (instance.cell().persistence().writesState() && SizeLimitException.isCauseOf(capture.failure())) {
+			measure(instance, null);
+		}
+		else {
+			this.oversized.remove(instance.id());
+		}
+	}
+
+	/**
+	 * Measure an oversized state.
+	 * @param suspect the method to refuse from now on if the state has grown since the
+	 * last measurement
+	 */
+	private void measure(Instance instance, @Nullable MethodStatistics suspect) {
 		try {
-			if (instance.cell().persistence().writesState() && SizeLimitException.isCauseOf(capture.failure())) {
-				long size = ObjectSize.measure(Callbacks.state(instance), this.supervision.memory.limit());
-				synchronized (instance.cell()) {
-					if (isFailing(instance.id())) {
-						this.oversized.put(instance.id(), size);
+			long began = this.supervision.scheduler.nanoTime();
+			long size = ObjectSize.measure(Callbacks.state(instance), this.supervision.memory.limit());
+			long now = this.supervision.scheduler.nanoTime();
+			synchronized (instance.cell()) {
+				if (isFailing(instance.id())) {
+					Measurement last = this.oversized.get(instance.id());
+					Set<MethodStatistics> growing = new HashSet<>();
+					if (last != null && isAtGrowthLimit()) {
+						growing.addAll(last.growing());
+						if (suspect != null && size > last.size()) {
+							growing.add(suspect);
+						}
 					}
+					this.oversized.put(instance.id(),
+							new Measurement(size, now + MEASURING_PAUSE * (now - began), growing));
 				}
-				return;
 			}
 		}
 		catch (RuntimeException ex) {
-			// Code of the application has failed, and the capture has been reported
+			// Code of the application has failed, which the next capture reports
+			this.oversized.remove(instance.id());
 		}
-		this.oversized.remove(instance.id());
 	}
 
 	/**
-	 * Return whether a process must not grow any further. States that are too large to be
-	 * copied may together take as much heap as the memory budget allows for messages.
+	 * Return whether a method is refused so that the state of its process can still be
+	 * handed over. Methods that read or shrink the state remain available.
 	 */
-	boolean isContained(String id) {
-		return !this.oversized.isEmpty() && this.oversized.containsKey(id)
-				&& this.oversized.values().stream().mapToLong(Long::longValue).sum() >= this.supervision.memory.limit();
+	boolean isContained(String id, MethodStatistics method) {
+		Measurement last = this.oversized.isEmpty() ? null : this.oversized.get(id);
+		return last != null && last.growing().contains(method) && isAtGrowthLimit();
+	}
+
+	private boolean isAtGrowthLimit() {
+		long total = this.oversized.values().stream().mapToLong(Measurement::size).sum();
+		return total >= this.supervision.oversized.growthLimit();
 	}
 
 	/**
-	 * Create the failure of a message for a process that {@link #isContained}.
+	 * Create the failure of a message whose method {@link #isContained}.
 	 */
 	MailboxFullException refuse(Instance instance) {
 		recheckLater(instance);
 		return new MailboxFullException(this.supervision.hub, instance.id(), this.supervision.text(instance.id(),
-				"its state is too large to be copied and would fill the heap, so only readOnly methods, timers and "
-						+ "reminders are handled. Reset the process, split its state, or use durable = NONE"));
+				"its state is too large to be copied, so methods that have enlarged the state are refused. "
+						+ "Shrink or split the state, raise processhub.messages.memory-limit, or use durable = NONE"));
 	}
 
 	/**
@@ -121,9 +155,16 @@ final class StateWatch {
 	/**
 	 * Check the state after a handler that may have changed it.
 	 */
-	void afterChange(Instance instance) {
+	void afterChange(Instance instance, @Nullable MethodStatistics method) {
 		Cell cell = instance.cell();
 		if (isFailing(cell.id)) {
+			Measurement last = this.oversized.get(cell.id);
+			if (last != null && !instance.isRunnable()) {
+				boolean atLimit = isAtGrowthLimit();
+				if (atLimit || this.supervision.scheduler.nanoTime() - last.nextAt() >= 0) {
+					measure(instance, atLimit ? method : null);
+				}
+			}
 			recheckLater(instance);
 		}
 		// Unlike handoverState(), reading fields has no side effects
@@ -163,9 +204,11 @@ final class StateWatch {
 			first = cell.phase() != CellPhase.Phase.GONE && this.reasons.put(cell.id, reason) == null;
 		}
 		if (first) {
+			String consequence = SizeLimitException.isCauseOf(cause)
+					? "it moves only when this node shuts down, and its changes are lost if this node fails"
+					: "it cannot move, and its changes are lost when this node stops";
 			this.warnings.warn(() -> this.supervision.text(cell.id,
-					"its state cannot be copied. The process keeps running, but it cannot move, and its changes are "
-							+ "lost when this node stops: " + reason),
+					"its state cannot be copied. The process keeps running, but %s: %s".formatted(consequence, reason)),
 					cause);
 		}
 	}
@@ -214,6 +257,17 @@ final class StateWatch {
 		Sampler sampler = this.samplers.get(type.name());
 		return ((sampler != null) ? sampler : this.samplers.computeIfAbsent(type.name(), (name) -> new Sampler()))
 			.next();
+	}
+
+	/**
+	 * The heap that an oversized state takes.
+	 *
+	 * @param size the size in bytes
+	 * @param nextAt the time from which a change causes another measurement
+	 * @param growing the methods that have enlarged the state beyond the growth limit
+	 */
+	private record Measurement(long size, long nextAt, Set<MethodStatistics> growing) {
+
 	}
 
 }

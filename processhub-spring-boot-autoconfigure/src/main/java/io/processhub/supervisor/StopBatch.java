@@ -42,6 +42,8 @@ final class StopBatch {
 
 	private final @Nullable BiConsumer<String, String> refusals;
 
+	private boolean acceptsOversized;
+
 	StopBatch(Supervision supervision) {
 		this(supervision, StopReason.MIGRATED);
 	}
@@ -69,6 +71,19 @@ final class StopBatch {
 		this.supervision = supervision;
 		this.keep = keep;
 		this.reason = reason;
+	}
+
+	/**
+	 * Declare that the caller delivers oversized states. Called before any process is
+	 * added.
+	 */
+	StopBatch acceptingOversized() {
+		this.acceptsOversized = true;
+		return this;
+	}
+
+	boolean acceptsOversized() {
+		return this.acceptsOversized;
 	}
 
 	StopReason reason() {

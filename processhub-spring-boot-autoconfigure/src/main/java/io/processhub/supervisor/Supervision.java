@@ -111,6 +111,8 @@ final class Supervision {
 
 	final StateWatch stateWatch;
 
+	final OversizedStates oversized = new OversizedStates(this);
+
 	final RateLimitedLog unreverted;
 
 	final SurvivedErrors survived;

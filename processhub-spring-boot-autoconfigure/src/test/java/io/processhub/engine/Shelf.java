@@ -22,6 +22,11 @@ interface Shelf {
 	CompletableFuture<List<Object>> add(Object item);
 
 	/**
+	 * Add an item without returning the list.
+	 */
+	CompletableFuture<Void> put(Object item);
+
+	/**
 	 * Add an item, and throw an exception that refers to the list itself.
 	 */
 	CompletableFuture<Void> addAndFail(Object item);

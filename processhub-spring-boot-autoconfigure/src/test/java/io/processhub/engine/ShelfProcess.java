@@ -82,6 +82,12 @@ class ShelfProcess implements Shelf, HandoverAware<List<Object>>, ProcessLifecyc
 	}
 
 	@Override
+	public CompletableFuture<Void> put(Object item) {
+		add(item);
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
 	public CompletableFuture<Void> addAndFail(Object item) {
 		add(item);
 		throw new FullException(this.items);

@@ -38,7 +38,7 @@ class OversizedStateTests {
 
 	private static final int MEGABYTE = 1 << 20;
 
-	private final SupervisorFixture fixture = new SupervisorFixture(new MemoryBudget(40 * MEGABYTE));
+	private final SupervisorFixture fixture = new SupervisorFixture(new MemoryBudget(120 * MEGABYTE));
 
 	private final ProcessStates states = this.fixture.supervisor.states();
 
@@ -62,11 +62,16 @@ class OversizedStateTests {
 		assertThat(copy()).isEmpty();
 		assertThat(this.states.unserializable().get("p")).contains("more than the limit of 16777216 bytes");
 		assertThat(this.fixture.ask("p", 25)).isEqualTo(45);
+		assertThat(this.fixture.ask("p", 1)).isEqualTo(46);
 		copy();
 		assertThatThrownBy(() -> this.fixture.ask("p", 1)).cause()
 			.isInstanceOf(MailboxFullException.class)
 			.hasMessageContaining("its state is too large");
-		assertThat(this.fixture.ask("p", "size")).isEqualTo(45);
+		assertThat(this.fixture.ask("p", "size")).isEqualTo(46);
+		assertThat(this.fixture.ask("p", 0L)).isEqualTo(46);
+		assertThat(this.fixture.ask("p", 0L)).isEqualTo(46);
+		assertThat(this.fixture.ask("p", 10L)).isEqualTo(36);
+		assertThat(this.fixture.ask("p", 1)).isEqualTo(37);
 	}
 
 	@Test
@@ -77,6 +82,18 @@ class OversizedStateTests {
 		this.fixture.advance(Duration.ofMinutes(2));
 		assertThat(this.states.unserializable()).isEmpty();
 		assertThat(this.fixture.ask("p", 1)).isEqualTo(1);
+	}
+
+	@Test
+	void jsonStateIsExportedForAHandoverUpToTwiceTheGrowthLimit() {
+		start("fits", Durability.AUTO);
+		start("excessive", Durability.AUTO);
+		this.fixture.ask("fits", 20);
+		this.fixture.ask("excessive", 81);
+		Map<String, Suspended> suspended = this.fixture
+			.run(this.fixture.supervisor.suspendWithOversized(List.of("fits", "excessive")));
+		assertThat(suspended.get("fits").oversized().state().bytes().length).isGreaterThan(20 * MEGABYTE);
+		assertThat(suspended.get("excessive").oversized()).isNull();
 	}
 
 	private void start(String id, Durability durability) {
@@ -120,6 +137,12 @@ class OversizedStateTests {
 		@OnMessage
 		int grow(Integer megabytes) {
 			this.chunks.addAll(Collections.nCopies(megabytes, CHUNK));
+			return this.chunks.size();
+		}
+
+		@OnMessage
+		int shrink(Long megabytes) {
+			this.chunks.subList(0, megabytes.intValue()).clear();
 			return this.chunks.size();
 		}
 

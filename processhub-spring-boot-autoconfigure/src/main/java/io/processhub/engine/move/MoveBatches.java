@@ -36,6 +36,7 @@ import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
+import io.processhub.state.Snapshot;
 import io.processhub.strategy.MigrationStrategy;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Suspended;
@@ -74,11 +75,13 @@ public final class MoveBatches {
 
 	private final MoveOrders orders;
 
+	private final StatePartSender stateParts;
+
 	private final MoveRollback rollback;
 
 	public MoveBatches(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			ProcessSupervisor supervisor, Router router, MixedClusterCopies copies, MoveOrders orders,
-			MoveRollback rollback) {
+			StatePartSender stateParts, MoveRollback rollback) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -87,6 +90,7 @@ public final class MoveBatches {
 		this.router = router;
 		this.copies = copies;
 		this.orders = orders;
+		this.stateParts = stateParts;
 		this.rollback = rollback;
 	}
 
@@ -203,7 +207,8 @@ public final class MoveBatches {
 		public CompletionStage<Void> stopHere() {
 			ProcessSupervisor supervisor = MoveBatches.this.supervisor;
 			Set<String> ids = this.records.keySet();
-			return (this.canWait ? supervisor.suspendWithState(ids, this.blocked::put) : supervisor.suspend(ids))
+			return (this.canWait ? supervisor.suspendWithState(ids, this.blocked::put)
+					: supervisor.suspendWithOversized(ids))
 				.thenAccept((stopped) -> {
 					this.suspended.putAll(stopped);
 					giveUpBlocked();
@@ -231,6 +236,33 @@ public final class MoveBatches {
 
 		@Override
 		public CompletionStage<Void> transfer(boolean withState) {
+			CompletionStage<Void> sent = CompletableFuture.completedStage(null);
+			for (Map.Entry<String, Suspended> entry : this.suspended.entrySet()) {
+				Snapshot oversized = entry.getValue().oversized();
+				if (withState && oversized != null) {
+					sent = sent.thenCompose((previous) -> sendOversized(entry.getKey(), oversized));
+				}
+			}
+			return sent.thenCompose((all) -> assign(withState));
+		}
+
+		private CompletionStage<Void> sendOversized(String id, Snapshot snapshot) {
+			// A replica on the target continues with its own state
+			CompletionStage<String> sent = (MoveBatches.this.registry.on(this.target.id(), id) != null)
+					? CompletableFuture.completedStage("its new node has another instance of the process")
+					: MoveBatches.this.stateParts.send(this.target, id, this.token, snapshot);
+			return sent.thenAccept((refusal) -> {
+				// If the target has left, the process resumes here and moves to another
+				// node
+				if (!refusal.isEmpty() && !this.back.isTargetGone()) {
+					logger.error(("Hub '%s', process '%s': its state could not be handed over and is lost. The "
+							+ "process continues from its last copy, if there is one: the state is too large, and %s")
+						.formatted(MoveBatches.this.context.hubId(), id, refusal));
+				}
+			});
+		}
+
+		private CompletionStage<Void> assign(boolean withState) {
 			if (this.back.isTargetGone() || this.suspended.isEmpty()) {
 				this.suspended.keySet().forEach((id) -> this.givenUp.put(id, "its new node has left"));
 				return CompletableFuture.completedStage(null);

@@ -31,6 +31,7 @@ import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
+import io.processhub.state.Snapshot;
 import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
@@ -244,9 +245,13 @@ public final class MoveRollback {
 					// next sweep corrects the directory
 					ProcessRecord ahead = current.withAssignment(own.epoch(), own.token());
 					here.put(id, MoveRollback.this.replicas.activation(ahead, type, process.state()));
+					stageOversized(id, process, own.token());
 					return;
 				}
 				boolean continued = current.epoch() == process.epoch() || isContinued(current);
+				if (continued) {
+					stageOversized(id, process, current.token());
+				}
 				byte[] state = continued ? process.state() : answer.outcome().handover();
 				(continued ? here : anew).put(id, MoveRollback.this.replicas.activation(current, type, state));
 				if (current.epoch() != process.epoch()) {
@@ -260,6 +265,13 @@ public final class MoveRollback {
 				.thenCompose((taken) -> taken.isEmpty() ? CompletableFuture.completedStage(null)
 						: run(taken, (ready) -> MoveRollback.this.supervisor.start(ready, true))
 							.thenApply((failures) -> null));
+		}
+
+		private void stageOversized(String id, Suspended process, long token) {
+			Snapshot oversized = process.oversized();
+			if (oversized != null) {
+				MoveRollback.this.supervisor.states().oversized().stage(id, token, oversized);
+			}
 		}
 
 		private CompletionStage<Void> resume(List<Activation> here) {

@@ -25,6 +25,10 @@
  * says.</li>
  * </ol>
  * <p>
+ * A state that is too large for the directory moves only when its node shuts down.
+ * {@code move.StatePartSender} then sends the state to the new node before step 3, and
+ * the directory keeps the last checkpoint as a fallback.
+ * <p>
  * When the application context closes, a node first <em>steps aside</em>: it moves its
  * processes, but its beans can still use the hub. If no other node is {@code UP}, it
  * takes processes again, for good: otherwise two nodes that end together would make way

@@ -133,7 +133,10 @@ public enum MessageKind {
 	FIND,
 
 	/** Ask for the load of the receiver, which is the reply. */
-	REPORT;
+	REPORT,
+
+	/** A part of an oversized state; the reply is empty, or the reason for a refusal. */
+	STATE_PART;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -24,7 +24,7 @@ public final class Protocol {
 	/**
 	 * The version that this node speaks.
 	 */
-	public static final int NEWEST = 7;
+	public static final int NEWEST = 8;
 
 	/**
 	 * The version from which nodes replicate the state of {@code CLUSTER} processes.
@@ -53,6 +53,11 @@ public final class Protocol {
 	 * The version from which a node reports its load to another on request.
 	 */
 	public static final int LOAD_REPORTS = 7;
+
+	/**
+	 * The version from which a node receives oversized states in parts.
+	 */
+	public static final int STATE_PARTS = 8;
 
 	private Protocol() {
 	}

@@ -11,7 +11,8 @@
  * left alone; {@code 5} adds replicated state, failover from a node without its store,
  * and the confirmation that a process does not exist; {@code 6} adds value formats, which
  * the codecs write only while {@code PeerVersions} reports no older node; {@code 7} adds
- * reports of the load. Rules for changing the messages between nodes:
+ * reports of the load; {@code 8} adds the handover of oversized states. Rules for
+ * changing the messages between nodes:
  * <ul>
  * <li>a new field in a message: Write it last, and read it only if {@code remaining() >
  * 0}</li>

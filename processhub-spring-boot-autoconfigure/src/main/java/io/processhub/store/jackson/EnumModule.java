@@ -30,6 +30,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.memory.LimitedOutputStream;
+import io.processhub.memory.SizeLimit;
 
 /**
  * Supports the two forms of enums that have labels, that is, their own
@@ -82,7 +83,7 @@ final class EnumModule extends SimpleModule {
 		private boolean labels;
 
 		Output() {
-			super(PayloadCodec.MAX_SIZE);
+			super(SizeLimit.current(PayloadCodec.MAX_SIZE));
 		}
 
 		boolean hasLabels() {

@@ -135,7 +135,7 @@ final class ExactCodec implements KeyModule.KeyCodec {
 		}
 		TypeHints hints = inspection.hints();
 		boolean member = !hints.isEmpty() && (named || root.parts().get(0).slot().plan(value).ignoresUnknownMembers());
-		byte[] bytes = new StoredDocument(json.toByteArray(), hints.isEmpty() ? null : hints.toJson(mapper), member,
+		byte[] bytes = new StoredDocument(json.takeBytes(), hints.isEmpty() ? null : hints.toJson(mapper), member,
 				json.hasLabels(), named, false)
 			.toBytes();
 		if (inspection.needsReadBack()) {

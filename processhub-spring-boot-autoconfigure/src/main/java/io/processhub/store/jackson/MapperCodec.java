@@ -19,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.memory.LimitedOutputStream;
+import io.processhub.memory.SizeLimit;
 import io.processhub.store.NamedValues;
 import io.processhub.store.StoreCodec;
 
@@ -41,7 +42,7 @@ final class MapperCodec implements StoreCodec {
 
 	@Override
 	public byte[] write(Object value, Type type) {
-		ByteArrayOutputStream json = new LimitedOutputStream(PayloadCodec.MAX_SIZE);
+		ByteArrayOutputStream json = new LimitedOutputStream(SizeLimit.current(PayloadCodec.MAX_SIZE));
 		Set<String> sorted = write(value, type, json);
 		if (!sorted.isEmpty() && isToBeChecked(type)) {
 			checkOrder(sorted, json.toByteArray(), type);

@@ -46,9 +46,11 @@ record StoredDocument(byte[] json, byte @Nullable [] hints, boolean hintsAsMembe
 	private static final byte[] MEMBER = "\"@types\":{".getBytes(StandardCharsets.US_ASCII);
 
 	byte[] toBytes() {
-		ByteArrayOutputStream out = new ByteArrayOutputStream(this.json.length + 4);
+		// Only the suffix is buffered, so that a large document is copied once
+		ByteArrayOutputStream out = new ByteArrayOutputStream(4);
+		int length = this.json.length;
 		if (this.hints != null && this.hintsAsMember) {
-			out.write(this.json, 0, this.json.length - 1);
+			length--;
 			if (this.json.length > 2) {
 				out.write(',');
 			}
@@ -56,17 +58,16 @@ record StoredDocument(byte[] json, byte @Nullable [] hints, boolean hintsAsMembe
 			out.writeBytes(this.hints);
 			out.write('}');
 		}
-		else {
-			out.writeBytes(this.json);
-			if (this.hints != null) {
-				encode(this.hints, out);
-			}
+		else if (this.hints != null) {
+			encode(this.hints, out);
 		}
 		flag(this.hints != null, HINTED, out);
 		flag(this.enumNames, ENUM_NAMES, out);
 		flag(this.named, NAMED, out);
 		out.write(END);
-		return out.toByteArray();
+		byte[] bytes = Arrays.copyOf(this.json, length + out.size());
+		System.arraycopy(out.toByteArray(), 0, bytes, length, out.size());
+		return bytes;
 	}
 
 	private static void flag(boolean set, byte flag, ByteArrayOutputStream out) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.MessageSerializationException;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.ErrorText;
+import io.processhub.memory.SizeLimit;
 import io.processhub.memory.SizeLimitException;
 import io.processhub.value.PeerVersions;
 import io.processhub.value.ProcessHandles;
@@ -95,7 +96,8 @@ public final class InstancePayloadCodec implements PayloadCodec {
 		}
 		catch (SizeLimitException ex) {
 			throw new MessageSerializationException(this.hub, null,
-					"A %s takes more than the limit of %d bytes".formatted(typeOf(value), MAX_SIZE), ex);
+					"A %s takes more than the limit of %d bytes".formatted(typeOf(value), SizeLimit.current(MAX_SIZE)),
+					ex);
 		}
 		catch (RuntimeException | Error ex) {
 			Throwable cause = (ex instanceof StackOverflowError && value != null) ? Refusals.tooDeep(value.getClass())

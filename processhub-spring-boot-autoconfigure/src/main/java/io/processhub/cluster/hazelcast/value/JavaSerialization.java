@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.memory.LimitedOutputStream;
+import io.processhub.memory.SizeLimit;
 
 /**
  * Java serialization of the {@link AllowedClasses}. Every other object in the graph, such
@@ -37,7 +38,7 @@ final class JavaSerialization {
 	}
 
 	static Result write(Object value, AllowedClasses allowed) {
-		LimitedOutputStream bytes = new LimitedOutputStream(PayloadCodec.MAX_SIZE);
+		LimitedOutputStream bytes = new LimitedOutputStream(SizeLimit.current(PayloadCodec.MAX_SIZE));
 		try (Output output = new Output(bytes, value, allowed)) {
 			output.writeObject(value);
 			output.flush();

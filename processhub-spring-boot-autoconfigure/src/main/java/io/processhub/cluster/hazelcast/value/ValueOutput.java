@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.SizeLimit;
 import io.processhub.memory.SizeLimitException;
 import io.processhub.wire.WireWriter;
 
@@ -20,7 +21,9 @@ final class ValueOutput {
 
 	private final WireWriter writer = new WireWriter(128);
 
-	private final VisitedObjects visited = new VisitedObjects();
+	private final int limit = SizeLimit.current(PayloadCodec.MAX_SIZE);
+
+	private final VisitedObjects visited = new VisitedObjects(this.limit);
 
 	private final List<Object> enclosing = new ArrayList<>(0);
 
@@ -81,8 +84,8 @@ final class ValueOutput {
 	 * @param more the least number of bytes that are about to be written
 	 */
 	void checkSize(int more) {
-		if ((long) this.writer.size() + more > PayloadCodec.MAX_SIZE) {
-			throw new SizeLimitException(PayloadCodec.MAX_SIZE);
+		if ((long) this.writer.size() + more > this.limit) {
+			throw new SizeLimitException(this.limit);
 		}
 	}
 

@@ -12,7 +12,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 
-import io.processhub.cluster.PayloadCodec;
 import io.processhub.memory.SizeLimitException;
 
 /**
@@ -25,14 +24,20 @@ final class VisitedObjects {
 
 	private final List<Object> mutable = new ArrayList<>(0);
 
+	private final int limit;
+
 	private int count;
 
 	private long contentSize;
 
+	VisitedObjects(int limit) {
+		this.limit = limit;
+	}
+
 	void add(Object value, ValueType type) {
 		// Bounds the time for a graph that expands exponentially when it is copied
-		if (++this.count > PayloadCodec.MAX_SIZE) {
-			throw new SizeLimitException(PayloadCodec.MAX_SIZE);
+		if (++this.count > this.limit) {
+			throw new SizeLimitException(this.limit);
 		}
 		if (type.mutable()) {
 			this.mutable.add(value);
@@ -45,8 +50,8 @@ final class VisitedObjects {
 	 */
 	void addContent(long bytes) {
 		this.contentSize += bytes;
-		if (this.contentSize > PayloadCodec.MAX_SIZE) {
-			throw new SizeLimitException(PayloadCodec.MAX_SIZE);
+		if (this.contentSize > this.limit) {
+			throw new SizeLimitException(this.limit);
 		}
 	}
 

@@ -1,0 +1,99 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.move;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.HubNode;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Protocol;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+import io.processhub.wire.WireReader;
+
+/**
+ * Sends an oversized state to the next owner of its process, one part at a time.
+ *
+ * @since 0.1.0
+ * @see StatePartReceiver
+ */
+public final class StatePartSender {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private static final int MAX_ATTEMPTS = 4;
+
+	private final Nodes nodes;
+
+	private final Requests requests;
+
+	public StatePartSender(Nodes nodes, Requests requests) {
+		this.nodes = nodes;
+		this.requests = requests;
+	}
+
+	/**
+	 * Send a snapshot.
+	 * @param token the token of the assignment that is to start with the snapshot
+	 * @return completes with an empty string when the target has staged the snapshot, and
+	 * otherwise with the reason for the failure
+	 */
+	CompletionStage<String> send(HubNode target, String id, long token, Snapshot snapshot) {
+		String member = this.nodes.cluster().member(target.id());
+		if (member == null) {
+			return CompletableFuture.completedStage("its new node has left");
+		}
+		if (this.nodes.cluster().protocol() < Protocol.STATE_PARTS) {
+			return CompletableFuture.completedStage("the hub has nodes of an earlier release");
+		}
+		return new Transfer(member, id, token, snapshot).sendFrom(0)
+			.exceptionally((failure) -> ErrorText.message(FailureCode.unwrap(failure)));
+	}
+
+	private CompletionStage<WireReader> send(String member, StatePart part, int attempt) {
+		return this.requests
+			.ask(member, MessageKind.STATE_PART, part.content().bytes().length + 512, TIMEOUT, part::writeTo)
+			.exceptionallyCompose((failure) -> (attempt < MAX_ATTEMPTS) ? send(member, part, attempt + 1)
+					: CompletableFuture.failedStage(failure));
+	}
+
+	private final class Transfer {
+
+		private final String member;
+
+		private final String id;
+
+		private final long token;
+
+		private final Snapshot snapshot;
+
+		Transfer(String member, String id, long token, Snapshot snapshot) {
+			this.member = member;
+			this.id = id;
+			this.token = token;
+			this.snapshot = snapshot;
+		}
+
+		CompletionStage<String> sendFrom(int offset) {
+			EncodedState state = Objects.requireNonNull(this.snapshot.state());
+			StatePart part = StatePart.of(this.id, this.token, this.snapshot, state, offset);
+			// The callback must not keep the part reachable
+			int end = part.end();
+			return send(this.member, part, 1).thenApply(WireReader::readString)
+				.thenCompose((refusal) -> (refusal.isEmpty() && end < state.bytes().length) ? sendFrom(end)
+						: CompletableFuture.completedStage(refusal));
+		}
+
+	}
+
+}

@@ -1,0 +1,133 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.SizeLimit;
+import io.processhub.state.EncodedState;
+import io.processhub.state.Snapshot;
+
+/**
+ * Handles states that are too large for the directory. When a node shuts down, such a
+ * state is serialized with a higher limit and sent directly to the next owner, where it
+ * is staged until the process starts. Thread-safe.
+ *
+ * @since 0.1.0
+ */
+public final class OversizedStates {
+
+	private static final int MAX_GROWTH = 512 << 20;
+
+	/**
+	 * How long a staged state is kept for a process that does not start on this node.
+	 */
+	private static final Duration RETENTION = Duration.ofMinutes(2);
+
+	private final Supervision supervision;
+
+	/**
+	 * Serialization temporarily needs a multiple of the size of a state, so only one
+	 * state is serialized at a time.
+	 */
+	private final Semaphore serializing = new Semaphore(1);
+
+	private final Map<String, Staged> staged = new HashMap<>();
+
+	OversizedStates(Supervision supervision) {
+		this.supervision = supervision;
+	}
+
+	/**
+	 * Return the heap that oversized states may take together before their processes
+	 * refuse messages.
+	 */
+	long growthLimit() {
+		return Math.min(this.supervision.memory.limit() / 3, MAX_GROWTH);
+	}
+
+	/**
+	 * Return the largest serialized state that is handed over. The margin above the
+	 * growth limit allows for the last message and for a verbose format.
+	 */
+	public int handoverLimit() {
+		return (int) (2 * Math.max(growthLimit(), PayloadCodec.MAX_SIZE));
+	}
+
+	/**
+	 * Serialize a state with the handover limit. Runs application code.
+	 */
+	StateCapture capture(Cell cell, RetainedState retained) {
+		this.serializing.acquireUninterruptibly();
+		try {
+			EncodedState state = SizeLimit.raisedTo(handoverLimit(),
+					() -> retained.encode(cell.type().serializer(this.supervision.codec)));
+			return new StateCapture(cell.persistence().snapshot(state), null);
+		}
+		catch (Throwable ex) {
+			Callbacks.keepInterrupt(ex);
+			return new StateCapture(null, ex);
+		}
+		finally {
+			this.serializing.release();
+		}
+	}
+
+	/**
+	 * Return the size of the staged states, except for that of one process.
+	 */
+	public synchronized long stagedBytesExcept(String id) {
+		return this.staged.entrySet()
+			.stream()
+			.filter((entry) -> !entry.getKey().equals(id))
+			.mapToLong((entry) -> entry.getValue().size())
+			.sum();
+	}
+
+	/**
+	 * Keep a snapshot for the next instance of a process on this node.
+	 * @param token the token of the only assignment that may start with the snapshot
+	 */
+	public void stage(String id, long token, Snapshot snapshot) {
+		EncodedState state = snapshot.state();
+		Assert.notNull(state, "'snapshot' must have a state");
+		// The timer must not keep the snapshot reachable
+		Object key = new Object();
+		synchronized (this) {
+			this.staged.put(id, new Staged(key, token, snapshot, state.bytes().length));
+		}
+		this.supervision.scheduler.schedule(RETENTION, () -> expire(id, key));
+	}
+
+	private synchronized void expire(String id, Object key) {
+		this.staged.computeIfPresent(id, (same, entry) -> (entry.key() == key) ? null : entry);
+	}
+
+	/**
+	 * Remove and return the snapshot that has been staged for an assignment.
+	 */
+	synchronized @Nullable Snapshot take(String id, long token) {
+		Staged entry = this.staged.get(id);
+		if (entry == null || entry.token() != token) {
+			return null;
+		}
+		this.staged.remove(id);
+		return entry.snapshot();
+	}
+
+	private record Staged(Object key, long token, Snapshot snapshot, int size) {
+
+	}
+
+}
