@@ -25,9 +25,10 @@ import io.processhub.StartResult;
 import io.processhub.engine.protocol.FailureCode;
 
 /**
- * Starts the processes that are configured with the hub. One whose start fails is
- * restarted as after a crash, and one that no node could take is retried until it runs:
- * no caller would start it again.
+ * Starts the processes that are listed in the configuration of the hub (cluster
+ * singletons). No caller would repeat a failed start, so a process that fails while
+ * starting is restarted as after a crash, and a process that no node could accept is
+ * retried until it runs.
  */
 final class ConfiguredProcesses {
 
@@ -40,8 +41,9 @@ final class ConfiguredProcesses {
 	private final BooleanSupplier up;
 
 	/**
-	 * The processes that could not be started, with the last known removal of their id.
-	 * If there is a later removal, they have run since.
+	 * The processes that could not be started, each with the last removal of its id that
+	 * was known at that time. A later removal shows that the process has run and been
+	 * stopped in the meantime, so it must not be started again.
 	 */
 	private final Map<ProcessSpec, Long> missing = new ConcurrentHashMap<>();
 
@@ -52,14 +54,15 @@ final class ConfiguredProcesses {
 
 	/**
 	 * Start the configured processes that this node is responsible for.
-	 * @return completes when they run, or the first attempt has failed
+	 * @return completes when the processes are running or the first attempt has failed
 	 */
 	CompletionStage<Void> start() {
 		return start(this.hub.settings.processes().stream().filter(this::isForThisNode).toList(), false);
 	}
 
 	/**
-	 * Start the processes whose first start failed, unless another node has started them.
+	 * Retry the processes whose start has failed, unless another node has started them in
+	 * the meantime.
 	 */
 	void startMissing() {
 		if (!this.up.getAsBoolean()) {
@@ -79,7 +82,7 @@ final class ConfiguredProcesses {
 			return CompletableFuture.completedStage(null);
 		}
 		if (!this.hub.nodes.cluster().quorum()) {
-			// Tried again as soon as it is back
+			// The start is retried as soon as the quorum is restored
 			processes.forEach(this::miss);
 			return CompletableFuture.completedStage(null);
 		}
@@ -117,8 +120,9 @@ final class ConfiguredProcesses {
 	}
 
 	/**
-	 * Return whether this node starts a configured process. Every node does, unless the
-	 * child mapping names nodes for the process: then only those do.
+	 * Return whether this node is responsible for starting a configured process. By
+	 * default every node is. If the child mapping lists nodes for the process, only the
+	 * listed nodes are.
 	 */
 	private boolean isForThisNode(ProcessSpec process) {
 		List<String> nodes = this.hub.settings.childMapping().get(process.id());

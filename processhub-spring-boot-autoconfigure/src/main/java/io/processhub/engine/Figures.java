@@ -20,9 +20,7 @@ import io.processhub.hook.HookKey;
 import io.processhub.observation.HubFigures;
 
 /**
- * Reads the figures for metrics from the parts of a hub.
- *
- * @param hub the hub
+ * Reads the current values for the metrics from the components of a hub.
  */
 record Figures(HubParts hub) implements HubFigures {
 

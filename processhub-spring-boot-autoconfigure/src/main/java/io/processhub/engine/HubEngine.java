@@ -62,8 +62,9 @@ import io.processhub.supervisor.TransactionListener;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * The entry point to the engine: a hub on this node. Thread-safe; no method blocks. What
- * the methods without a description do is described in {@link ProcessHubOperations}.
+ * The entry point to the engine, representing one hub on this node. This class is
+ * thread-safe, and none of its methods block. Methods without Javadoc are documented in
+ * {@link ProcessHubOperations}.
  *
  * @since 0.1.0
  */
@@ -87,9 +88,6 @@ public final class HubEngine {
 
 	/**
 	 * Create a hub, which does nothing until it is started.
-	 * @param settings its settings
-	 * @param strategies its strategies
-	 * @param ports the ports to the cluster and its surroundings
 	 * @param types the process types by name
 	 */
 	public HubEngine(HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
@@ -98,14 +96,12 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Create a hub that can verify serialization: it serializes local calls too, and
-	 * copies the state of a process after each message.
-	 * @param settings the settings
-	 * @param strategies the strategies
-	 * @param ports the ports
+	 * Create a hub that optionally verifies serialization. In that mode, the hub also
+	 * serializes local calls, and copies the state of a process after each message.
 	 * @param types the process types by name
-	 * @param verifier receives the failures of states and of messages without a caller,
-	 * or {@code null} to verify nothing
+	 * @param verifier receives the serialization failures that cannot be reported to a
+	 * caller (those of state and of one-way messages), or {@code null} to disable
+	 * verification
 	 */
 	public HubEngine(HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
 			Map<String, ProcessType> types, @Nullable Consumer<MessageSerializationException> verifier) {
@@ -120,9 +116,9 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Join the hub's cluster, and take processes.
-	 * @return completes when the hub runs here and every other node knows; fails if the
-	 * directory cannot be read
+	 * Join the hub's cluster and start accepting processes.
+	 * @return completes when the hub is running on this node and all other nodes have
+	 * been notified; fails if the directory cannot be read
 	 */
 	public CompletionStage<Void> start() {
 		return start(true);
@@ -130,10 +126,10 @@ public final class HubEngine {
 
 	/**
 	 * Join the hub's cluster.
-	 * @param taking whether this node takes processes at once; otherwise it calls and
-	 * starts those of other nodes until {@link #takeProcesses()}
-	 * @return completes when the hub runs here and every other node knows; fails if the
-	 * directory cannot be read
+	 * @param taking whether this node accepts processes immediately. If not, it can only
+	 * call and start processes on other nodes until {@link #takeProcesses()} is called
+	 * @return completes when the hub is running on this node and all other nodes have
+	 * been notified; fails if the directory cannot be read
 	 */
 	public CompletionStage<Void> start(boolean taking) {
 		NodeSession hub;
@@ -156,8 +152,10 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Take processes, if this node does not yet, and start those of the configuration.
-	 * @return completes when every other node knows, and they are started
+	 * Start accepting processes and start the configured processes. Does nothing if this
+	 * node already accepts processes.
+	 * @return completes when all other nodes have been notified and the configured
+	 * processes have been started
 	 */
 	public CompletionStage<Void> takeProcesses() {
 		NodeSession hub = this.running;
@@ -165,10 +163,12 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Move all processes to the other nodes and take none, as long as there are others
-	 * that do. Unlike a hub that is stopped, this one still calls and starts processes.
-	 * @param patience how long to wait; moves that take longer continue
-	 * @return completes when there is nothing left to move, or the time is over
+	 * Migrate all processes to other nodes and stop accepting new ones, as long as
+	 * another node accepts processes. Unlike a stopped hub, this hub can still call and
+	 * start processes.
+	 * @param patience how long to wait; migrations that take longer continue in the
+	 * background
+	 * @return completes when no process is left to migrate, or at the timeout
 	 */
 	public CompletionStage<Void> stepAside(Duration patience) {
 		NodeSession hub = this.running;
@@ -176,12 +176,12 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Move all processes to the other nodes, if there are any, stop what is left, and
-	 * leave the hub's cluster. The other nodes are told until the ports are closed that
-	 * this one has left.
-	 * @param patience how long moving may take; what has not moved by then is stopped
-	 * here, and taken over by the others
-	 * @return completes when nothing of the hub runs here any more
+	 * Migrate all processes to the other nodes, if there are any, stop the remaining
+	 * processes, and leave the hub's cluster. Until its ports are closed, this node keeps
+	 * replying to announcements, so that other nodes learn that it has left.
+	 * @param patience how long the migrations may take; processes that have not migrated
+	 * by then are stopped here and taken over by other nodes
+	 * @return completes when the hub has fully stopped on this node
 	 */
 	public CompletionStage<Void> stop(Duration patience) {
 		NodeSession hub = this.running;
@@ -196,17 +196,13 @@ public final class HubEngine {
 		this.ports.monitor().gone();
 	}
 
-	/**
-	 * Return the id of the hub.
-	 * @return the hub id
-	 */
 	public String hubId() {
 		return this.settings.hubId();
 	}
 
 	/**
-	 * Return the hooks of the hub on this node, which are there before it runs.
-	 * @return the hooks
+	 * Return the hook dispatcher of this hub, which is available before the hub is
+	 * started.
 	 */
 	public HookDispatcher hooks() {
 		return this.hooks;
@@ -230,7 +226,8 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Run a task of the hub, which fails if there is no quorum.
+	 * Run an operation that requires a quorum. Without a quorum, return a failed future
+	 * instead.
 	 */
 	private <T> CompletableFuture<T> working(Function<HubParts, CompletableFuture<T>> task) {
 		HubParts hub = hub();
@@ -240,14 +237,16 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return the result of a task as the caller gets it.
+	 * Wrap the result of an operation in the kind of future that is returned to
+	 * application code.
 	 */
 	private static <T> CompletableFuture<T> result(HubParts hub, CompletionStage<? extends T> task) {
 		return new CallFuture<T>(hub.calls).follow(task);
 	}
 
 	/**
-	 * Read something of the hub, if it runs here.
+	 * Read a value from the hub, or return {@code null} if the hub is not running on this
+	 * node.
 	 */
 	private <T> @Nullable T read(Function<HubParts, @Nullable T> reading) {
 		NodeSession hub = this.running;
@@ -289,11 +288,11 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Move all processes from a node, and let it take none.
-	 * @param node the id or the name of the node, or {@code null} for this one
-	 * @param deadline after how long processes move although they want to stay, or
-	 * {@code null} for never
-	 * @return completes when none is left there
+	 * Migrate all processes away from a node and stop placing processes on it.
+	 * @param node the id or the name of the node, or {@code null} for this node
+	 * @param deadline the time after which processes are migrated even if they ask to
+	 * postpone the migration, or {@code null} for no limit
+	 * @return completes when no process is left on the node
 	 */
 	public CompletableFuture<Void> drain(@Nullable String node, @Nullable Duration deadline) {
 		HubParts hub = hub();
@@ -301,9 +300,9 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Let a node take processes again.
-	 * @param node the id or the name of the node, or {@code null} for this one
-	 * @return completes when all nodes know it
+	 * Let a drained node accept processes again.
+	 * @param node the id or the name of the node, or {@code null} for this node
+	 * @return completes when all nodes have been notified
 	 */
 	public CompletableFuture<Void> undrain(@Nullable String node) {
 		HubParts hub = hub();
@@ -316,12 +315,10 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Call a process.
-	 * @param id the process id
-	 * @param message the message
-	 * @param answerType the type of the answer, or {@code null} for any type
-	 * @param timeout how long to wait, or {@code null} for the default of the hub
-	 * @return the answer
+	 * Send a message to a process and return a future for its reply.
+	 * @param answerType the expected type of the reply, or {@code null} for any type
+	 * @param timeout how long to wait for the reply, or {@code null} for the hub's
+	 * default
 	 */
 	public CompletableFuture<@Nullable Object> call(String id, Object message, @Nullable Class<?> answerType,
 			@Nullable Duration timeout) {
@@ -329,7 +326,7 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Call a process as the other method does, and start it first if there is none.
+	 * Call a process, starting it from the given spec first if it does not exist.
 	 */
 	public CompletableFuture<@Nullable Object> call(ProcessSpec spec, Object message, @Nullable Class<?> answerType,
 			@Nullable Duration timeout) {
@@ -350,13 +347,11 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return the items of a method that streams. It is called for each subscriber.
-	 * @param id the process id
-	 * @param creation what is started if there is no such process, or {@code null}
-	 * @param invocation the method and its arguments
-	 * @param timeout how long its call may take, or {@code null} for the default of the
-	 * hub
-	 * @return the items
+	 * Return a publisher of the items of a streaming method. The method is invoked once
+	 * for each subscriber.
+	 * @param creation the spec to start if the process does not exist, or {@code null}
+	 * @param timeout how long the invocation may take, or {@code null} for the hub's
+	 * default
 	 */
 	public Flow.Publisher<Object> stream(String id, @Nullable ProcessSpec creation, MethodInvocation invocation,
 			@Nullable Duration timeout) {
@@ -388,13 +383,10 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Send the invocation of a method as a durable message.
-	 * @param id the process id
-	 * @param type the interface
-	 * @param invocation the invocation
-	 * @param options the options
-	 * @return completes when the message is committed, or at once if it is part of a
-	 * commit that the caller has yet to reach
+	 * Send a method invocation as a durable message.
+	 * @param type the interface that declares the method
+	 * @return completes when the message has been committed, or immediately if the
+	 * message will be committed later together with the caller's own changes
 	 */
 	public CompletableFuture<Void> send(String id, Class<?> type, MethodInvocation invocation, SendOptions options) {
 		return workingHub().messages().sender().send(id, type, invocation, options);
@@ -441,8 +433,8 @@ public final class HubEngine {
 
 	/**
 	 * Return the type of a process.
-	 * @param id the process id
-	 * @param creation what is started if there is none, or {@code null}
+	 * @param creation the spec that would be started if the process does not exist, or
+	 * {@code null}
 	 * @return the type, or {@code null} if this node does not know it
 	 */
 	public @Nullable ProcessType type(String id, @Nullable ProcessSpec creation) {
@@ -450,9 +442,8 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return whether there is a process, be it that it sleeps.
-	 * @param id the process id
-	 * @return completes with the answer, at once if the registry has the process
+	 * Check whether a process exists, whether active or passivated.
+	 * @return completes with the result, immediately if the process is in the registry
 	 */
 	public CompletableFuture<Boolean> isPresent(String id) {
 		HubParts hub = workingHub();
@@ -503,9 +494,8 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return the latest events of the hub.
-	 * @param now the time of the clock
-	 * @return the events, the latest first
+	 * Return the recent events of the hub, newest first.
+	 * @param now the current wall-clock time
 	 */
 	public List<HubEvent> history(Instant now) {
 		return read((hub) -> hub.history.all(now), List.of());
@@ -520,8 +510,8 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return what this node sees of the hub.
-	 * @return the view, or {@code null} if the hub does not run here
+	 * Return this node's view of the hub, or {@code null} if the hub is not running on
+	 * this node.
 	 */
 	public @Nullable HubView view() {
 		return read((hub) -> hub.nodes.cluster().view());
@@ -579,27 +569,26 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return the listener for the transactions that the handlers of this hub open.
-	 * @return the listener
+	 * Return the listener that must be notified of the transactions that handlers of this
+	 * hub open.
 	 */
 	public TransactionListener transactions() {
 		return read((hub) -> hub.supervisor.callers().transactions(), TransactionListener.NONE);
 	}
 
 	/**
-	 * Return the instance of a process that is on this node.
-	 * @param id the process id
-	 * @return what the factory of its type made, or {@code null} if there is none, or it
-	 * is not up
+	 * Return the instance of a process on this node.
+	 * @return the object that the factory of the process type created, or {@code null} if
+	 * the process has no running instance here
 	 */
 	public @Nullable Object instance(String id) {
 		return read((hub) -> hub.supervisor.instance(id));
 	}
 
 	/**
-	 * Report the events of processes to the directory and reconcile now, rather than at
-	 * the next regular time.
-	 * @return completes when that is done, or cannot be done now
+	 * Flush pending process events to the directory and reconcile immediately, instead of
+	 * waiting for the next scheduled round.
+	 * @return completes when the round has ended, or immediately if the hub is not up
 	 */
 	public CompletionStage<Void> settle() {
 		NodeSession hub = this.running;
@@ -610,10 +599,10 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return the active processes on this node: those that handle messages, have messages
-	 * waiting, are starting, restarting or stopping, or are moving.
-	 * @param waiting whether to include those that only wait for their restart
-	 * @return the process ids
+	 * Return the ids of the processes on this node that are not idle, because they are
+	 * handling messages, have queued messages, or are starting, restarting, stopping or
+	 * migrating.
+	 * @param waiting whether to include processes that are only waiting for their restart
 	 */
 	public Collection<String> activeProcesses(boolean waiting) {
 		return read((hub) -> {

@@ -8,25 +8,25 @@ package io.processhub.engine;
 import java.time.Duration;
 
 /**
- * The settings of states and processes that outlive their nodes.
+ * Settings for process state and processes that survive the loss of their node.
  *
- * @param checkpointInterval how often the states of processes are copied that are durable
- * but do not wait for it
- * @param startWithNodes how many nodes there should be before processes are taken over
- * after a start
- * @param startPatience how long to wait for these nodes
- * @param copiedInOutages whether answers go out when other members have the state, if the
- * store does not answer
- * @param batchSize how many states are saved in the store at a time
- * @param writers how many threads save states in the store
- * @param keepRemoved how long the store remembers processes that have ended
+ * @param checkpointInterval how often the state of durable processes is checkpointed if
+ * their replies do not wait for a save
+ * @param startWithNodes the number of nodes that a newly started node waits for before it
+ * takes over processes
+ * @param startPatience how long to wait for that number of nodes
+ * @param copiedInOutages whether, during an outage of the store, replies are released as
+ * soon as other members hold a copy of the state
+ * @param batchSize the maximum number of snapshots in one write to the store
+ * @param writers the number of threads that write snapshots to the store
+ * @param keepRemoved how long the store keeps the tombstones of removed processes
  * @since 0.1.0
  */
 public record HubEngineDurability(Duration checkpointInterval, int startWithNodes, Duration startPatience,
 		boolean copiedInOutages, int batchSize, int writers, Duration keepRemoved) {
 
 	/**
-	 * The settings as they are when nothing is configured.
+	 * The default settings.
 	 */
 	public static final HubEngineDurability DEFAULT = new HubEngineDurability(Duration.ofSeconds(1), 1,
 			Duration.ofSeconds(30), false, 512, 2, Duration.ofDays(7));

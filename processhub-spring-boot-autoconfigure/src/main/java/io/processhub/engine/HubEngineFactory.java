@@ -18,8 +18,8 @@ import io.processhub.supervisor.ProcessType;
 public interface HubEngineFactory {
 
 	/**
-	 * Create a hub, which is not started yet.
-	 * @param types its process types by name
+	 * Create a hub without starting it.
+	 * @param types the process types by name
 	 */
 	HubEngine create(HubEngineSettings settings, HubEngineStrategies strategies, Map<String, ProcessType> types);
 

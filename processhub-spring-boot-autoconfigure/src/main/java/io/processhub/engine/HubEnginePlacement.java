@@ -11,18 +11,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What decides on this node where processes run, besides the strategies.
+ * The settings of this node that affect process placement, in addition to the strategies.
  *
- * @param zone the zone of this node, or {@code null} for what the cluster says
+ * @param zone the zone of this node, or {@code null} to use the zone that the cluster
+ * library reports
  * @param labels the labels of this node, by name
- * @param maxMoveDelay how long a process may put off a move, or {@code null} for as long
- * as it wants
+ * @param maxMoveDelay how long a process may postpone its migration, or {@code null} for
+ * no limit
  * @since 0.1.0
  */
 public record HubEnginePlacement(@Nullable String zone, Map<String, String> labels, @Nullable Duration maxMoveDelay) {
 
 	/**
-	 * What holds if nothing is configured.
+	 * The default settings.
 	 */
 	public static final HubEnginePlacement DEFAULTS = new HubEnginePlacement(null, Map.of(), null);
 

@@ -24,26 +24,27 @@ import io.processhub.propagation.Propagation;
 import io.processhub.time.HubScheduler;
 
 /**
- * The ports through which a hub engine uses the cluster, threads, time and monitoring.
+ * The ports of a hub engine: the interfaces through which it accesses the cluster,
+ * threads, time and monitoring.
  *
- * @param membership the members of the cluster
+ * @param membership provides the members of the cluster
  * @param directory the directory of the hub
- * @param messaging messages to the hub on other members
- * @param broadcast registry changes for the hub on all other members
- * @param codec serializes messages, answers and states of processes
- * @param scheduler the source of time
+ * @param messaging sends messages to this hub on other members
+ * @param broadcast broadcasts registry changes to this hub on all other members
+ * @param codec serializes messages, replies and process state
+ * @param scheduler provides the clock and timers
  * @param workers runs user code, which may block
- * @param background runs the hub's own work, which does not block
- * @param loopThreads creates the threads of processes that are loops
- * @param random the source of random numbers, thread-safe
+ * @param background runs the hub's internal tasks, which do not block
+ * @param loopThreads creates the threads of background processes ({@code HubRunnable})
+ * @param random a thread-safe source of random numbers
  * @param load measures the load of this node
- * @param monitor records what the hub does here
- * @param observations creates the observations of messages and moves
- * @param propagation carries the context of senders to handlers
- * @param continuations runs user code that continues with an answer. It may block, too,
- * and does not wait for handlers that block all workers
- * @param store the store of processes, or {@code null} if there is none
- * @param memory the budget that the queues of all hubs of this node share
+ * @param monitor records the activity of the hub on this node
+ * @param observations creates the observations of messages and migrations
+ * @param propagation propagates the thread context of senders to handlers
+ * @param continuations runs the callbacks that user code attaches to replies. They may
+ * block too, and still run when handlers have blocked all workers
+ * @param store the process store, or {@code null} if there is none
+ * @param memory the memory budget that the queues of all hubs on this node share
  * @since 0.1.0
  */
 public record HubEnginePorts(Membership membership, Directory directory, Messaging messaging, Broadcast broadcast,

@@ -18,23 +18,25 @@ import org.jspecify.annotations.Nullable;
  * The settings of a hub engine.
  *
  * @param hubId the hub id
- * @param nodeName the name of this node, or {@code null} for its address
- * @param discoveryInterval how often each node announces itself again
- * @param purgeInterval the minimum time for which a node remembers that an id was
- * removed, so that a late update does not bring it back
- * @param callTimeout how long a call waits for its answer if the caller sets no timeout
- * @param migrationBaseTimeout how long a node waits for another one that is to start
- * processes, or to rebalance, before it asks again or leaves it to the directory
+ * @param nodeName the name of this node, or {@code null} to use its address
+ * @param discoveryInterval how often each node repeats its announcement
+ * @param purgeInterval the minimum time for which a node keeps the tombstone of a removed
+ * id, so that a late update does not resurrect the process
+ * @param callTimeout how long a call waits for its reply if the caller sets no timeout
+ * @param migrationBaseTimeout how long a node waits for another node to start processes
+ * or to rebalance, before it retries the request or relies on the directory instead
  * @param deadlockRecoveryTimeout how long the hub waits for the directory, or for the
- * next step of a migration strategy, before it goes on without it
- * @param maxConcurrentMigrations how many processes may move away from this node at the
- * same time
- * @param supervisor how processes are supervised
+ * next step of a migration strategy, before it continues without the result
+ * @param maxConcurrentMigrations how many processes may migrate away from this node at
+ * the same time
+ * @param supervisor the supervision settings
  * @param processes the processes that are started with the hub
- * @param childMapping the names of the nodes that these run on, by process id, if the
- * distribution strategy is guided
- * @param durability how states and processes outlive their nodes
- * @param placement the zone and the labels of this node, and how long moves can wait
+ * @param childMapping the names of the nodes on which these processes run, by process id,
+ * if the distribution strategy is guided (manual placement)
+ * @param durability the settings for state and processes that survive the loss of their
+ * node
+ * @param placement the zone and labels of this node, and how long migrations can be
+ * postponed
  * @since 0.1.0
  */
 public record HubEngineSettings(String hubId, @Nullable String nodeName, Duration discoveryInterval,

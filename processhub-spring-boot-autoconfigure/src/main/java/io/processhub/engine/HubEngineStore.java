@@ -14,18 +14,19 @@ import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 
 /**
- * The store of the processes that survive when all nodes are down.
+ * The store for processes that survive a full cluster restart, with its settings.
  *
- * @param store the store
- * @param executor asks it, which may block
- * @param messages how durable messages are kept, or {@code null} if there are none
+ * @param store the process store
+ * @param executor runs the calls to the store, which may block
+ * @param messages the policy for durable messages, or {@code null} if they are not
+ * available
  * @since 0.1.0
  */
 public record HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages) {
 
 	/**
-	 * Return what it takes to have durable messages.
-	 * @return {@code null} if nothing is missing
+	 * Explain why durable messages are not available.
+	 * @return a hint for the user, or {@code null} if durable messages are available
 	 */
 	static @Nullable String whyNoMessages(@Nullable HubEngineStore store) {
 		if (store == null || store.messages() == null) {

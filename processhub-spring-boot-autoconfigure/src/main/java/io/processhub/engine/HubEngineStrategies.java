@@ -14,11 +14,12 @@ import io.processhub.strategy.SynchronizationStrategy;
 /**
  * The strategies of a hub.
  *
- * @param distribution which nodes processes run on
- * @param redundancy how many instances a process has
- * @param migration the steps in which processes move
- * @param synchronization how changes of the registry spread
- * @param partitionTolerance whether this side of a split may work
+ * @param distribution decides on which nodes processes run
+ * @param redundancy decides how many instances a process has
+ * @param migration defines the steps of a migration
+ * @param synchronization decides how registry changes are propagated
+ * @param partitionTolerance decides whether this side of a network partition may keep
+ * working
  * @since 0.1.0
  */
 public record HubEngineStrategies(DistributionStrategy distribution, RedundancyStrategy redundancy,

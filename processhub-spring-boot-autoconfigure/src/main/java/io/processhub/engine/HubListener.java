@@ -29,8 +29,8 @@ import io.processhub.supervisor.SupervisorListener;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * Forwards the events of supervisor, registry and cluster to the parts of the hub that
- * handle them.
+ * Forwards the events of the supervisor, the registry and the cluster to the components
+ * of the hub that handle them.
  */
 final class HubListener implements SupervisorListener, Registry.Listener, Nodes.Listener {
 
@@ -56,8 +56,8 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	}
 
 	/**
-	 * Tell the parts that the cluster has changed. The order matters: the router retries
-	 * messages to members that have left before any process is taken over.
+	 * Notify the components of a cluster change. The order matters: the router must retry
+	 * the messages that were sent to departed members before any process is taken over.
 	 */
 	@Override
 	public void changed(Cluster before, Cluster after) {

@@ -152,8 +152,8 @@ import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.value.PeerVersions;
 
 /**
- * Creates the parts of a hub on this node from the bottom up, and gives each only the
- * parts that it works with.
+ * Creates and wires the components of a hub on this node, lowest layer first. Each
+ * component receives only the collaborators that it needs.
  */
 final class HubParts {
 
@@ -252,7 +252,7 @@ final class HubParts {
 	final StateSaver saver;
 
 	/**
-	 * The writers by the name of the process type.
+	 * The state writers by process type name.
 	 */
 	final Map<String, StateWriter> stateWriters = new HashMap<>();
 
@@ -543,7 +543,7 @@ final class HubParts {
 	}
 
 	/**
-	 * Take in a message of a stream, from this member or another.
+	 * Dispatch a stream message that comes from this member or from another one.
 	 */
 	void streamed(String member, Frame frame) {
 		switch (frame.kind()) {

@@ -32,16 +32,17 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Dispatches each message from another node to its handler. Bytes that are not a valid
- * message are logged and dropped. A message is read and checked completely before any of
- * it takes effect. A wrong change of the registry is corrected with the next digest.
+ * Dispatches each message from another node to its handler. Invalid messages are logged
+ * and dropped, and a message is fully parsed and validated before any of it takes effect.
+ * If a message still causes an incorrect registry change, the next digest comparison
+ * corrects it.
  */
 final class MessageDispatcher implements MessageReceiver {
 
 	private static final Log logger = LogFactory.getLog(MessageDispatcher.class);
 
 	/**
-	 * How many start requests are remembered, to detect repeated ones.
+	 * How many start requests are remembered in order to detect duplicates.
 	 */
 	private static final int MAX_STARTED = 2000;
 
@@ -93,8 +94,10 @@ final class MessageDispatcher implements MessageReceiver {
 	}
 
 	/**
-	 * Carry out a deferred order that arrived while this node's view may have been stale,
-	 * unless its sender has since taken this node for lost and turned to another.
+	 * Execute a request that was deferred because this node's view might have been stale.
+	 * The request is dropped if its sender has left or this node has rejoined as a new
+	 * member in the meantime, because the sender then considers this node lost and has
+	 * turned to another node.
 	 */
 	private void order(String member, String local, Frame frame) {
 		if (!this.hub.courier.isParted(member, local)) {
@@ -108,9 +111,7 @@ final class MessageDispatcher implements MessageReceiver {
 	}
 
 	/**
-	 * Receive registry changes that a node has broadcast.
-	 * @param member the member that it runs on
-	 * @param changes the changes
+	 * Apply the registry changes that the given member has broadcast.
 	 */
 	void changes(String member, byte[] changes) {
 		try {
@@ -214,8 +215,8 @@ final class MessageDispatcher implements MessageReceiver {
 	}
 
 	/**
-	 * Return whether a start request arrives for the first time. If it were carried out
-	 * twice, its processes could come back after they were stopped.
+	 * Record a start request and return whether it is not a duplicate. Executing a
+	 * request twice could resurrect processes that were stopped in between.
 	 */
 	private boolean isFirst(String member, Frame frame) {
 		synchronized (this.started) {

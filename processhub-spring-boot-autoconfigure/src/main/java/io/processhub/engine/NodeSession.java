@@ -31,14 +31,15 @@ import io.processhub.strategy.HubView;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Runs a hub on this node from its start to its stop: joins, steps aside and leaves.
+ * Manages one run of a hub on this node: joining the cluster, handing processes over to
+ * other nodes, and leaving the cluster.
  */
 final class NodeSession {
 
 	private static final Log logger = LogFactory.getLog(NodeSession.class);
 
 	/**
-	 * How long a hub that stops waits for a store that does not answer.
+	 * How long a stopping hub waits for an unresponsive store.
 	 */
 	private static final Duration STORE_PATIENCE = Duration.ofSeconds(5);
 
@@ -65,13 +66,13 @@ final class NodeSession {
 	private volatile boolean joined;
 
 	/**
-	 * Whether this node has been told to take processes.
+	 * Whether this node has been asked to accept processes.
 	 */
 	private volatile boolean taking;
 
 	/**
-	 * The number of processes that had moved from this node when it began to leave, or
-	 * -1.
+	 * The count of processes migrated away from this node at the time it began to leave,
+	 * or -1 if it has not begun to leave.
 	 */
 	private volatile long movedBefore = -1;
 
@@ -120,8 +121,8 @@ final class NodeSession {
 
 	/**
 	 * Join the hub's cluster.
-	 * @param taking whether this node takes processes at once, rather than when it is
-	 * told to
+	 * @param taking whether this node accepts processes immediately, rather than after
+	 * {@link #takeProcesses()}
 	 */
 	CompletionStage<Void> join(boolean taking) {
 		long from = this.hub.context.now();
@@ -173,14 +174,14 @@ final class NodeSession {
 	}
 
 	private void forgetRemoved() {
-		// One node is enough
+		// Only one node needs to purge the tombstones, so the owner of slot 0 does it
 		if (this.hub.ports.directory().ownedSlots().contains(0)) {
 			this.hub.stored.forgetRemoved(this.hub.settings.durability().keepRemoved());
 		}
 	}
 
 	/**
-	 * Take processes from now on, and start those of the configuration.
+	 * Start accepting processes, and start the configured processes.
 	 */
 	CompletionStage<Void> takeProcesses() {
 		if (this.taking || !isUp()) {
@@ -199,8 +200,9 @@ final class NodeSession {
 	}
 
 	/**
-	 * Carry out a step that needs the directory, and do so again if this node joins
-	 * another side of the cluster meanwhile.
+	 * Run a step that needs the directory. If the step fails while this node is
+	 * recovering, for example because it is joining another side of a network partition,
+	 * retry the step after the recovery.
 	 */
 	private CompletionStage<?> surely(Supplier<CompletionStage<?>> step) {
 		return step.get().handle((done, failure) -> {
@@ -214,8 +216,8 @@ final class NodeSession {
 	}
 
 	/**
-	 * Wait until the directory has all its copies: only then does the hub survive the
-	 * loss of any member, including this one.
+	 * Wait until all backups of the directory are in place, or until the deadline. Only
+	 * with these backups does the hub survive the loss of any member, including this one.
 	 */
 	private CompletionStage<Void> safe(long deadline) {
 		CompletionStage<Boolean> check = TimeLimit.bound(this.hub.context, this.hub.ports.directory().isSafe(),
@@ -243,8 +245,8 @@ final class NodeSession {
 	}
 
 	/**
-	 * Send heartbeats to the other nodes. They are not sent by the executor, where other
-	 * tasks would delay them.
+	 * Schedule the heartbeats to the other nodes. They are sent from the scheduler
+	 * thread, because other tasks could delay them on the background executor.
 	 */
 	private void beatAfter(Duration interval) {
 		this.hub.ports.scheduler().schedule(interval, () -> {
@@ -258,9 +260,11 @@ final class NodeSession {
 	}
 
 	/**
-	 * Move the processes to other nodes and take no more, as long as there are others,
-	 * but stay a node that can call and start them. Subscribers here lose their streams.
-	 * @param patience how long to wait for the moves; those that take longer continue
+	 * Migrate the processes to other nodes and accept no new ones, as long as another
+	 * node accepts processes. This node can still call and start processes afterwards,
+	 * but the streams of its local subscribers are terminated.
+	 * @param patience how long to wait; migrations that take longer continue in the
+	 * background
 	 */
 	CompletionStage<Void> stepAside(Duration patience) {
 		if (!isUp()) {
@@ -275,7 +279,8 @@ final class NodeSession {
 	}
 
 	/**
-	 * Run a step once all hooks have been told that the hub stops here.
+	 * Notify the hooks that the hub is stopping on this node, unless they have already
+	 * been notified, and then run a step.
 	 */
 	private <T> CompletionStage<T> afterTelling(Supplier<CompletionStage<T>> step) {
 		if (this.movedBefore >= 0) {
@@ -320,8 +325,9 @@ final class NodeSession {
 	}
 
 	/**
-	 * Do not wait for a store that does not respond, or for a replication that keeps
-	 * failing. No caller has received a reply that depends on the unsaved state.
+	 * Check periodically until the processes have stopped, and abandon their unsaved
+	 * state if the store is unresponsive or replication keeps failing. This is safe
+	 * because no caller has received a reply that depends on the unsaved state.
 	 */
 	private void giveUpSaving(CompletableFuture<Void> stopped) {
 		this.hub.context.later(STORE_PATIENCE, () -> {
@@ -335,8 +341,8 @@ final class NodeSession {
 	}
 
 	/**
-	 * Send the remaining reports to the directory. The application ends only after the
-	 * hub, so the wait for a silent directory is limited.
+	 * Send the pending reports to the directory. The wait is limited, because an
+	 * unresponsive directory would otherwise block the shutdown of the application.
 	 */
 	private CompletionStage<Void> flush(Duration patience) {
 		return TimeLimit.bound(this.hub.context, this.hub.reports.flush(), patience, () -> null);
@@ -361,8 +367,8 @@ final class NodeSession {
 	}
 
 	/**
-	 * Stop everything except the answers to nodes that do not know yet that this one has
-	 * left.
+	 * Stop all activity, but keep receiving messages in order to reply to nodes that do
+	 * not know yet that this node has left.
 	 */
 	void close() {
 		this.hub.membershipLog.close();
@@ -381,7 +387,7 @@ final class NodeSession {
 	}
 
 	/**
-	 * Stop a hub that could not be joined.
+	 * Shut the hub down after it has failed to join the cluster.
 	 */
 	void giveUp() {
 		this.hub.nodes.become(Status.DOWN);

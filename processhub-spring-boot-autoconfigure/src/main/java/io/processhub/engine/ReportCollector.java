@@ -28,7 +28,7 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.work.WorkerPool;
 
 /**
- * Collects the load of all nodes when it is asked for.
+ * Collects the load reports of all nodes on demand.
  */
 final class ReportCollector implements HubDiagnostics {
 
@@ -89,7 +89,7 @@ final class ReportCollector implements HubDiagnostics {
 	}
 
 	/**
-	 * Return the load of this node.
+	 * Create the load report of this node.
 	 */
 	NodeReport local() {
 		MessageStatistics statistics = this.hub.supervisor.statistics();

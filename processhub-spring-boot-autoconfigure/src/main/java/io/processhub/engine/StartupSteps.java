@@ -19,8 +19,8 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.logging.StartupWatchdog;
 
 /**
- * Limits the asynchronous steps of the start of a hub, and logs periodically what a slow
- * step is waiting for.
+ * Applies a timeout to the asynchronous steps of a hub's startup, and periodically logs
+ * what a slow step is waiting for.
  */
 final class StartupSteps {
 
@@ -36,7 +36,7 @@ final class StartupSteps {
 
 	/**
 	 * Wait for a step without which the hub cannot run.
-	 * @return completes as the step does, or fails at the timeout
+	 * @return completes with the step, or fails at the timeout
 	 */
 	CompletionStage<Boolean> require(String awaited, CompletionStage<?> step) {
 		return await(awaited, step.thenApply((result) -> true), Duration.ZERO, () -> {
@@ -47,8 +47,8 @@ final class StartupSteps {
 	}
 
 	/**
-	 * Wait for a step that may also complete after the start of the hub.
-	 * @return completes as the step does, or with {@code false} at the timeout
+	 * Wait for a step that is allowed to finish after the hub has started.
+	 * @return completes with the step, or with {@code false} at the timeout
 	 */
 	CompletionStage<Boolean> attempt(String awaited, CompletionStage<?> step) {
 		return await(awaited, step.thenApply((result) -> true), Duration.ZERO, () -> {

@@ -4,17 +4,19 @@
  */
 
 /**
- * Puts the rooms of the engine together. {@link io.processhub.engine.HubEngine} is the
- * entry point.
+ * Assembles the packages of the engine into a hub. {@link io.processhub.engine.HubEngine}
+ * is the entry point.
  * <p>
- * From the bottom up, the rooms are {@code support}, {@code protocol}, {@code view},
- * {@code records}, {@code saving}, {@code placement}, {@code events}, {@code routing},
- * {@code lifecycle}, {@code move}, {@code reconcile}, {@code heal}, {@code control},
- * {@code durable} and {@code streams}. Each knows only the rooms beneath it.
+ * The subpackages are layered, and each depends only on those listed before it:
+ * {@code support}, {@code protocol}, {@code view}, {@code records}, {@code store},
+ * {@code persistence}, {@code replication}, {@code placement}, {@code events},
+ * {@code routing}, {@code lifecycle}, {@code move}, {@code reconcile}, {@code heal},
+ * {@code control}, {@code durable} and {@code streams}.
  * <p>
- * If a process ran twice, look at {@code InstanceReview} and {@code InstanceCheck}, after
- * a healed split also at {@code Rejoin} and {@code Slot.merge}. If messages came out of
- * order, look at {@code WaitingRoom} and {@code MessageSequence}.
+ * To investigate a process that ran on two nodes, start with {@code InstanceReview} and
+ * {@code InstanceCheck}, and after a healed network partition also with {@code Rejoin}
+ * and {@code Slot.merge}. To investigate messages that arrived out of order, start with
+ * {@code WaitingRoom} and {@code MessageSequence}.
  */
 @NullMarked
 package io.processhub.engine;
