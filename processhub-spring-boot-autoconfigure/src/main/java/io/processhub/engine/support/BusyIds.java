@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.processhub.directory.ReplicaId;
 
 /**
- * Tracks the process ids that this node is starting, moving, taking over or reporting on.
- * An id can be marked several times, and is busy until the last mark is removed.
+ * Tracks the ids of the processes that this node is currently starting, migrating, taking
+ * over or reporting to the directory. Marks are counted, so an id stays busy until its
+ * last mark is removed.
  *
  * @since 0.1.0
  */
@@ -35,9 +36,8 @@ public final class BusyIds {
 	}
 
 	/**
-	 * Mark an id unless it is busy.
-	 * @param id the process id
-	 * @return whether it was not
+	 * Mark an id as busy unless it already is.
+	 * @return {@code true} if this call has marked the id
 	 */
 	public boolean tryMark(String id) {
 		return this.marks.putIfAbsent(ReplicaId.process(id), 1) == null;

@@ -9,34 +9,33 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Tells whether this node may act now.
+ * Reports whether this node is currently ready to act on processes.
  *
  * @since 0.1.0
  */
 public interface Clearance {
 
 	/**
-	 * Return whether the hub runs here: it has joined, and has not begun to stop.
+	 * Return whether the hub is running on this node, which means that it has joined the
+	 * cluster and has not begun to stop its processes.
 	 */
 	boolean isRunning();
 
 	/**
-	 * Return whether the view of this node may be stale, because it stood still or has
-	 * joined another side of the cluster.
-	 * @return whether it has not caught up with the others yet
+	 * Return whether this node's view may be stale, because the node was paused or has
+	 * joined another side of a network partition and has not caught up yet.
 	 */
 	boolean isRecovering();
 
 	/**
-	 * Return whether this node may take over, move and stop processes: the hub runs, its
-	 * side of the cluster has a quorum, and its view is not stale.
+	 * Return whether this node may take over, migrate and stop processes. This requires
+	 * that the hub is running, has a quorum, and has a current view.
 	 */
 	boolean mayAct();
 
 	/**
-	 * Wait until the view of this node is not stale.
-	 * @param patience how long to wait at most
-	 * @return completes then, or exceptionally when the time is over
+	 * Wait until this node's view is current.
+	 * @return completes when the view is current, or fails at the timeout
 	 */
 	CompletionStage<Void> whenCertain(Duration patience);
 

@@ -24,17 +24,17 @@ import io.processhub.time.HubScheduler.Cancellable;
 import io.processhub.time.HubScheduler;
 
 /**
- * The context that all parts of a hub share: its id and process types, this node, time,
- * and random numbers.
+ * The context that all components of a hub share: the hub id, the process types, the
+ * local node, time and random numbers.
  *
  * @param hubId the hub id
  * @param node this node
- * @param types the process types that this node has, by name
+ * @param types the process types that are available on this node, by name
  * @param directoryTimeout how long to wait for the directory, or for the next step of a
- * migration strategy, before the hub goes on without it
- * @param scheduler the source of time; tasks on its thread must be short and must not
- * block
- * @param background runs the hub's own work, which does not block
+ * migration strategy, before the hub continues without the result
+ * @param scheduler provides the clock and timers; tasks on its thread must be short and
+ * must not block
+ * @param background runs the hub's internal tasks, which do not block
  * @param random the source of random numbers
  * @since 0.1.0
  */
@@ -42,29 +42,22 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 		HubScheduler scheduler, Executor background, RandomGenerator random) {
 
 	/**
-	 * Return the reading of the monotonic clock.
-	 * @return the time in nanoseconds
+	 * Return the current time of the monotonic clock, in nanoseconds.
 	 */
 	public long now() {
 		return this.scheduler.nanoTime();
 	}
 
 	/**
-	 * Run a task in the background after a delay.
-	 * @param delay the time until then
-	 * @param task the task
-	 * @return a handle that cancels it
+	 * Run a task on the background executor after a delay.
 	 */
 	public Cancellable later(Duration delay, Runnable task) {
 		return this.scheduler.schedule(delay, () -> this.background.execute(task));
 	}
 
 	/**
-	 * Take a step in the background after a delay.
-	 * @param <T> the type of its result
-	 * @param delay the time until then
-	 * @param step the step
-	 * @return completes as the step does
+	 * Run an asynchronous step on the background executor after a delay.
+	 * @return completes with the result of the step
 	 */
 	public <T> CompletableFuture<T> after(Duration delay, Supplier<? extends CompletionStage<T>> step) {
 		CompletableFuture<Void> over = new CompletableFuture<>();
@@ -73,9 +66,9 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	}
 
 	/**
-	 * Return what to start when a process is called that does not exist.
-	 * @param id the process id
-	 * @return the process, or {@code null} if the call fails
+	 * Return the spec to start on demand when a process that does not exist is called.
+	 * @return the spec, or {@code null} if no on-demand type matches the id, in which
+	 * case the call fails
 	 */
 	public @Nullable ProcessSpec onDemand(String id) {
 		ProcessType found = OnDemand.find(this.types.values(), id);
@@ -83,38 +76,38 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	}
 
 	/**
-	 * Return the error of what is refused without a quorum.
-	 * @param processId the process that it is about, or {@code null}
-	 * @return the error
+	 * Create the exception for an operation that is rejected because there is no quorum.
+	 * @param processId the id of the affected process, or {@code null}
 	 */
 	public HubPartitionedException refusal(@Nullable String processId) {
 		return new HubPartitionedException(this.hubId, processId,
-				("Hub '%s' is on a side of the cluster without quorum, and refuses operations until other nodes are "
-						+ "back, or the quorum is reset")
+				("Hub '%s' has no quorum on this node and rejects operations until enough nodes have returned "
+						+ "or the quorum is reset")
 					.formatted(this.hubId));
 	}
 
 	/**
-	 * Return a new token, which identifies a request to the directory.
-	 * @return a random number other than 0
+	 * Return a new token that identifies a request to the directory.
+	 * @return a random odd number, and therefore never 0
 	 */
 	public long token() {
 		return this.random.nextLong() | 1;
 	}
 
 	/**
-	 * Return a new token for a request to wake processes whose reminders are due. A node
-	 * that takes one of them over can tell by the token that it slept.
-	 * @return a random number other than 0, which is even, unlike all other tokens
+	 * Return a new token for a request that activates passivated processes whose
+	 * reminders are due. A node that takes over such a process recognizes from the token
+	 * that the process was passivated.
+	 * @return a random even number other than 0; all other tokens are odd
 	 */
 	public long wakingToken() {
 		return (this.random.nextLong() | 2) & ~1L;
 	}
 
 	/**
-	 * Return whether a request was to wake processes.
-	 * @param token its token, which is the incarnation of the processes
-	 * @return whether it was
+	 * Return whether a token was created by {@link #wakingToken()}.
+	 * @param token the token of a start request, which is also the incarnation of the
+	 * processes that it started
 	 */
 	public static boolean isWaking(long token) {
 		return token != 0 && (token & 1) == 0;

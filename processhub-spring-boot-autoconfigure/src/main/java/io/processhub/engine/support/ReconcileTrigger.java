@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Triggers reconciliation before its next regular round.
+ * Triggers reconciliation rounds and sweeps ahead of their regular schedule.
  *
  * @since 0.1.0
  */
@@ -39,7 +39,7 @@ public final class ReconcileTrigger {
 	}
 
 	/**
-	 * Start a round of takeovers, moves and replication now.
+	 * Start a round of takeovers, migrations and replication now.
 	 * @return completes when a round that began after this call has ended
 	 */
 	public CompletableFuture<Void> wake() {
@@ -47,22 +47,22 @@ public final class ReconcileTrigger {
 	}
 
 	/**
-	 * Start a round soon, because something could not be done now.
+	 * Schedule a round after a short delay, to retry work that cannot be done now.
 	 */
 	public void later() {
 		this.context.scheduler().schedule(SOON, this::wake);
 	}
 
 	/**
-	 * Return whether a round is under way.
+	 * Return whether a round is in progress.
 	 */
 	public boolean isReconciling() {
 		return this.rounds.isRunning();
 	}
 
 	/**
-	 * Look for what events have missed: processes without an instance, and instances
-	 * without an assignment.
+	 * Start a sweep, which repairs inconsistencies that event handling has missed:
+	 * processes without an instance, and instances without an assignment.
 	 * @return completes when a sweep that began after this call has ended
 	 */
 	public CompletableFuture<Void> sweep() {
@@ -70,8 +70,8 @@ public final class ReconcileTrigger {
 	}
 
 	/**
-	 * Start a sweep that also covers slots for which another node is responsible.
-	 * @param slots the additional slots
+	 * Start a sweep that also covers the given slots, even if another node is responsible
+	 * for them.
 	 */
 	public void sweep(Collection<Integer> slots) {
 		this.requestedSlots.addAll(slots);
@@ -79,8 +79,8 @@ public final class ReconcileTrigger {
 	}
 
 	/**
-	 * Return the additional slots that were requested since the last call.
-	 * @return the slots, in a set that the caller may change
+	 * Remove and return the additional slots that were requested since the last call.
+	 * @return a set that the caller may modify
 	 */
 	public Set<Integer> takeRequestedSlots() {
 		Set<Integer> slots = new HashSet<>(this.requestedSlots);

@@ -14,8 +14,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Runs a task whenever it is woken, one run at a time. If it is woken during a run, it
- * runs once more.
+ * Runs an asynchronous task on request, one run at a time. All requests that arrive
+ * during a run are coalesced into a single further run.
  *
  * @since 0.1.0
  */
@@ -42,7 +42,7 @@ public final class Repeater {
 	}
 
 	/**
-	 * Run the task.
+	 * Request a run of the task.
 	 * @return completes when a run that began after this call has ended
 	 */
 	public CompletableFuture<Void> wake() {

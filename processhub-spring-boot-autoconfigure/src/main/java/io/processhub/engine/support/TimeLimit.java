@@ -18,7 +18,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Limits how long the hub waits for a result.
+ * Applies timeouts to asynchronous results, using the scheduler of the hub.
  *
  * @since 0.1.0
  */
@@ -32,14 +32,11 @@ public final class TimeLimit {
 	}
 
 	/**
-	 * Wait for a result for a limited time.
-	 * @param <T> the type of the result
-	 * @param context the context of the hub
-	 * @param stage the result, which may still complete later
-	 * @param limit how long to wait
-	 * @param late supplies the result when the time is over, or throws the failure;
-	 * called once, on a background thread
-	 * @return completes as the stage does, or when the time is over
+	 * Apply a timeout to a stage.
+	 * @param stage the stage, which is not cancelled and may still complete later
+	 * @param late supplies the result at the timeout, or throws the exception to fail
+	 * with; called at most once, on a background thread
+	 * @return completes with the stage, or with the fallback at the timeout
 	 */
 	public static <T> CompletionStage<T> bound(HubContext context, CompletionStage<T> stage, Duration limit,
 			Supplier<? extends T> late) {
@@ -69,13 +66,11 @@ public final class TimeLimit {
 	}
 
 	/**
-	 * Wait for an answer of the directory until a deadline.
-	 * @param <T> the type of the result
-	 * @param context the context of the hub
-	 * @param answer the result, which may still complete later
-	 * @param deadline the reading of the clock at which the time is over
-	 * @return completes as the answer does, or with a {@link ProcessUnavailableException}
-	 * when the time is over
+	 * Wait for a reply of the directory until a deadline.
+	 * @param answer the reply, which may still complete later
+	 * @param deadline the deadline on the monotonic clock
+	 * @return completes with the reply, or fails with a
+	 * {@link ProcessUnavailableException} at the deadline
 	 */
 	public static <T> CompletionStage<T> answered(HubContext context, CompletionStage<T> answer, long deadline) {
 		return bound(context, answer, left(context, deadline), () -> {
@@ -84,17 +79,15 @@ public final class TimeLimit {
 	}
 
 	/**
-	 * Wait for the directory no longer than {@link HubContext#directoryTimeout()},
-	 * because other slots may answer. A later answer still takes effect.
-	 * @param <T> the type of the result
-	 * @param context the context of the hub
-	 * @param what what was asked for
-	 * @param answer the answer
-	 * @return completes as the answer does, or exceptionally when the time is over
+	 * Wait for a reply of the directory for at most
+	 * {@link HubContext#directoryTimeout()}, so that one unresponsive slot does not block
+	 * the work on other slots. A timeout is logged, and a late reply still takes effect.
+	 * @param what describes the awaited operation, for the log
+	 * @return completes with the reply, or fails at the timeout
 	 */
 	public static <T> CompletionStage<T> whileItAnswers(HubContext context, String what, CompletionStage<T> answer) {
 		return bound(context, answer, context.directoryTimeout(), () -> {
-			logger.warn("Hub '%s' goes on without waiting for %s: the directory has not answered for %s"
+			logger.warn("Hub '%s' continues without waiting for %s: the directory has not responded for %s"
 				.formatted(context.hubId(), what, context.directoryTimeout()));
 			throw unanswered(context);
 		});
@@ -106,10 +99,8 @@ public final class TimeLimit {
 	}
 
 	/**
-	 * Return the time until a deadline.
-	 * @param context the context of the hub
-	 * @param deadline a reading of the clock
-	 * @return the time, negative if it is over
+	 * Return the time remaining until a deadline on the monotonic clock, which is
+	 * negative if the deadline has passed.
 	 */
 	public static Duration left(HubContext context, long deadline) {
 		return Duration.ofNanos(deadline - context.now());

@@ -4,8 +4,8 @@
  */
 
 /**
- * Basics for all rooms of the engine: time limits, repeated tasks, and whether this node
- * may act.
+ * Utilities for all packages of the engine: timeouts, coalesced background tasks, and the
+ * check whether this node is ready to act.
  */
 @NullMarked
 package io.processhub.engine.support;
