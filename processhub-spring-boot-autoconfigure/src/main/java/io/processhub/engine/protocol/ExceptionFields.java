@@ -33,12 +33,12 @@ import io.processhub.supervisor.handler.DeclaredCollections;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * The fields of an exception whose values Java cannot serialize whole, such as a list of
- * records. They go like messages. What cannot go like that either is {@code null} at the
- * receiver.
+ * The fields of an exception whose values Java serialization cannot fully transfer, such
+ * as a list of records. These values are serialized separately with the message codec. If
+ * that fails too, the field is {@code null} at the receiver.
  *
- * @param serialized the serialized values by the names of their fields
- * @param values the values
+ * @param serialized the serialized values by field name
+ * @param values the original values, compared by identity
  */
 record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 
@@ -54,9 +54,9 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	};
 
 	/**
-	 * Serialize fields separately from their exception.
-	 * @param all whether to do so for all objects other than strings and numbers, because
-	 * the codec has refused one of them
+	 * Serialize the fields of an exception that Java serialization cannot handle.
+	 * @param all whether to serialize all values other than strings and boxed primitives
+	 * separately, as a fallback after the codec has rejected the exception
 	 */
 	static ExceptionFields of(Throwable thrown, PayloadCodec codec, boolean all) {
 		Map<String, byte[]> serialized = new HashMap<>();
@@ -122,8 +122,8 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	}
 
 	/**
-	 * Clear these fields in a copy of the exception, and give the others their original
-	 * values, which copying may have changed.
+	 * In a copy of the exception, clear the fields that are sent separately, and reset
+	 * the other fields to their original values, which copying may have changed.
 	 */
 	void prepare(Throwable thrown, Object copy) {
 		for (Field field : fields(thrown.getClass())) {
@@ -139,7 +139,7 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	}
 
 	/**
-	 * Give an exception the fields that have come.
+	 * Set the separately received field values on a deserialized exception.
 	 */
 	static void set(Throwable thrown, byte[] serialized, PayloadCodec codec) {
 		if (codec.decode(serialized) instanceof Map<?, ?> values) {
@@ -149,7 +149,7 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 						field.set(thrown, DeclaredCollections.fit(codec.decode(value), ResolvableType.forField(field)));
 					}
 					catch (IllegalAccessException | RuntimeException ex) {
-						// The exception is worth more than this
+						// Skip the field rather than lose the whole exception
 					}
 				}
 			}
@@ -157,7 +157,8 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	}
 
 	/**
-	 * Refuses what would not come whole: an exception goes without its stack.
+	 * Rejects values that Java serialization would not transfer intact: nested
+	 * exceptions, which would lose their stack trace, and Jackson trees.
 	 */
 	private static final class StrictStream extends ObjectOutputStream {
 
@@ -169,10 +170,10 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 		@Override
 		protected Object replaceObject(Object value) throws IOException {
 			if (value instanceof Throwable) {
-				throw new IOException("It has an exception");
+				throw new IOException("The value contains an exception");
 			}
 			if (value.getClass().getName().startsWith("tools.jackson.databind.node.")) {
-				throw new IOException("It has a tree, whose serialized form is not exact");
+				throw new IOException("The value contains a Jackson tree, whose serialized form is lossy");
 			}
 			return value;
 		}

@@ -29,17 +29,18 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The codes by which nodes report failures to each other. A failure is sent as its code
- * and text, never as a serialized exception.
+ * The codes with which nodes report failures to each other. A failure of the hub is sent
+ * as a code and a message, not as a serialized exception. Only an exception thrown by a
+ * handler can be appended in serialized form.
  *
  * @since 0.1.0
  */
 public enum FailureCode {
 
-	/** The handler threw. */
+	/** The handler threw an exception. */
 	HANDLER(ProcessHubException.class),
 
-	/** No such process. */
+	/** The process does not exist. */
 	NOT_FOUND(ProcessNotFoundException.class),
 
 	/** The process cannot be reached. */
@@ -48,19 +49,19 @@ public enum FailureCode {
 	/** The mailbox is full. */
 	MAILBOX_FULL(MailboxFullException.class),
 
-	/** No handler for the message. */
+	/** The process has no handler for the message. */
 	NO_HANDLER(MessageHandlerException.class),
 
-	/** Not serializable. */
+	/** A value could not be serialized or deserialized. */
 	SERIALIZATION(MessageSerializationException.class),
 
-	/** No answer in time. */
+	/** The call timed out. */
 	TIMEOUT(CallTimeoutException.class),
 
-	/** No quorum. */
+	/** The node has no quorum. */
 	PARTITIONED(HubPartitionedException.class),
 
-	/** The hub does not run. */
+	/** The hub is not running. */
 	NOT_RUNNING(HubNotRunningException.class);
 
 	private static final FailureCode[] FAILURES = values();
@@ -74,11 +75,8 @@ public enum FailureCode {
 	}
 
 	/**
-	 * Return the exception that a caller gets for a failure.
-	 * @param hub the hub id
-	 * @param processId the process id
-	 * @param failure the failure
-	 * @return a typed exception
+	 * Convert a failure into the exception that the caller receives. Anything other than
+	 * a {@link ProcessHubException} is treated as thrown by the handler.
 	 */
 	public static ProcessHubException typed(String hub, String processId, Throwable failure) {
 		Throwable cause = unwrap(failure);
@@ -112,7 +110,8 @@ public enum FailureCode {
 			writer.writeByte(HANDLER.ordinal()).writeString(text).writeString(call.getExceptionType());
 			return;
 		}
-		// An older node ignores the process, and takes it for the one that was called
+		// An older node ignores the process id and assumes that the failure concerns the
+		// process that it called
 		writer.writeByte(kind.ordinal()).writeString(text).writeOptionalString(failure.getProcessId());
 		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == SERIALIZATION)
 				? ValueRefusedException.find(failure) : null;
@@ -130,12 +129,10 @@ public enum FailureCode {
 	}
 
 	/**
-	 * Write a failure, and after it the exception of the handler, if there is one that
-	 * can be sent.
-	 * @param failure the failure
-	 * @param sending prepares the exception, or returns {@code null} if other nodes could
-	 * not read it
-	 * @param writer writes them
+	 * Write a failure, followed by the exception that the handler threw, if there is one
+	 * and it can be sent.
+	 * @param sending serializes the handler's exception, or returns {@code null} if other
+	 * nodes could not read it
 	 */
 	public static void write(ProcessHubException failure, Function<Throwable, @Nullable SentException> sending,
 			WireWriter writer) {
@@ -148,13 +145,13 @@ public enum FailureCode {
 	}
 
 	/**
-	 * Return a failure that was read, with the exception that was written after it. May
-	 * run code of its class.
-	 * @param known what is known without the exception
+	 * Attach the handler's exception to a failure that was received. Deserializing the
+	 * exception may run code of its class.
+	 * @param known the failure as it was read, without a cause
 	 * @param called the id of the process that was called
-	 * @param thrown what was sent
-	 * @param codec deserializes it
-	 * @return the failure with its cause, if this node can read that
+	 * @param thrown the serialized exception that followed the failure
+	 * @return a copy of the failure, which has no cause if this node cannot deserialize
+	 * the exception
 	 */
 	public static ProcessCallException withCause(ProcessCallException known, String called, byte[] thrown,
 			PayloadCodec codec) {
@@ -163,12 +160,9 @@ public enum FailureCode {
 	}
 
 	/**
-	 * Read a failure.
-	 * @param hub the hub id
-	 * @param called the id of the process that was called. The failure may be about
-	 * another one, which the handler has called
-	 * @param reader reads the failure
-	 * @return the exception
+	 * Read a failure and return it as an exception.
+	 * @param called the id of the process that was called. The failure may concern a
+	 * different process, which the handler called in turn
 	 */
 	public static ProcessHubException read(String hub, String called, WireReader reader) {
 		FailureCode kind = reader.readEnum(FAILURES);
@@ -178,7 +172,7 @@ public enum FailureCode {
 		}
 		String processId = (reader.remaining() > 0) ? reader.readOptionalString() : called;
 		return switch (kind) {
-			case HANDLER -> throw new WireException("This has been read");
+			case HANDLER -> throw new WireException("A handler failure is not expected here");
 			case NOT_FOUND -> new ProcessNotFoundException(hub, processId, text);
 			case UNAVAILABLE -> new ProcessUnavailableException(hub, processId, text, readRefusal(reader));
 			case MAILBOX_FULL -> new MailboxFullException(hub, processId, text);

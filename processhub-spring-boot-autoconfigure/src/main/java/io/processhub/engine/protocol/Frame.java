@@ -12,10 +12,11 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The header of every message between the nodes of a hub, with its body.
+ * A message between the nodes of a hub, consisting of the common header and a body.
  *
  * @param kind the kind of the message
- * @param correlation ties an answer to its request; 0 if no answer is expected
+ * @param correlation the id that matches a reply to its request, or 0 if no reply is
+ * expected
  * @param body the rest of the message
  * @since 0.1.0
  */
@@ -33,17 +34,16 @@ public record Frame(MessageKind kind, long correlation, WireReader body) {
 	}
 
 	/**
-	 * Read how long the sender will wait for an answer.
-	 * @param reader where from
-	 * @return the time that is left, within reason
+	 * Read how long the sender will still wait for a reply, clamped to between one
+	 * millisecond and one hour.
 	 */
 	public static Duration readPatience(WireReader reader) {
 		return Duration.ofMillis(Math.max(1, Math.min(reader.readLong(), MAX_PATIENCE)));
 	}
 
 	/**
-	 * Return whether a result of {@link #readPatience} is the time that the sender waits,
-	 * rather than the upper limit.
+	 * Return whether a result of {@link #readPatience} is the sender's actual timeout,
+	 * rather than the upper limit to which it was clamped.
 	 */
 	public static boolean isExact(Duration patience) {
 		return patience.toMillis() < MAX_PATIENCE;

@@ -15,109 +15,124 @@ import io.processhub.wire.WireException;
 public enum MessageKind {
 
 	/**
-	 * Announces a node; the answer announces the receiver. It is the first kind in every
-	 * version of the message format, and its beginning never changes.
+	 * Announces the sending node; the reply announces the receiver. This is the first
+	 * kind in every version of the message format, and its leading fields never change.
 	 */
 	ANNOUNCE,
 
-	/** Start processes; the answer says what came of each. */
+	/** Requests the start of processes; the reply has the outcome of each. */
 	START,
 
-	/** Stop instances; the answer comes when they have stopped. */
+	/** Requests that instances stop; the reply is sent when they have stopped. */
 	STOP,
 
 	/**
-	 * Run processes that were assigned to the receiver; the answer comes when they run.
+	 * Requests that the receiver run processes that were assigned to it; the reply is
+	 * sent when they are running.
 	 */
 	RUN,
 
-	/** Take over processes whose node is gone. */
+	/** Requests the takeover of processes whose node is gone. */
 	ADOPT,
 
-	/** Move processes to where they belong; the answer comes when that is done. */
+	/**
+	 * Requests that the receiver migrate its processes to the nodes where they belong;
+	 * the reply is sent when it has finished.
+	 */
 	REBALANCE,
 
-	/** Changes of the directory. */
+	/** Carries directory changes for the receiver's registry. */
 	CHANGES,
 
-	/** Digests of slots of the directory. */
+	/** Carries digests of directory slots, for anti-entropy. */
 	DIGESTS,
 
-	/** Changes or digests that the receiver passes on to other nodes. */
+	/** Carries changes or digests that the receiver forwards to other nodes. */
 	RELAY,
 
-	/** The answer to a request. */
+	/** The reply to a control request from another node. */
 	ANSWER,
 
 	/** A message to a process. */
 	DELIVER,
 
-	/** A call has been passed on to another node. */
+	/** Notifies the caller that its call was forwarded to another node. */
 	PASSED_ON,
 
-	/** The answer to a call. */
+	/** The reply of a process to a call. */
 	REPLY,
 
-	/** What the sender has to do, for the leader. */
+	/** Reports a load sample of the sender to the leader. */
 	LOAD,
 
-	/** What all nodes have to do, as the leader knows it. */
+	/** Carries the loads of all nodes from the leader to the other nodes. */
 	LOADS,
 
 	/**
-	 * Create instances for processes that are about to move to the receiver; the answer
-	 * says which could not be created.
+	 * Requests instances for processes that are about to migrate to the receiver; the
+	 * reply lists those that could not be created.
 	 */
 	PREPARE,
 
 	/**
-	 * Run processes whose old instances the sender keeps for now; the answer comes when
-	 * they run, and says which were given back.
+	 * Requests that the receiver run processes while the sender still keeps their old
+	 * instances. The reply is sent when they are running, and lists the processes that
+	 * were returned to the sender.
 	 */
 	HANDOVER,
 
-	/** The sender is there. */
+	/** A heartbeat. */
 	ALIVE,
 
-	/** Goes the way of the messages to a process, behind them. */
+	/**
+	 * A marker that follows the earlier messages to a process on the same route, so that
+	 * the sender learns when they have arrived.
+	 */
 	FLUSH,
 
-	/** A flush has come to the node of the process. */
+	/** Confirms that a flush marker has reached the node of the process. */
 	FLUSHED,
 
-	/** Asks what a process waits for, on behalf of another one that waits for it. */
+	/**
+	 * A deadlock probe, which asks what a process is waiting for, on behalf of another
+	 * process that is waiting for it.
+	 */
 	WAITS,
 
 	/** Asks when the state of a process was saved. */
 	SAVED,
 
 	/**
-	 * Restart processes of the receiver with other specs; the answer says which were not.
+	 * Requests that processes on the receiver be restarted with new specs; the reply
+	 * lists those that were not restarted.
 	 */
 	REPLACE,
 
-	/** Move a process of the receiver to another node; the answer says why it did not. */
+	/**
+	 * Requests the migration of a process from the receiver to another node; the reply
+	 * has the reason if the process did not migrate.
+	 */
 	MOVE,
 
-	/** A process is about to move to the receiver, and stays there. */
+	/** Pins a process to the receiver, to which it is about to migrate. */
 	PIN,
 
-	/** Take no processes, or take them again; the answer says how far that is. */
+	/** Drains or undrains the receiver; the reply reports the progress. */
 	DRAIN,
 
-	/** Durable messages wait for processes of the receiver. */
+	/** Notifies the receiver that durable messages are waiting for its processes. */
 	NOTICE,
 
-	/** The caller does not wait for the answer to a call any more. */
+	/** Signals that the caller no longer waits for the reply to a call. */
 	CANCEL,
 
-	/** Items of a stream, and perhaps its end. */
+	/** Carries items of a stream, optionally followed by the end of the stream. */
 	ITEMS,
 
-	/** How many items of a stream the sender can take. */
+	/** Signals how many items of a stream the subscriber can accept. */
 	DEMAND,
 
-	/** The sender wants no more items of a stream. */
+	/** Cancels the subscription to a stream. */
 	UNSUBSCRIBE,
 
 	/** Commands to registers of replicated state; the reply has the result of each. */
@@ -132,16 +147,20 @@ public enum MessageKind {
 	/** Look up processes in the registry; the reply has the ids that were found. */
 	FIND,
 
-	/** Ask for the load of the receiver, which is the reply. */
+	/** Requests the load report of the receiver. */
 	REPORT,
 
-	/** A part of an oversized state; the reply is empty, or the reason for a refusal. */
+	/**
+	 * Carries one part of an oversized state snapshot; the reply is empty, or has the
+	 * reason why the part was rejected.
+	 */
 	STATE_PART;
 
 	private static final MessageKind[] KINDS = values();
 
 	/**
-	 * Return whether the message makes the receiver start, move or stop processes.
+	 * Return whether this kind of message makes the receiver start, migrate or stop
+	 * processes.
 	 */
 	public boolean isOrder() {
 		return switch (this) {

@@ -14,11 +14,11 @@ import io.processhub.supervisor.MethodCall;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * Serializes messages, answers and arguments of processes, with errors that name the
- * process and the cause.
+ * Serializes the messages, replies and arguments of processes. Failures are reported with
+ * exceptions that name the process and the cause.
  *
  * @param hub the hub id
- * @param codec the serialization
+ * @param codec performs the serialization
  * @since 0.1.0
  */
 public record PayloadSerializer(String hub, PayloadCodec codec) {

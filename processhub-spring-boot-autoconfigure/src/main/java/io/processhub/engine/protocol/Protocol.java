@@ -7,22 +7,22 @@ package io.processhub.engine.protocol;
 
 /**
  * The versions of the protocol between nodes. Each node announces the newest version that
- * it speaks, and the hub uses the highest one that all its nodes speak. So a new feature
- * must not be used before {@code Cluster.protocol()} has reached its version. The message
- * format has a version of its own: see {@link Frame}.
+ * it supports, and the hub uses the highest version that all its nodes support. A new
+ * feature must therefore not be used before {@code Cluster.protocol()} has reached its
+ * version. The message format is versioned separately, see {@link Frame}.
  *
  * @since 0.1.0
  */
 public final class Protocol {
 
 	/**
-	 * The oldest version that this node can deal with: that of the release
+	 * The oldest version that this node supports, which is the version of release
 	 * {@code 96ec812d}.
 	 */
 	public static final int OLDEST = 4;
 
 	/**
-	 * The version that this node speaks.
+	 * The newest version that this node supports.
 	 */
 	public static final int NEWEST = 8;
 
@@ -44,8 +44,8 @@ public final class Protocol {
 	public static final int ABSENCE_CHECK = 5;
 
 	/**
-	 * The version from which nodes read the formats that keep the class, content and
-	 * ordering of every value.
+	 * The version from which nodes can read the value formats that preserve the class,
+	 * content and ordering of every value.
 	 */
 	public static final int EXACT_VALUES = 6;
 
@@ -55,7 +55,7 @@ public final class Protocol {
 	public static final int LOAD_REPORTS = 7;
 
 	/**
-	 * The version from which a node receives oversized states in parts.
+	 * The version from which a node can receive an oversized snapshot in parts.
 	 */
 	public static final int STATE_PARTS = 8;
 

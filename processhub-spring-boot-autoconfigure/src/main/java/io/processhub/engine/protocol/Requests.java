@@ -29,8 +29,9 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Sends requests to other nodes and matches the answers. A request ends with its answer,
- * with its timeout, or when the member that was asked leaves.
+ * Sends control messages to other nodes and correlates requests with their replies. A
+ * request completes when its reply arrives, and fails when it times out or the receiving
+ * member leaves the cluster.
  *
  * @since 0.1.0
  */
@@ -61,7 +62,8 @@ public final class Requests {
 		this.broadcast = broadcast;
 		this.scheduler = context.scheduler();
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
-		// Answers to a hub that ran on this member before must not fit
+		// Start at a random id, so that late replies to an earlier run of the hub on this
+		// member do not match new requests
 		this.correlations = new AtomicLong(context.random().nextLong() >>> 2);
 	}
 
@@ -89,16 +91,17 @@ public final class Requests {
 	}
 
 	/**
-	 * Send a message that was written before, so that it is written once for all who get
-	 * it.
+	 * Send a one-way message that is already serialized, so that a message for several
+	 * members is serialized only once.
 	 */
 	public void tell(String member, byte[] message) {
 		tell(member, 0, message);
 	}
 
 	/**
-	 * Send a message that does not wait for those before it.
-	 * @param key messages with another key are not waited for
+	 * Send a one-way message with an explicit ordering key.
+	 * @param key the ordering key; the message does not queue behind messages with other
+	 * keys
 	 */
 	public void tell(String member, int key, byte[] message) {
 		send(member, key, message);

@@ -24,14 +24,16 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * An exception from a handler on its way to a caller on another node. It comes without
- * its stack and, of its cause, with the text alone. For its class and its fields the
- * rules for messages hold; if they forbid it, the caller knows the text.
+ * The serialized form of an exception that a handler threw, for a caller on another node.
+ * The stack trace is dropped, and the cause is reduced to its text. The class and the
+ * fields of the exception are subject to the serialization rules for messages. If these
+ * rules reject the exception, the caller receives only its text.
  *
  * @param exception the serialized exception
  * @param cause the text of its cause, or {@code null} if there is none
- * @param node the name of the node of the process
- * @param fields the serialized fields that Java cannot serialize, by name
+ * @param node the name of the node on which the handler ran
+ * @param fields the fields that Java serialization cannot handle, serialized separately
+ * by name
  * @since 0.1.0
  */
 public record SentException(byte[] exception, @Nullable String cause, String node, byte[] fields) {
@@ -39,15 +41,15 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	private static final int MAX_SIZE = 1024 * 1024;
 
 	/**
-	 * Prepare an exception to be sent.
-	 * @param thrown the exception
-	 * @param codec serializes it
+	 * Serialize an exception for sending.
 	 * @param node the name of this node
-	 * @return what is sent, or {@code null} if other nodes could not read it
+	 * @return the serialized form, or {@code null} if the exception cannot be serialized
+	 * or is too large
 	 */
 	public static @Nullable SentException of(Throwable thrown, PayloadCodec codec, String node) {
 		try {
-			// What the JVM has to say of it is in no field
+			// The JVM computes the message of a NullPointerException lazily and does not
+			// store it in a serialized field
 			Throwable known = (thrown.getClass() == NullPointerException.class)
 					? new NullPointerException(thrown.getMessage()) : thrown;
 			// The receiver decides whether it accepts the class
@@ -72,7 +74,8 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	}
 
 	/**
-	 * Return a copy of an exception without what belongs to this node.
+	 * Return a copy of an exception without its stack trace, cause, suppressed exceptions
+	 * and separately sent fields.
 	 */
 	private static Object bare(Throwable thrown, ExceptionFields fields) throws IOException, ClassNotFoundException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -95,11 +98,9 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	}
 
 	/**
-	 * Return the exception as the caller gets it. May run code of its class.
-	 * @param bytes what was sent
-	 * @param codec deserializes it
-	 * @param processId the process
-	 * @return the exception, or {@code null} if this node cannot read it
+	 * Deserialize an exception for the caller. This may run code of the exception's
+	 * class.
+	 * @return the exception, or {@code null} if this node cannot deserialize it
 	 */
 	public static @Nullable Throwable read(byte[] bytes, PayloadCodec codec, String processId) {
 		try {
@@ -129,13 +130,14 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 			thrown.initCause(new SentCause(cause));
 		}
 		catch (IllegalStateException ex) {
-			// The class keeps its cause in a field of its own
+			// The cause cannot be set if the class keeps it in a field of its own
 			thrown.addSuppressed(new SentCause(cause));
 		}
 	}
 
 	/**
-	 * Return the stack of the caller, with a line that says where the handler ran.
+	 * Return the current stack trace, with a synthetic top frame that names the node and
+	 * the process of the handler.
 	 */
 	private static StackTraceElement[] stack(String node, String processId) {
 		StackTraceElement[] here = new Throwable().getStackTrace();
@@ -146,8 +148,8 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	}
 
 	/**
-	 * Writes an exception without its stack, its cause, what was suppressed, and what is
-	 * not serializable.
+	 * Writes an exception without its stack trace, cause, suppressed exceptions and
+	 * values that are not serializable.
 	 */
 	private static final class BareStream extends ObjectOutputStream {
 
@@ -174,21 +176,23 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 				return new ArrayList<>();
 			}
 			if (!(value instanceof Throwable) && !ExceptionFields.isSerializable(value)) {
-				// Such as the serialized form of a collection that is sent separately
+				// For example, the serialization proxy of a collection that is sent
+				// separately
 				return null;
 			}
 			if (!(value instanceof Throwable) || value == this.thrown) {
 				return value;
 			}
 			boolean chained = this.thrown instanceof SQLException sql && value == sql.getNextException();
-			// An exception that is its own cause has none yet, and can get one
+			// Replace the cause with the exception itself, which Throwable treats as
+			// "cause not set", so that the receiver can call initCause()
 			return chained ? null : this.thrown;
 		}
 
 	}
 
 	/**
-	 * What is known here of a cause on another node.
+	 * A placeholder for a cause on another node, of which only the text is known.
 	 */
 	private static final class SentCause extends Exception {
 

@@ -28,8 +28,8 @@ public final class TraceFields {
 	}
 
 	/**
-	 * Write the fields. Those that are too long or too many are left out: a trace is not
-	 * worth a message.
+	 * Write the trace fields. Fields that exceed the limits on length or count are
+	 * omitted, because tracing must not make a message fail.
 	 */
 	public static void write(WireWriter writer, Map<String, String> trace) {
 		writer.writeStrings(trace.isEmpty() || isSmall(trace) ? trace : cut(trace));

@@ -4,40 +4,44 @@
  */
 
 /**
- * The messages between nodes, and requests that wait for an answer.
+ * The messages between nodes, and request-reply messaging on top of them.
  * <p>
- * All nodes use the highest version of the {@code Protocol} that every node of the hub
- * speaks. The release {@code 96ec812d} speaks {@code 4}, and nodes of older releases are
- * left alone; {@code 5} adds replicated state, failover from a node without its store,
- * and the confirmation that a process does not exist; {@code 6} adds value formats, which
- * the codecs write only while {@code PeerVersions} reports no older node; {@code 7} adds
- * reports of the load; {@code 8} adds the handover of oversized states. Rules for
- * changing the messages between nodes:
+ * All nodes use the highest {@code Protocol} version that every node of the hub supports.
+ * Release {@code 96ec812d} supports version {@code 4}; nodes of older releases are
+ * treated as incompatible, and their processes are not touched. Version {@code 5} adds
+ * replicated state, failover from a node that cannot reach the store, and the
+ * confirmation that a process does not exist. Version {@code 6} adds value formats, which
+ * the codecs write only while {@code PeerVersions} reports no older node. Version
+ * {@code 7} adds load reports, and version {@code 8} the handover of oversized state.
+ * <p>
+ * Follow these rules to change the messages compatibly:
  * <ul>
- * <li>a new field in a message: Write it last, and read it only if {@code remaining() >
- * 0}</li>
- * <li>a new field in the records of a list: Put the values into a list of their own at
- * the end of the message</li>
- * <li>a new kind of message, or another meaning: Raise {@code Protocol.NEWEST}, and use
- * it only once {@code Cluster.protocol()} has reached it</li>
- * <li>a command of the directory, or what a slot stores: Add fields at the end, and
- * expect them to get lost: a node of the previous release may join and hold the slot</li>
- * <li>an enum that is sent ({@code MessageKind}, {@code FailureCode}, {@code ValueKind},
- * …): Add constants at the end, with a new version of the protocol</li>
- * <li>a class that Hazelcast sends ({@code SlotProcessor}, {@code SlotQuestion},
- * {@code SlotHolder}, {@code SlotMergePolicy}, {@code BatchTask}): Keep its name and
- * package</li>
+ * <li>To add a field to a message, write it last, and read it only if
+ * {@code remaining() > 0}.</li>
+ * <li>To add a field to the records of a list, put the values into a separate list at the
+ * end of the message.</li>
+ * <li>To add a kind of message or change the meaning of one, raise
+ * {@code Protocol.NEWEST}, and use the change only once {@code Cluster.protocol()} has
+ * reached that version.</li>
+ * <li>To extend a directory command or the data of a slot, add fields at the end, and
+ * expect them to get lost, because a node of the previous release may join and become the
+ * owner of the slot.</li>
+ * <li>To extend an enum that is sent ({@code MessageKind}, {@code FailureCode},
+ * {@code ValueKind}, …), add constants at the end and raise the protocol version.</li>
+ * <li>Do not rename or move a class that Hazelcast sends ({@code SlotProcessor},
+ * {@code SlotQuestion}, {@code SlotHolder}, {@code SlotMergePolicy},
+ * {@code BatchTask}).</li>
  * </ul>
  * <p>
- * {@code UpgradeE2eTests} replaces the nodes of the last release one by one under load,
- * and then goes back.
+ * {@code UpgradeE2eTests} performs a rolling upgrade from the last release under load,
+ * and then rolls it back.
  * <p>
- * A new message format ({@code Frame.VERSION}) is the last resort: nodes with different
- * formats leave each other's processes alone, and calls between them fail at once. The
- * beginning of an announcement must stay the same in all formats.
+ * A new message format ({@code Frame.VERSION}) is the last resort, because nodes with
+ * different formats do not take over each other's processes, and calls between them fail
+ * immediately. The leading fields of an announcement must stay the same in all formats.
  * <p>
- * Input from the network is checked completely before any of it takes effect, but that
- * stops no attacker.
+ * Input from the network is fully validated before any of it takes effect, but this
+ * validation is not a defense against attackers.
  */
 @NullMarked
 package io.processhub.engine.protocol;
