@@ -33,22 +33,23 @@ public record Agreement(Map<String, String> settings) {
 	private static final List<String> PLACEMENT = List.of("distribution", "redundancy");
 
 	/**
-	 * What the name of a setting begins with that says that a process type is stored.
+	 * The prefix of the setting that marks a process type as persisted in the store.
 	 */
 	private static final String STORES = "stores ";
 
 	/**
-	 * What the name of a setting begins with that says which processes of a type sleep.
+	 * The prefix of the setting that holds the on-demand id pattern of a type whose idle
+	 * processes are passivated.
 	 */
 	private static final String WAKES = "wakes ";
 
 	/**
-	 * The prefix of the setting that says that the state of a type is replicated.
+	 * The prefix of the setting that marks the state of a process type as replicated.
 	 */
 	private static final String REPLICATES = "replicates ";
 
 	/**
-	 * That of no other node.
+	 * Empty settings, used before the first view has been calculated.
 	 */
 	static final Agreement NONE = new Agreement(Map.of());
 
@@ -61,10 +62,10 @@ public record Agreement(Map<String, String> settings) {
 	}
 
 	/**
-	 * Return a copy that says where processes of some types are while they do not run.
-	 * @param types the types that the node has
-	 * @param quorum whether the hub requires a quorum on the node
-	 * @return the changed copy
+	 * Return a copy with additional settings for each process type, which record whether
+	 * its processes are stored, replicated or passivated.
+	 * @param types the process types of the node
+	 * @param quorum whether the node is configured to require a quorum
 	 */
 	public Agreement with(Collection<ProcessType> types, boolean quorum) {
 		Map<String, String> settings = new LinkedHashMap<>(this.settings);
@@ -84,9 +85,10 @@ public record Agreement(Map<String, String> settings) {
 	}
 
 	/**
-	 * Return what this node and another one agree on.
+	 * Return the settings that this node has in common with another node.
 	 * @param other the settings of the other node
-	 * @param types the types that it has; the others do not matter to it
+	 * @param types the process types of the other node; settings for types that it does
+	 * not have are kept
 	 */
 	Agreement common(Agreement other, Set<String> types) {
 		if (this.settings.equals(other.settings)) {
@@ -122,15 +124,17 @@ public record Agreement(Map<String, String> settings) {
 	}
 
 	/**
-	 * Return whether two nodes would place each process alike. If not, they must not move
-	 * any to each other: it would move back and forth for ever.
+	 * Return whether two nodes would place every process on the same node. If not, they
+	 * must not migrate processes to each other, because the processes would move back and
+	 * forth forever.
 	 */
 	boolean placesLike(Agreement other) {
 		return PLACEMENT.stream().allMatch((name) -> Objects.equals(this.settings.get(name), other.settings.get(name)));
 	}
 
 	/**
-	 * Return the settings that differ on another node.
+	 * Describe the settings that differ on another node, except for those of process
+	 * types.
 	 */
 	List<String> differences(Agreement other) {
 		return this.settings.entrySet()

@@ -13,10 +13,11 @@ import io.processhub.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The announcement that a node sends to the others.
+ * The announcement that a node sends to the other nodes.
  *
  * @param record the node and its status
- * @param history what it remembers of the cluster for the quorum
+ * @param history the cluster history that the node has recorded for the quorum
+ * calculation
  * @since 0.1.0
  */
 public record Announcement(NodeRecord record, Quorum.Snapshot history) {
@@ -31,17 +32,17 @@ public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 	public static Announcement readFrom(WireReader reader) {
 		NodeRecord record = NodeRecord.readFrom(reader);
 		Quorum.Snapshot history = Quorum.Snapshot.readFrom(reader);
-		// Nodes of the first release end here
+		// An announcement from a node of the first release ends here
 		int protocol = (reader.remaining() > 0) ? reader.readInt() : 0;
 		return new Announcement((protocol < Protocol.OLDEST) ? record.foreign()
 				: record.speaking(protocol, reader.readBoolean(), NodeTraits.readFrom(reader)), history);
 	}
 
 	/**
-	 * Read an announcement in another message format.
-	 * @param message the message
-	 * @return what is understood of it, or {@code null} if it is another message or of
-	 * this version
+	 * Read the version-independent fields of an announcement that uses a different
+	 * message format.
+	 * @return the announcement, or {@code null} if the message is not an announcement or
+	 * uses this node's format
 	 */
 	public static @Nullable Announcement readForeign(byte[] message) {
 		WireReader reader = new WireReader(message);
@@ -52,11 +53,6 @@ public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 		return readForeign(reader);
 	}
 
-	/**
-	 * Read an announcement in another message format.
-	 * @param reader where from
-	 * @return what is understood of it
-	 */
 	private static Announcement readForeign(WireReader reader) {
 		return new Announcement(NodeRecord.readForeign(reader), Quorum.Snapshot.EMPTY);
 	}

@@ -28,19 +28,18 @@ import io.processhub.supervisor.ProcessType;
 /**
  * A snapshot of the hub's cluster as this node sees it.
  *
- * @param view the view
- * @param placement decides which nodes processes belong on
+ * @param view the nodes of the hub, and the targets (the nodes that accept processes)
+ * @param placement decides on which nodes processes belong
  * @param replicas how many instances a process has
- * @param quorum whether this side of the cluster may work
- * @param members the member of each node, by node id
- * @param foreign the nodes that use another message format, by node id
- * @param complete whether every member of the cluster has said whether it takes part in
- * the hub
- * @param silent the number of nodes that are still members but have not been heard from
- * lately, so that they do not count towards the quorum
- * @param types the process types that each target may run, by node id; empty if all may
- * run the same as this one knows
- * @param protocol the highest protocol version that all nodes speak
+ * @param quorum whether this node has a quorum and may work
+ * @param members the cluster member of each node, by node id
+ * @param foreign the nodes that use an incompatible protocol, by node id
+ * @param complete whether it is known for every member of the cluster if it runs the hub
+ * @param silent the number of nodes that are still members but whose heartbeats are
+ * overdue, so that they do not count towards the quorum
+ * @param types the process types that each target can run, by node id; empty if all nodes
+ * can run the same types as this node has
+ * @param protocol the highest protocol version that all nodes support
  * @param agreement the settings that are known to be the same on all nodes
  * @param topology the zones and labels of the nodes
  * @param replication the process types whose state the nodes replicate
@@ -55,21 +54,16 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 				silent, this.types, this.protocol, this.agreement, this.topology, this.replication);
 	}
 
-	/**
-	 * Return a copy with another placement.
-	 * @param placement decides which nodes processes belong on
-	 * @return the copy
-	 */
 	public Cluster with(Placement placement) {
 		return new Cluster(this.view, placement, this.replicas, this.quorum, this.members, this.foreign, this.complete,
 				this.silent, this.types, this.protocol, this.agreement, this.topology, this.replication);
 	}
 
 	/**
-	 * Return the node that a process belongs on: the first that may run it. A node that
-	 * cannot reach the store of the process is chosen only if there is no other.
-	 * @param spec the process
-	 * @return the node, or {@code null} if no node can run it
+	 * Return the node on which a process belongs, which is the first node in placement
+	 * order that can run it. A node that cannot reach the store of the process is chosen
+	 * only if there is no alternative.
+	 * @return the node, or {@code null} if no node can run the process
 	 */
 	public @Nullable HubNode target(StoredSpec spec) {
 		HubNode target = null;
@@ -89,12 +83,11 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return the nodes that the instances of a process belong on, of those that may run
-	 * it, in as many zones as possible.
-	 * @param spec the process
-	 * @param kept nodes that are to be among them
-	 * @return as many nodes as there are to be instances, or all there are if they are
-	 * fewer, the preferred first
+	 * Return the nodes on which the instances of a process belong. They are chosen from
+	 * the nodes that can run the process, and spread over as many zones as possible.
+	 * @param kept nodes that must be part of the result
+	 * @return one node per instance, or fewer if there are not enough nodes, in order of
+	 * preference
 	 */
 	public List<HubNode> targets(StoredSpec spec, Collection<HubNode> kept) {
 		int all = this.view.targets().size();
@@ -104,7 +97,8 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 				.limit(this.replicas)
 				.toList();
 		}
-		// To ask for all nodes takes long in a large cluster, and a few will mostly do
+		// Ranking all nodes is slow in a large cluster and a few are usually enough, so
+		// widen the search step by step
 		for (int wanted = wanted(spec);; wanted *= 4) {
 			List<HubNode> targets = this.topology.spread(kept, candidates(spec, wanted), this.replicas);
 			if (wanted >= all || this.topology.countZones(targets) >= Math.min(this.replicas, this.topology.zones())) {
@@ -114,17 +108,18 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return the node that a process belongs on, of some.
-	 * @param spec the process
-	 * @param some which nodes may have it
-	 * @return the first of those that may run it, or {@code null} if there is none
+	 * Return the node on which a process belongs, considering only the nodes that match a
+	 * filter.
+	 * @return the first matching node that can run the process, or {@code null} if there
+	 * is none
 	 */
 	public @Nullable HubNode target(StoredSpec spec, Predicate<HubNode> some) {
 		return candidates(spec, this.view.targets().size()).stream().filter(some).findFirst().orElse(null);
 	}
 
 	/**
-	 * Return how many nodes to ask the placement for.
+	 * Return how many candidate nodes to request from the placement. All targets are
+	 * needed if some of them may be unable to run the process.
 	 */
 	private int wanted(StoredSpec spec) {
 		return (this.types.isEmpty() && spec.labels().isEmpty() && !this.topology.isAnyWithoutStore()) ? this.replicas
@@ -139,29 +134,30 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return whether a node has the type of a process, as not all do while a new version
-	 * is rolled out, and the labels that it asks for.
+	 * Return whether a node has the type of a process and the labels that the process
+	 * requires. Nodes can have different types during a rolling deployment.
 	 */
 	public boolean mayRun(HubNode node, StoredSpec spec) {
 		return knows(node, spec.type()) && (spec.places().isEmpty() || this.topology.of(node).has(spec.labels()));
 	}
 
 	/**
-	 * Return whether this node has all labels that a process asks for.
+	 * Return whether this node has all labels that a process requires.
 	 */
 	public boolean fitsHere(StoredSpec spec) {
 		return this.topology.of(this.view.local()).has(labels(spec));
 	}
 
 	/**
-	 * Return the labels that a process asks for, with those of its type.
+	 * Return the labels that a process requires, including those of its type.
 	 */
 	public List<String> labels(StoredSpec spec) {
 		return this.topology.labels(spec.type(), spec.labels());
 	}
 
 	/**
-	 * Return whether there are labels, and no node that takes processes has them all.
+	 * Return whether the given labels are not empty and no node that accepts processes
+	 * has all of them.
 	 */
 	public boolean lacks(List<String> labels) {
 		return !labels.isEmpty()
@@ -169,8 +165,9 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return what a process that waits is waiting for.
-	 * @return the names of its nodes, or else words for a node with its labels
+	 * Describe the node that a process is waiting for, for display to users.
+	 * @return the names of the nodes that the process is bound to, or else a description
+	 * of the labels that it requires
 	 */
 	public String placeOf(StoredSpec spec) {
 		return spec.nodes().isEmpty() ? Labels.describe(labels(spec)) : String.join(", ", spec.nodes());
@@ -181,28 +178,24 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return whether all nodes that have a process type are known to store its processes.
-	 * @param type the name of the type
-	 * @return whether they do
+	 * Return whether all nodes that have a process type are known to persist its
+	 * processes in the store.
 	 */
 	public boolean stores(String type) {
 		return this.agreement.stores(type);
 	}
 
 	/**
-	 * Return whether all nodes that have a process type are known to wake the same
-	 * processes.
-	 * @param type the name of the type
-	 * @return whether they do
+	 * Return whether all nodes that have a process type are known to passivate its
+	 * processes and to activate them for the same id pattern.
 	 */
 	public boolean wakes(String type) {
 		return this.agreement.wakes(type);
 	}
 
 	/**
-	 * Return whether a process may run only on nodes that are not present.
-	 * @param record the process
-	 * @return whether it waits for one of them
+	 * Return whether a process is waiting for a node, because its own node is gone and no
+	 * present node has the name or the labels that it requires.
 	 */
 	public boolean isWaiting(ProcessRecord record) {
 		StoredSpec spec = record.spec();
@@ -211,9 +204,8 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return whether the nodes that were chosen for a process are known to be absent.
-	 * @param spec the process
-	 * @return whether none of them is; {@code false} if the hub is to choose a node
+	 * Return whether a process is bound to specific nodes and all of them are known to be
+	 * absent.
 	 */
 	public boolean isAbsent(StoredSpec spec) {
 		return !spec.nodes().isEmpty() && this.complete
@@ -221,16 +213,15 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return the member of a node.
-	 * @param nodeId the node id
-	 * @return the member, or {@code null} if the node is not there
+	 * Return the cluster member of a node, or {@code null} if the node is not present.
 	 */
 	public @Nullable String member(String nodeId) {
 		return this.members.get(nodeId);
 	}
 
 	/**
-	 * Return the members whose nodes are not in a later snapshot, or on other members.
+	 * Return the members whose nodes, in a later snapshot, are gone or run on a different
+	 * member.
 	 */
 	public Set<String> membersLeft(Cluster later) {
 		Set<String> left = new HashSet<>();
@@ -243,26 +234,21 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return whether a node uses another message format.
-	 * @param nodeId the node id
-	 * @return whether it is there and does not understand this one
+	 * Return whether a node is present but uses an incompatible protocol.
 	 */
 	public boolean isForeign(String nodeId) {
 		return this.foreign.containsKey(nodeId);
 	}
 
 	/**
-	 * Return the first of some nodes that has an id or a name.
-	 * @param nodes the nodes
-	 * @param node the id or the name
-	 * @return the node, if there is one
+	 * Find the first node with the given id or name.
 	 */
 	public static Optional<HubNode> find(List<HubNode> nodes, String node) {
 		return nodes.stream().filter((each) -> each.id().equals(node) || each.name().equals(node)).findFirst();
 	}
 
 	/**
-	 * Return whether this node takes processes.
+	 * Return whether this node accepts processes.
 	 */
 	public boolean takesHere() {
 		return this.view.targets().contains(this.view.local());
@@ -273,9 +259,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return the node that runs on a member.
-	 * @param member the member
-	 * @return the id of the node, or {@code null} if the member has none
+	 * Return the id of the node that runs on a member, or {@code null} if there is none.
 	 */
 	public @Nullable String nodeOn(String member) {
 		return this.members.entrySet()
@@ -297,10 +281,9 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return whether this node stores a type, while another node that may run its
-	 * processes is not known to.
-	 * @param type the type
-	 * @return whether the directory needs copies of the stored state
+	 * Return whether this node persists a process type in the store while another node
+	 * that has the type is not known to do so. In that case, the directory needs copies
+	 * of the stored state.
 	 */
 	public boolean isPartlyStored(ProcessType type) {
 		return type.isStored() && !stores(type.name());

@@ -15,20 +15,22 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
 
 /**
- * Detects members that have been silent for longer than the cluster's heartbeat timeout.
- * The cluster library may remove them much later: a node that is cut off together with
- * others first asks each of them whether it follows.
+ * Detects members from which nothing has been received for longer than the cluster's
+ * heartbeat timeout. The cluster library may remove such members much later, because a
+ * node that is isolated together with others first asks each of them to accept it as the
+ * new master.
  * <p>
- * Silence is counted in beats of this node, not in time, so a node that was paused does
- * not take the others for silent. Thread-safe.
+ * Silence is measured in heartbeats sent by this node rather than in elapsed time, so a
+ * node that was paused does not wrongly suspect the others. This class is thread-safe.
  *
  * @since 0.1.0
  */
 public final class Heartbeats {
 
 	/**
-	 * Beats of different keys do not wait for each other, so that one which is lost with
-	 * its connection does not hold up the next.
+	 * The number of ordering keys that heartbeats rotate through. Messages with different
+	 * keys do not queue behind each other, so a heartbeat that is lost with its
+	 * connection does not delay the next one.
 	 */
 	private static final int KEYS = 8;
 
@@ -42,28 +44,30 @@ public final class Heartbeats {
 	});
 
 	/**
-	 * How many beats of this node each member has been silent for.
+	 * For each member, the number of heartbeats that this node has sent since it last
+	 * heard from the member.
 	 */
 	private final Map<String, Integer> silence = new ConcurrentHashMap<>();
 
 	/**
-	 * The members that have sent a beat.
+	 * The members from which a heartbeat has been received.
 	 */
 	private final Set<String> beating = ConcurrentHashMap.newKeySet();
 
 	private int count;
 
 	public Heartbeats(Membership membership, Requests requests) {
-		// The first beat may come at once after the member was heard
+		// Add one, because the first heartbeat may be sent immediately after a message
+		// from the member has arrived
 		this.limit = (int) (membership.maxSilence().toNanos() / membership.heartbeatInterval().toNanos()) + 1;
 		this.requests = requests;
 	}
 
 	/**
-	 * Send a beat to members, and check which of them are silent. Must be called by one
-	 * thread at a time.
-	 * @param members the members that speak the same version of the messages
-	 * @return whether a member has become silent
+	 * Send a heartbeat to the given members and check which of them are unresponsive.
+	 * Must be called by one thread at a time.
+	 * @param members the members that use the same message format as this node
+	 * @return whether a member has just become unresponsive
 	 */
 	public boolean beat(Collection<String> members) {
 		int key = FIRST_KEY + Math.floorMod(this.count++, KEYS);
@@ -80,17 +84,17 @@ public final class Heartbeats {
 	}
 
 	/**
-	 * Return the members of the last beat that have not sent one themselves. They have
-	 * just joined, or never will, because their settings demand no quorum: to hear from
-	 * them, one has to ask.
+	 * Return the recipients of the last heartbeat that have never sent a heartbeat
+	 * themselves. Either they have just joined, or they are configured without a quorum
+	 * and send none. They must be polled to find out whether they are alive.
 	 */
 	Collection<String> mute() {
 		return this.silence.keySet().stream().filter((member) -> !this.beating.contains(member)).toList();
 	}
 
 	/**
-	 * Record a beat.
-	 * @return whether the member was silent
+	 * Record a heartbeat from a member.
+	 * @return whether the member was considered unresponsive until now
 	 */
 	public boolean alive(String member) {
 		this.beating.add(member);
@@ -99,8 +103,8 @@ public final class Heartbeats {
 	}
 
 	/**
-	 * Record a message other than a beat.
-	 * @return whether the member was silent
+	 * Record a message other than a heartbeat from a member.
+	 * @return whether the member was considered unresponsive until now
 	 */
 	public boolean heard(String member) {
 		Integer silent = this.silence.get(member);
@@ -108,7 +112,8 @@ public final class Heartbeats {
 	}
 
 	/**
-	 * Return whether a member has been silent for too long.
+	 * Return whether nothing has been received from a member within the heartbeat
+	 * timeout.
 	 */
 	public boolean isSilent(String member) {
 		return this.silence.getOrDefault(member, 0) >= this.limit;

@@ -15,15 +15,15 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Warns once if a hub with durable processes demands no quorum although it has enough
- * nodes for one.
+ * Logs a warning once if a hub with durable processes is configured without a quorum
+ * although it has enough nodes for one.
  */
 final class MissingQuorumWarning {
 
 	private static final Log logger = LogFactory.getLog(MissingQuorumWarning.class);
 
 	/**
-	 * With fewer nodes, a quorum would not survive the loss of one.
+	 * With fewer nodes, a quorum would not survive the loss of a single node.
 	 */
 	private static final int MIN_NODES = 3;
 

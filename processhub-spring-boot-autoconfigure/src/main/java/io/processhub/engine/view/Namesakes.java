@@ -10,19 +10,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Distinguishes nodes that share a name from one node that was restarted. A restarted
- * node may join before its predecessor is removed, but nothing arrives from the
- * predecessor any more. Thread-safe.
+ * Distinguishes two nodes that share a name from a single node that was restarted. A
+ * restarted node may join before its predecessor has been removed from the cluster, but
+ * no more messages arrive from the predecessor, so their periods of activity do not
+ * overlap. This class is thread-safe.
  */
 final class Namesakes {
 
 	/**
-	 * When each member was first heard from.
+	 * The time of the first message from each member.
 	 */
 	private final Map<String, Long> since = new ConcurrentHashMap<>();
 
 	/**
-	 * When each member was last heard from.
+	 * The time of the latest message from each member.
 	 */
 	private final Map<String, Long> until = new ConcurrentHashMap<>();
 
@@ -32,7 +33,7 @@ final class Namesakes {
 	}
 
 	/**
-	 * Return whether two members have worked at the same time.
+	 * Return whether the periods in which two members sent messages overlap.
 	 */
 	boolean haveMet(String one, String other) {
 		return isHeardAfter(one, other) && isHeardAfter(other, one);

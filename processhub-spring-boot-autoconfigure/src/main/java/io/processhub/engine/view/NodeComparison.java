@@ -13,7 +13,8 @@ import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.view.NodeRecord.Status;
 
 /**
- * Logs which settings of other nodes differ from those of this one.
+ * Logs how the protocol version and settings of other nodes differ from those of this
+ * node.
  */
 final class NodeComparison {
 
@@ -23,10 +24,8 @@ final class NodeComparison {
 	}
 
 	/**
-	 * Log how a node differs from this one.
-	 * @param self this node
-	 * @param record the other node
-	 * @param address the address of its member
+	 * Log how another node differs from this node.
+	 * @param address the address of the other node's member
 	 */
 	static void log(String hub, NodeRecord self, NodeRecord record, String address) {
 		if (record.status() == Status.DOWN) {

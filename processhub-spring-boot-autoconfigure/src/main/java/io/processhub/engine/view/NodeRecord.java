@@ -18,14 +18,16 @@ import io.processhub.wire.WireWriter;
  * The description of a node in its announcement.
  *
  * @param node the node
- * @param status its status
- * @param version grows with each change of the status or the traits, and from one hub to
- * the next on the same member
- * @param types the names of the process types that it knows, and has the labels for
- * @param agreement its settings that should be the same on all nodes
- * @param protocol the newest protocol version that it speaks
- * @param drained whether it takes no processes because a user wants it, and stays
- * @param traits its zone and its labels
+ * @param status the status of the node
+ * @param version increases with each change of the status or the traits, and from one run
+ * of the hub to the next on the same member
+ * @param types the names of the process types that the node has and whose required labels
+ * it has
+ * @param agreement the settings that should be the same on all nodes
+ * @param protocol the newest protocol version that the node supports
+ * @param drained whether a user has drained the node, so that it accepts no processes but
+ * stays in the cluster
+ * @param traits the zone and the labels of the node
  * @since 0.1.0
  */
 public record NodeRecord(HubNode node, Status status, long version, Set<String> types, Agreement agreement,
@@ -49,7 +51,7 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	}
 
 	/**
-	 * Return the record of a node that this one cannot work with.
+	 * Return a copy that marks the node as incompatible with this node.
 	 */
 	NodeRecord foreign() {
 		Status status = (this.status == Status.DOWN) ? Status.DOWN : Status.FOREIGN;
@@ -58,15 +60,15 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	}
 
 	/**
-	 * Return whether the node is one that this one cannot work with.
+	 * Return whether the node is incompatible with this node.
 	 */
 	boolean isForeign() {
 		return this.status == Status.FOREIGN;
 	}
 
 	/**
-	 * Return whether the node answers when this one announces itself: a hub that has
-	 * closed does not, and neither does one that does not understand.
+	 * Return whether the node is expected to reply to announcements. Stopped and
+	 * incompatible nodes are not.
 	 */
 	boolean answers() {
 		return this.status != Status.DOWN && !isForeign();
@@ -92,10 +94,8 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	}
 
 	/**
-	 * Read the record of a node that uses another message format. Id, name, status and
-	 * version of the record come first in every version.
-	 * @param reader where from
-	 * @return the record, as far as it is understood
+	 * Read the record of a node that uses a different message format. Only the id, name,
+	 * status and record version are read, because they come first in every format.
 	 */
 	static NodeRecord readForeign(WireReader reader) {
 		HubNode node = new HubNode(WireFields.readName(reader), WireFields.readName(reader));
@@ -110,28 +110,28 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	public enum Status {
 
 		/**
-		 * It cannot run processes yet.
+		 * The node cannot run processes yet.
 		 */
 		JOINING,
 
 		/**
-		 * It runs processes.
+		 * The node runs processes and accepts new ones.
 		 */
 		UP,
 
 		/**
-		 * It runs processes, but takes no more.
+		 * The node runs processes but accepts no new ones.
 		 */
 		LEAVING,
 
 		/**
-		 * It runs no processes any more.
+		 * The node no longer runs processes.
 		 */
 		DOWN,
 
 		/**
-		 * It may run processes, but uses another message format, or is of a release that
-		 * this one cannot work with. Never sent.
+		 * The node may run processes, but its message format or release is incompatible
+		 * with this node. This status is only assigned locally and never sent.
 		 */
 		FOREIGN
 

@@ -16,18 +16,18 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Where a node is, and what it has that processes may ask for.
+ * The attributes of a node that affect process placement.
  *
- * @param zone its zone, or {@code null} if that is not known
- * @param labels its labels, by name
- * @param typesWithoutStore the stored process types that it cannot run at present,
+ * @param zone the zone of the node, or {@code null} if it is unknown
+ * @param labels the labels of the node, by name
+ * @param typesWithoutStore the stored process types that the node currently cannot run,
  * because it cannot reach the store while other nodes can
  * @since 0.1.0
  */
 public record NodeTraits(@Nullable String zone, Map<String, String> labels, List<String> typesWithoutStore) {
 
 	/**
-	 * Those of a node that says nothing.
+	 * The traits of a node that has not announced any.
 	 */
 	public static final NodeTraits NONE = new NodeTraits(null, Map.of());
 

@@ -40,7 +40,7 @@ import io.processhub.time.HubScheduler;
 
 /**
  * Tracks which members of the cluster are nodes of the hub, and the status of each. Every
- * node announces itself to all others: when its status changes, when a member joins, and
+ * node announces itself to the others when its status changes, when a member joins, and
  * at regular intervals.
  *
  * @since 0.1.0
@@ -54,8 +54,8 @@ public final class Nodes {
 	private static final int QUICK_RETRIES = 3;
 
 	/**
-	 * After so many announcements without an answer, over a minute, a member is taken for
-	 * one that does not run the hub.
+	 * The number of unanswered announcements, spanning more than a minute, after which a
+	 * member is assumed not to run the hub.
 	 */
 	private static final int MAX_SILENCE = 10;
 
@@ -82,14 +82,14 @@ public final class Nodes {
 	private final Turns turns = new Turns();
 
 	/**
-	 * When members were first asked who they are.
+	 * The time at which each unknown member was first asked for its announcement.
 	 */
 	private final Map<String, Long> asked = new HashMap<>();
 
 	private final Set<String> seen = new HashSet<>();
 
 	/**
-	 * When this node noticed that others had gone, by node id.
+	 * The time at which this node noticed the departure of each node, by node id.
 	 */
 	private final Map<String, Long> departed = new LinkedHashMap<>() {
 		@Override
@@ -121,20 +121,22 @@ public final class Nodes {
 	private final boolean demandsQuorum;
 
 	/**
-	 * How long members may take to say who they are.
+	 * How long a new member may take to announce itself before it no longer counts
+	 * towards the quorum.
 	 */
 	private final Duration patience;
 
 	private NodeRecord self;
 
 	/**
-	 * Whether this node has stepped aside: it could take processes, but leaves them to
-	 * others.
+	 * Whether this node has stepped aside, which means that it could accept processes but
+	 * leaves them to other nodes.
 	 */
 	private boolean aside;
 
 	/**
-	 * Whether a user wants it to, though the application goes on.
+	 * Whether this node has stepped aside because a user drained it, rather than because
+	 * the application is shutting down.
 	 */
 	private boolean drained;
 
@@ -164,7 +166,8 @@ public final class Nodes {
 			.filter((type) -> traits.has(type.labels()))
 			.map(ProcessType::name)
 			.collect(Collectors.toUnmodifiableSet());
-		// News of a hub that ran on this member before must be older
+		// Use the clock as the initial version, so that it supersedes the announcements
+		// of an earlier run of the hub on this member
 		this.self = new NodeRecord(local, Status.JOINING, context.now(), types, agreement, Protocol.NEWEST, false,
 				traits);
 		HubView view = new HubView(0, local, List.of(local), List.of());
@@ -189,9 +192,7 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return whether a node was present and has gone.
-	 * @param nodeId the node id
-	 * @return whether it has gone
+	 * Return whether a node was once present and has since departed.
 	 */
 	public synchronized boolean isDeparted(String nodeId) {
 		return this.departed.containsKey(nodeId);
@@ -199,8 +200,6 @@ public final class Nodes {
 
 	/**
 	 * Return whether a node has left the cluster, even if the view still contains it.
-	 * @param node the node
-	 * @return whether it has left
 	 */
 	public boolean hasLeft(HubNode node) {
 		String member = this.cluster.member(node.id());
@@ -208,18 +207,17 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return when this node noticed that another had gone.
-	 * @param nodeId the node id
-	 * @return the time, or {@code null} if it is present or was never known
+	 * Return when this node noticed the departure of another node.
+	 * @return the time on the monotonic clock, or {@code null} if the node is present or
+	 * was never known
 	 */
 	public synchronized @Nullable Long departedAt(String nodeId) {
 		return this.departed.get(nodeId);
 	}
 
 	/**
-	 * Change the status of this node, and announce it to all others.
-	 * @param status the new status
-	 * @return completes when all have been told, or did not answer
+	 * Change the status of this node and announce it to all other members.
+	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> become(Status status) {
 		synchronized (this) {
@@ -232,24 +230,24 @@ public final class Nodes {
 	}
 
 	/**
-	 * Take no more processes as long as another node does.
-	 * @return completes when all have been told, or did not answer
+	 * Stop accepting processes, as long as another node accepts them.
+	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> stepAside() {
 		return stepAside(false);
 	}
 
 	/**
-	 * Take no more processes as long as another node does, because a user wants it.
-	 * @return completes as {@link #announce()} does
+	 * Stop accepting processes at the request of a user, as long as another node accepts
+	 * them.
+	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> drain() {
 		return stepAside(true);
 	}
 
 	/**
-	 * Return whether this node takes no processes because a user wants it.
-	 * @return whether it is drained
+	 * Return whether a user has drained this node.
 	 */
 	public synchronized boolean isDrained() {
 		return this.drained;
@@ -266,9 +264,10 @@ public final class Nodes {
 	}
 
 	/**
-	 * Announce which stored process types this node cannot run at present.
-	 * @param types the names of the types, empty once the node reaches the store again
-	 * @return completes as {@link #announce()} does
+	 * Announce which stored process types this node currently cannot run.
+	 * @param types the names of the types, or an empty list once the node can reach the
+	 * store again
+	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> announceTypesWithoutStore(List<String> types) {
 		synchronized (this) {
@@ -279,9 +278,9 @@ public final class Nodes {
 	}
 
 	/**
-	 * Announce this node to all others.
-	 * @return completes when all have been told, or did not answer, with whether all
-	 * nodes that are known to answer did
+	 * Announce this node to all other members.
+	 * @return completes when every member has replied or timed out, with {@code true} if
+	 * all nodes that were expected to reply did so
 	 */
 	public CompletableFuture<Boolean> announce() {
 		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
@@ -295,7 +294,8 @@ public final class Nodes {
 	}
 
 	/**
-	 * Announce this node once more, to those who did not answer and to others in turn.
+	 * Repeat the announcement to the members that have not replied, and to the next
+	 * members in round-robin order.
 	 */
 	public void announceAgain() {
 		Set<String> missed;
@@ -346,15 +346,16 @@ public final class Nodes {
 	}
 
 	/**
-	 * Forget which nodes have left, and ask all members again, because another side of
-	 * the cluster has other nodes.
-	 * @return completes when all have been told, or did not answer, with whether all
-	 * nodes that are known did
+	 * Forget which nodes have departed and exchange announcements with all members again.
+	 * Called after this node has joined another side of a network partition, which has
+	 * different nodes.
+	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> startOver() {
 		synchronized (this) {
 			this.departed.clear();
-			// Those that do not run the hub still do not
+			// Keep the counts of the members that are assumed not to run the hub, because
+			// the merge does not change that
 			this.silent.values().removeIf((silence) -> silence < MAX_SILENCE);
 			this.quorum.startOver();
 		}
@@ -364,17 +365,15 @@ public final class Nodes {
 
 	/**
 	 * Apply the announcement of a member, unless it is outdated.
-	 * @param member the member
-	 * @param announcement the announcement
 	 */
 	public void learn(String member, Announcement announcement) {
 		learn(member, announcement, null);
 	}
 
 	/**
-	 * Apply the announcement of a member.
-	 * @param basis what was known of the member when it was asked: what it answers is
-	 * newer than that
+	 * Apply the announcement of a member, unless it is outdated.
+	 * @param basis the record that was known when the member was asked, if the
+	 * announcement is a reply. The reply supersedes that record regardless of its version
 	 */
 	private void learn(String member, Announcement announcement, @Nullable NodeRecord basis) {
 		NodeRecord record = announcement.record();
@@ -409,13 +408,14 @@ public final class Nodes {
 	}
 
 	/**
-	 * Send a heartbeat to the other nodes, and check which of them are silent.
-	 * @return whether the quorum must be calculated again
+	 * Send a heartbeat to the other nodes and check which of them are unresponsive.
+	 * @return whether the quorum must be recalculated
 	 */
 	public boolean beat() {
 		Cluster current = this.cluster;
 		this.withdrawal.beat(current);
-		// Nodes that have all withdrawn find each other by these beats
+		// While withdrawn, send to all members, so that nodes find each other again even
+		// if all of them have withdrawn
 		boolean found = this.heartbeats.beat(this.withdrawal.isActive()
 				? this.membership.members()
 					.stream()
@@ -427,8 +427,7 @@ public final class Nodes {
 	}
 
 	/**
-	 * Record the heartbeat of a member.
-	 * @param member the member
+	 * Record a heartbeat from a member.
 	 */
 	public void alive(String member) {
 		if (this.demandsQuorum) {
@@ -440,8 +439,7 @@ public final class Nodes {
 	}
 
 	/**
-	 * Record that a message has come from a member.
-	 * @param member the member
+	 * Record that a message has arrived from a member.
 	 */
 	public void heard(String member) {
 		boolean withdrawn = this.withdrawal.heard(member, this::required);
@@ -454,27 +452,25 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return whether the heartbeats of a member are overdue. Only a hub with a quorum
-	 * sends heartbeats.
-	 * @param member the member
-	 * @return whether it is suspected to be down
+	 * Return whether a member is suspected to be down because its heartbeats are overdue.
+	 * Only a hub that requires a quorum sends heartbeats.
 	 */
 	public boolean isSilent(String member) {
 		return this.heartbeats.isSilent(member);
 	}
 
 	/**
-	 * Return whether this node hides from the others, so that they run its processes.
-	 * @return whether it must not reply to announcements
+	 * Return whether this node has withdrawn so that other nodes take over its processes.
+	 * A withdrawn node must not reply to announcements.
 	 */
 	public boolean isWithdrawn() {
 		return this.withdrawal.isActive();
 	}
 
 	/**
-	 * Reset the quorum, so that it is calculated from the present nodes, here and on the
-	 * others.
-	 * @return completes when all have been told, or did not answer
+	 * Reset the quorum on this node and on the others, so that it is calculated from the
+	 * nodes that are present now.
+	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> resetQuorum() {
 		this.withdrawal.end();
@@ -486,7 +482,7 @@ public final class Nodes {
 	}
 
 	/**
-	 * Update the view from the present members.
+	 * Recalculate the view from the current members and notify the listener.
 	 */
 	public void refresh() {
 		long now = this.scheduler.nanoTime();
@@ -526,7 +522,9 @@ public final class Nodes {
 			after = look(members, before);
 			needed = this.aside && after.view().targets().isEmpty();
 			if (needed) {
-				// For good, lest two nodes that end make way for each other for ever
+				// No other node accepts processes, so accept them again. This is
+				// permanent, because otherwise two stopping nodes would step aside for
+				// each other forever
 				this.aside = false;
 				this.drained = false;
 				this.self = this.self.with(Status.UP);
@@ -577,7 +575,8 @@ public final class Nodes {
 			.map(Map.Entry::getValue)
 			.toList();
 		Cluster cluster = this.views.calculate(this.self, current, unknown.isEmpty(), before);
-		// One that is down does not count any more, and does nothing
+		// A stopped node no longer counts itself and does no work, so it keeps its last
+		// quorum result
 		boolean quorum = (this.self.status() == Status.DOWN) ? before.quorum() : this.quorum.isThere(cluster.view(),
 				cluster.foreign().values(), silent,
 				before.quorum() ? unknown.stream().filter((member) -> isExpected(member.id())).toList() : List.of());
@@ -585,26 +584,23 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return whether a member may still say who it is, as one does that has just joined
-	 * or come back. One that is silent for longer counts no more than others.
+	 * Return whether a member has joined or returned so recently that its announcement is
+	 * still expected. After that time, it no longer counts towards the quorum.
 	 */
 	private boolean isExpected(String member) {
 		return this.scheduler.nanoTime() - this.asked.getOrDefault(member, 0L) < this.patience.toNanos();
 	}
 
 	/**
-	 * Return whether a node is known to have stopped, as opposed to being unreachable.
-	 * @param nodeId the node id
-	 * @return whether the node has lost its memory
+	 * Return whether a node is known to have stopped and lost its in-memory state, as
+	 * opposed to being unreachable.
 	 */
 	public synchronized boolean hasStopped(String nodeId) {
 		return this.stopped.contains(nodeId);
 	}
 
 	/**
-	 * Return whether some nodes would have a quorum if all others were lost.
-	 * @param nodeIds the ids of the nodes
-	 * @return whether they would
+	 * Return whether the given nodes would have a quorum if all other nodes were lost.
 	 */
 	public synchronized boolean isQuorum(Set<String> nodeIds) {
 		Cluster current = this.cluster;
@@ -615,34 +611,32 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return whether a side of some nodes, present or not, would have a quorum.
-	 * @param side the nodes
+	 * Return whether a hypothetical side of a network partition would have a quorum.
+	 * @param side the nodes on that side, which need not be present
 	 * @param lost the number of nodes that the side would have lost
 	 * @param largest the largest cluster size that the side would know
-	 * @return whether it would
 	 */
 	public synchronized boolean isQuorumOf(List<HubNode> side, int lost, int largest) {
 		return !side.isEmpty() && this.quorum.isThere(new HubView(0, side.get(0), side, side), lost, largest);
 	}
 
 	/**
-	 * Return the largest number of nodes that were present at the same time.
-	 * @return the number of nodes since the last reset of the quorum
+	 * Return the largest number of nodes that were present at the same time since the
+	 * last quorum reset.
 	 */
 	public synchronized int largestSize() {
 		return this.quorum.largest();
 	}
 
 	/**
-	 * Return how often the quorum has been reset in the cluster.
-	 * @return the number of resets
+	 * Return how many times the quorum has been reset in the cluster.
 	 */
 	public synchronized int quorumResets() {
 		return this.quorum.resets();
 	}
 
 	/**
-	 * Return how many nodes this side must have to work.
+	 * Return the number of nodes that are required for a quorum.
 	 */
 	public synchronized int required() {
 		return this.quorum.required(cluster().view());

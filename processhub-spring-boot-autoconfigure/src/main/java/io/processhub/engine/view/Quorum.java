@@ -24,18 +24,24 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Decides whether this side of the cluster may work, from the size of the cluster and its
- * lost nodes. The nodes share what they remember with every announcement. Nodes are
- * remembered by name, because a restarted node keeps its name. Nodes with the same name
- * have numbered places: those that are present take the first ones, and the places after
- * them are those of lost nodes. Not thread-safe, but members may be heard at any time.
+ * Decides whether this side of a network partition may work, based on the size of the
+ * cluster and the nodes that it has lost. Nodes exchange this history with every
+ * announcement.
+ * <p>
+ * Lost nodes are tracked by name, because a restarted node keeps its name. Nodes that
+ * share a name occupy numbered places: the present nodes take the first places, and the
+ * lost nodes take the following ones.
+ * <p>
+ * This class is not thread-safe, except for {@link #heard}, which may be called at any
+ * time.
  */
 final class Quorum {
 
 	private static final int MAX_LOST = 1000;
 
 	/**
-	 * The separator between the name and the number of a place after the first.
+	 * Separates the node name from the number in the key of a place. The key of the first
+	 * place is just the name.
 	 */
 	private static final char PLACE = '\n';
 
@@ -48,7 +54,7 @@ final class Quorum {
 	private final Namesakes namesakes = new Namesakes();
 
 	/**
-	 * When each node was lost, by its place.
+	 * The time at which each node was lost, keyed by its place.
 	 */
 	private final Map<String, Long> lost = new LinkedHashMap<>() {
 		@Override
@@ -67,13 +73,13 @@ final class Quorum {
 	}
 
 	/**
-	 * Return whether this side may work. Nodes that are silent count as lost, though the
-	 * cluster library has not removed them yet.
-	 * @param view the nodes
-	 * @param foreign those among them that use another message format
-	 * @param silent those that are silent
-	 * @param expected members that have just joined, and count as nodes until they say
-	 * who they are
+	 * Return whether this side has a quorum. Unresponsive nodes count as lost even though
+	 * the cluster library has not removed them yet.
+	 * @param view the compatible nodes
+	 * @param foreign the nodes that use an incompatible protocol, which count as present
+	 * @param silent the unresponsive nodes
+	 * @param expected the members that have just joined, which count as nodes while their
+	 * announcement is pending
 	 */
 	boolean isThere(HubView view, Collection<HubNode> foreign, List<NodeRecord> silent, List<HubNode> expected) {
 		int lost = this.lost.size() + (int) silent.stream().filter(Quorum::isMissed).count();
@@ -90,9 +96,10 @@ final class Quorum {
 	}
 
 	/**
-	 * Return whether a side could work that has lost a number of nodes.
-	 * @param largest the largest cluster size that the side knows, unless a reset has
-	 * lowered it since
+	 * Return whether a hypothetical side that has lost the given number of nodes would
+	 * have a quorum.
+	 * @param largest the largest cluster size that the side knows; the current value is
+	 * used instead if a reset has made it smaller
 	 */
 	boolean isThere(HubView side, int lost, int largest) {
 		return this.strategy.hasQuorum(side, new ClusterHistory(Math.min(largest, this.largest), lost));
@@ -103,8 +110,9 @@ final class Quorum {
 	}
 
 	/**
-	 * Return how many nodes this side must have to work. One that is silent, and so lost
-	 * for the quorum, is in the view still: together they are as many.
+	 * Return the number of nodes that are required for a quorum. Unresponsive nodes need
+	 * no adjustment here: they are still in the view, so the sum of present and lost
+	 * nodes is the same.
 	 */
 	int required(HubView view) {
 		return this.strategy.requiredNodes(view, new ClusterHistory(this.largest, this.lost.size()));
@@ -126,14 +134,15 @@ final class Quorum {
 	}
 
 	/**
-	 * Note that a member was heard from.
+	 * Record that a message has arrived from a member.
 	 */
 	void heard(String member, long now) {
 		this.namesakes.heard(member, now);
 	}
 
 	/**
-	 * Return whether a node that has gone was lost, rather than stopped.
+	 * Return whether the departure of a node counts as a loss, rather than as an orderly
+	 * shutdown.
 	 */
 	static boolean isMissed(NodeRecord record) {
 		return record.status() == Status.UP || record.status() == Status.JOINING || record.drained();
@@ -141,10 +150,9 @@ final class Quorum {
 
 	/**
 	 * Record lost nodes.
-	 * @param missed the nodes, by their former members
+	 * @param missed the lost nodes, by their former member
 	 * @param known the other nodes that are present, by member
-	 * @param self this node
-	 * @param now the reading of the clock
+	 * @param now the time on the monotonic clock
 	 */
 	void miss(Map<String, HubNode> missed, Map<String, NodeRecord> known, HubNode self, long now) {
 		Map<String, HubNode> others = new HashMap<>();
@@ -169,24 +177,24 @@ final class Quorum {
 	}
 
 	/**
-	 * Forget the nodes that were lost long ago. Not to be done while there is no quorum,
-	 * for time alone does not bring it back.
-	 * @param now the reading of the clock
+	 * Forget the nodes that were lost longer ago than the strategy remembers. Must not be
+	 * called while there is no quorum, because the passing of time alone must not restore
+	 * it.
 	 */
 	void forget(long now) {
 		this.lost.values().removeIf((time) -> now - time > this.memory.toNanos());
 	}
 
 	/**
-	 * Forget which nodes were lost, because this node is now on another side of the
-	 * cluster, which knows better.
+	 * Forget all lost nodes, because this node has joined another side of a network
+	 * partition and adopts the history of that side.
 	 */
 	void startOver() {
 		this.lost.clear();
 	}
 
 	/**
-	 * Start again with the nodes that are present.
+	 * Discard the history and base the quorum on the nodes that are present.
 	 */
 	void reset(Collection<HubNode> nodes) {
 		this.resets++;
@@ -199,11 +207,10 @@ final class Quorum {
 	}
 
 	/**
-	 * Return what the others need to know. On a side without a quorum all losses count as
-	 * new, so that a node that joins it does not forget them.
-	 * @param now the reading of the clock
+	 * Return the history to send to other nodes. Without a quorum, all losses are
+	 * reported as new, so that a node that joins this side does not expire them.
+	 * @param now the time on the monotonic clock
 	 * @param quorum whether this side has a quorum
-	 * @return what this node remembers
 	 */
 	Snapshot snapshot(long now, boolean quorum) {
 		Map<String, Long> ages = new HashMap<>();
@@ -212,10 +219,9 @@ final class Quorum {
 	}
 
 	/**
-	 * Merge what another node remembers.
-	 * @param other what it remembers
-	 * @param now the reading of the clock
-	 * @return whether it was reset there since
+	 * Merge the history of another node into this one, unless it predates the last reset.
+	 * @param now the time on the monotonic clock
+	 * @return whether the other node knew of a newer reset
 	 */
 	boolean learn(Snapshot other, long now) {
 		if (other.resets() < this.resets) {
@@ -237,11 +243,11 @@ final class Quorum {
 	}
 
 	/**
-	 * What a node remembers, as it tells the others.
+	 * The quorum history that a node sends to the others.
 	 *
-	 * @param resets how often it was reset
-	 * @param largest the greatest number of nodes since
-	 * @param lost how many milliseconds ago each lost node was missed, by its place
+	 * @param resets how many times the quorum has been reset
+	 * @param largest the largest number of nodes since the last reset
+	 * @param lost how many milliseconds ago each node was lost, keyed by its place
 	 */
 	record Snapshot(int resets, int largest, Map<String, Long> lost) {
 

@@ -14,10 +14,11 @@ import io.processhub.engine.protocol.Protocol;
 /**
  * The process types whose state the nodes of a view replicate among themselves.
  *
- * @param isUsed whether the nodes keep registers. They begin to when one of them
- * replicates a type, and stop when one of them cannot take part
+ * @param isUsed whether the nodes keep registers of replicated state. This becomes true
+ * when any node replicates a type, and false when a node is too old to take part or
+ * processes have several instances
  * @param offered the types that at least one node replicates
- * @param excluded the types that at least one node has, but does not replicate
+ * @param excluded the types that at least one node has but does not replicate
  * @since 0.1.0
  */
 public record ReplicatedTypes(boolean isUsed, Set<String> offered, Set<String> excluded) {
@@ -40,17 +41,16 @@ public record ReplicatedTypes(boolean isUsed, Set<String> offered, Set<String> e
 
 	/**
 	 * Return whether the registers of a type stay valid.
-	 * @param type the name of the type
-	 * @return {@code false} if a node could run a process without updating its register
+	 * @return {@code false} if a node could run a process of the type without updating
+	 * its register
 	 */
 	public boolean allows(String type) {
 		return isUsed() && !this.excluded.contains(type);
 	}
 
 	/**
-	 * Return whether all nodes that have a type replicate it.
-	 * @param type the name of the type
-	 * @return {@code false} if no node has the type
+	 * Return whether at least one node has a type, and all nodes that have it replicate
+	 * it.
 	 */
 	public boolean isReplicated(String type) {
 		return this.offered.contains(type) && !this.excluded.contains(type);

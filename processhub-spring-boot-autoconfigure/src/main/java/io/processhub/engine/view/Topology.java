@@ -17,8 +17,8 @@ import io.processhub.HubNode;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * The zones and labels of the nodes in a view, and what the process types of this node
- * ask for.
+ * The zones and labels of the nodes in a view, and the labels that the process types of
+ * this node require.
  *
  * @since 0.1.0
  */
@@ -35,7 +35,7 @@ public final class Topology {
 	/**
 	 * Create a topology.
 	 * @param nodes the traits by node id
-	 * @param targets the nodes that take processes
+	 * @param targets the nodes that accept processes
 	 * @param types the process types of this node, by name
 	 */
 	Topology(Map<String, NodeTraits> nodes, List<HubNode> targets, Map<String, ProcessType> types) {
@@ -71,9 +71,9 @@ public final class Topology {
 	}
 
 	/**
-	 * Return all labels that a process asks for.
-	 * @param type the name of its type
-	 * @param own those of its spec
+	 * Return all labels that a process requires.
+	 * @param type the name of the process type, whose labels are included
+	 * @param own the labels in the spec of the process
 	 */
 	public List<String> labels(String type, Collection<String> own) {
 		ProcessType known = this.types.get(type);
@@ -82,7 +82,7 @@ public final class Topology {
 	}
 
 	/**
-	 * Return how many zones have nodes that take processes.
+	 * Return the number of zones that have nodes that accept processes.
 	 */
 	long zones() {
 		return this.zones;
@@ -93,7 +93,7 @@ public final class Topology {
 	}
 
 	/**
-	 * Return the zone of a node. One that names none is a zone of its own.
+	 * Return the zone of a node. A node without a zone is treated as a zone of its own.
 	 */
 	public String zone(String nodeId) {
 		String zone = of(nodeId).zone();
@@ -101,10 +101,10 @@ public final class Topology {
 	}
 
 	/**
-	 * Add nodes to those that are chosen: first those of zones that have none yet.
-	 * @param chosen the nodes so far
-	 * @param candidates the nodes to add from, the preferred first
-	 * @param count how many nodes are wanted in all
+	 * Add candidates to the chosen nodes, preferring candidates from zones that are not
+	 * represented yet.
+	 * @param candidates the nodes to add from, in order of preference
+	 * @param count the total number of nodes to return
 	 */
 	List<HubNode> spread(Collection<HubNode> chosen, List<HubNode> candidates, int count) {
 		Set<HubNode> nodes = new LinkedHashSet<>(chosen);

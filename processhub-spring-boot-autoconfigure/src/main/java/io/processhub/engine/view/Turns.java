@@ -11,24 +11,26 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * Whose turn it is to hear from this node. In a large cluster these are some members at a
- * time, so that what all nodes say to each other does not grow with their square.
+ * Selects the members that receive the next periodic announcement of this node. In a
+ * large cluster, only some members are selected each time, in round-robin order, so that
+ * the total traffic does not grow quadratically with the number of nodes.
  */
 final class Turns {
 
 	/**
-	 * How many members have their turn at the same time.
+	 * The number of members that are selected per round.
 	 */
 	static final int SIZE = 32;
 
 	private int done;
 
 	/**
-	 * Return the members whose turn it is. Each node begins with those after itself, so
-	 * that every member hears from as many.
-	 * @param members all members, in the same order everywhere
+	 * Return the recipients of the next round. Each node starts with the members that
+	 * follow it in the list, so that all members receive about the same number of
+	 * announcements.
+	 * @param members all members, in the same order on every node
 	 * @param local this member
-	 * @param missed the members that are to hear from it in any case
+	 * @param missed the members that must be included in any case
 	 */
 	synchronized Collection<String> next(List<String> members, String local, Collection<String> missed) {
 		List<String> others = new ArrayList<>(members.size());

@@ -21,22 +21,22 @@ import io.processhub.strategy.RedundancyStrategy;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Calculates the view of the hub from what its members have said.
+ * Calculates the view of the hub from the announcements of its nodes.
  *
- * @param distribution decides which nodes processes run on
+ * @param distribution decides on which nodes processes run
  * @param redundancy decides how many instances a process has
- * @param localTypes the process types of this node, whether it may run them or not
+ * @param localTypes the process types of this node, including those that it lacks the
+ * labels to run
  */
 record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redundancy,
 		Map<String, ProcessType> localTypes) {
 
 	/**
-	 * Return the cluster as it is now, without a quorum.
-	 * @param self this node
-	 * @param records the present nodes by member, this one among them
-	 * @param complete whether every member has said whether it takes part in the hub
-	 * @param before the cluster as it was before
-	 * @return the cluster, with the same view if no node has changed
+	 * Calculate the current cluster snapshot. Its quorum flag is always {@code false},
+	 * and is set by the caller.
+	 * @param records the present nodes by member, including this node
+	 * @param complete whether it is known for every member if it runs the hub
+	 * @param before the previous snapshot, whose view is reused if no node has changed
 	 */
 	Cluster calculate(NodeRecord self, Map<String, NodeRecord> records, boolean complete, Cluster before) {
 		List<HubNode> nodes = new ArrayList<>();
@@ -58,7 +58,8 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			}
 			nodes.add(record.node());
 			traits.put(record.node().id(), record.traits());
-			// One that leaves may have processes that the others cannot run
+			// Include nodes that are not targets, because a leaving node may have
+			// processes that the other nodes cannot run
 			kinds.add(record.types());
 			protocol = Math.min(protocol, record.protocol());
 			common = common.common(record.agreement(), record.types());
@@ -68,14 +69,16 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			}
 		}
 		if (targets.isEmpty()) {
-			// Better to a node that may move them on than to none
+			// Fall back to nodes with different placement settings. They may migrate the
+			// processes again, but that is better than having no target
 			records.values().stream().filter((record) -> record.status() == Status.UP).forEach((record) -> {
 				targets.add(record.node());
 				types.put(record.node().id(), record.types());
 			});
 		}
 		if (protocol < Protocol.STORE_FAILOVER) {
-			// Older nodes would move the processes back
+			// Ignore store reachability, because older nodes would migrate the processes
+			// back
 			traits.replaceAll((node, each) -> each.withTypesWithoutStore(List.of()));
 		}
 		HubView last = before.view();

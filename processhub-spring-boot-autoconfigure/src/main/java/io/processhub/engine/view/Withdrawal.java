@@ -36,7 +36,7 @@ final class Withdrawal {
 	private final Membership membership;
 
 	/**
-	 * The number of beats for which the quorum may return by itself.
+	 * The number of heartbeats to wait for the quorum to return before withdrawing.
 	 */
 	private final long gracePeriod;
 
@@ -58,7 +58,8 @@ final class Withdrawal {
 	}
 
 	/**
-	 * Withdraw if that is due. Called at each heartbeat, by one thread at a time.
+	 * Withdraw if unresponsive nodes have kept this node without a quorum for the grace
+	 * period. Called at each heartbeat, by one thread at a time.
 	 */
 	void beat(Cluster cluster) {
 		this.rejoined &= !cluster.quorum();

@@ -4,22 +4,25 @@
  */
 
 /**
- * This node's view of the hub: which members are nodes, their status, and the quorum.
+ * This node's view of the hub: which cluster members are nodes of the hub, their status,
+ * and the quorum.
  * <p>
- * Every node <b>announces</b> its id, name and status to every member: when it changes,
- * when it sees a new member, and in every {@code discovery-interval}, then to 32 members
- * in turn and to those that did not answer before. Its id stays when a healed split gives
- * its member another UUID.
+ * Every node <b>announces</b> its id, name and status to all members when its status
+ * changes, and to each new member that it sees. In addition, once per
+ * {@code discovery-interval}, it repeats the announcement to the next 32 members in
+ * round-robin order and to the members that have not replied. A node keeps its id when
+ * its member gets a new UUID after a network partition has healed.
  * <p>
- * Processes are placed on nodes that are {@code UP}, know the process type, and have the
- * same placement settings ({@code Agreement}): nodes that differ would pass processes
- * back and forth.
+ * Processes are placed on nodes that are {@code UP}, have the process type, and have the
+ * same placement settings ({@code Agreement}). Nodes with different settings would
+ * migrate processes back and forth.
  * <p>
- * <b>Quorum.</b> Hazelcast removes several silent members slowly, so a hub with a quorum
- * sends its own heartbeats. A silent node does not count towards the quorum, but its
- * processes are taken over only when Hazelcast has removed it. Without a quorum
- * everything stops but directory and registry. A node that has lost its quorum although
- * Hazelcast removes no member leaves and joins again ({@code Withdrawal}).
+ * <b>Quorum.</b> Hazelcast is slow to remove several unresponsive members, so a hub that
+ * requires a quorum sends its own heartbeats. An unresponsive node does not count towards
+ * the quorum, but its processes are taken over only after Hazelcast has removed it.
+ * Without a quorum, everything stops except the directory and the registry. If a node
+ * loses its quorum but Hazelcast removes no member, the node leaves the cluster and joins
+ * it again ({@code Withdrawal}).
  */
 @NullMarked
 package io.processhub.engine.view;
