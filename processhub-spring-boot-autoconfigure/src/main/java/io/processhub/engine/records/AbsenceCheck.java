@@ -92,9 +92,9 @@ public final class AbsenceCheck {
 
 	/**
 	 * Check once whether a process is absent.
-	 * @param id the process id
-	 * @return completes with {@code true} if the process was absent after this call, and
-	 * with {@code false} if it exists or this node cannot know at present
+	 * @return completes with {@code true} if the process was absent at some point after
+	 * this call, and with {@code false} if it exists or this node currently cannot
+	 * determine that
 	 */
 	public CompletionStage<Boolean> isAbsent(String id) {
 		CompletableFuture<Boolean> result;
@@ -106,9 +106,9 @@ public final class AbsenceCheck {
 	}
 
 	/**
-	 * Check processes repeatedly until each is either absent or in the registry.
-	 * @param ids the process ids
-	 * @param deadline the reading of the clock at which to stop waiting
+	 * Check processes repeatedly until each is either confirmed absent or found in the
+	 * registry.
+	 * @param deadline the deadline on the monotonic clock
 	 * @return completes with the ids of the absent processes, or fails with a
 	 * {@link ProcessUnavailableException} at the deadline
 	 */
@@ -224,8 +224,8 @@ public final class AbsenceCheck {
 	}
 
 	/**
-	 * Compare the registered processes among some ids with the directory. This restores
-	 * lost records, and applies the removals that this node has missed.
+	 * Compare those of the given processes that are in the registry with the directory.
+	 * This restores lost records, and applies the removals that this node has missed.
 	 * @return completes with the ids that remain in the registry
 	 */
 	private CompletionStage<List<String>> restoreRegistered(List<String> ids) {

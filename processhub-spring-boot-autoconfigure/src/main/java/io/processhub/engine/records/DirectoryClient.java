@@ -42,9 +42,10 @@ public final class DirectoryClient {
 	private final Membership membership;
 
 	/**
-	 * The member that this node was when the registry was filled. After a merge of two
-	 * sides it is another: until the registry is filled again, this node knows nothing of
-	 * the directory, and changes nothing there.
+	 * The member id that this node had when the registry was last loaded. The member id
+	 * changes when a network partition heals and this node joins the other side. From
+	 * then until the registry is reloaded, the registry does not reflect the directory,
+	 * so this node must not change the directory.
 	 */
 	private volatile String witness;
 
@@ -58,8 +59,8 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Note that the registry was filled again.
-	 * @param member the member that this node was
+	 * Record that the registry has been reloaded.
+	 * @param member the member id that this node had during the reload
 	 */
 	public void witness(String member) {
 		this.lineage++;
@@ -67,38 +68,35 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Return the present lineage of the directory, to check later whether its answers are
+	 * Return a counter that increases whenever the registry is reloaded after a merge.
+	 * Pass it to {@link #isCurrent} later to check whether replies of the directory are
 	 * still valid.
-	 * @return the lineage
 	 */
 	public int lineage() {
 		return this.lineage;
 	}
 
 	/**
-	 * Return whether earlier answers of the directory are still valid. They are not once
-	 * this node has joined another side of the cluster.
-	 * @param lineage what {@link #lineage} returned then
-	 * @return whether they are valid
+	 * Return whether earlier replies of the directory are still valid. They become
+	 * invalid when this node joins another side of a network partition.
+	 * @param lineage the value that {@link #lineage} returned before those replies
 	 */
 	public boolean isCurrent(int lineage) {
 		return this.lineage == lineage && this.witness.equals(this.membership.local());
 	}
 
 	/**
-	 * Carry out changes. All changes of one id are one step.
-	 * @param operations the changes
-	 * @return the answers, for each id that of its last change
+	 * Apply changes to the directory. All changes of one id are applied atomically.
+	 * @return the reply to the last change of each id
 	 */
 	public CompletionStage<Map<String, Answer>> change(Collection<? extends SlotOperation> operations) {
 		return change(operations, false);
 	}
 
 	/**
-	 * Carry out changes. All changes of one id are one step.
-	 * @param operations the changes
+	 * Apply changes to the directory. All changes of one id are applied atomically.
 	 * @param backedUp whether to fail unless all backups are known to have the changes
-	 * @return the answers, for each id that of its last change
+	 * @return the reply to the last change of each id
 	 */
 	public CompletionStage<Map<String, Answer>> change(Collection<? extends SlotOperation> operations,
 			boolean backedUp) {
@@ -117,23 +115,22 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Restore the records of processes that run here and whose assignments the slots have
-	 * lost.
-	 * @param records the processes
-	 * @param member the member that this node is now
-	 * @return the answers by process id
+	 * Restore the records of processes that run here and whose assignments the directory
+	 * has lost.
+	 * @param member the current member id of this node
+	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, Answer>> rejoin(Collection<ProcessRecord> records, String member) {
 		return rejoin(group(records, ProcessRecord::id), Map.of(), member);
 	}
 
 	/**
-	 * Add the processes that run here, and the removals of the former side, to the
-	 * directory of another side of the cluster.
+	 * Add the processes that run here, and the removals that this node knows of, to the
+	 * directory of the side of a network partition that this node has joined.
 	 * @param bySlot the processes, for every slot
-	 * @param removed the incarnations that were removed, by process id and slot
-	 * @param member the member that this node is now
-	 * @return the answers by process id
+	 * @param removed the removed incarnations, by slot and process id
+	 * @param member the current member id of this node
+	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, Answer>> rejoin(Map<Integer, List<ProcessRecord>> bySlot,
 			Map<Integer, Map<String, Long>> removed, String member) {
@@ -155,20 +152,19 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Read records.
-	 * @param ids the process ids
-	 * @return the answers by process id
+	 * Read the records of processes.
+	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, Answer>> read(Collection<String> ids) {
 		return read(ids, Set.of());
 	}
 
 	/**
-	 * Read records, some of them with the state that a new instance starts with.
-	 * @param ids the process ids
+	 * Read the records of processes, for some of them with the state that a new instance
+	 * starts from.
 	 * @param starting the ids whose records get the last checkpoint as their handover
-	 * state, unless they have one
-	 * @return the answers by process id
+	 * state, unless they already have a handover state
+	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, Answer>> read(Collection<String> ids, Set<String> starting) {
 		Map<Integer, List<String>> bySlot = group(ids, Function.identity());
@@ -194,10 +190,8 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Find out which incarnations of a process were removed.
-	 * @param id the process id
-	 * @param incarnations the incarnations in question
-	 * @return the incarnations whose removal the directory remembers
+	 * Return those of the given incarnations of a process for which the directory has a
+	 * tombstone.
 	 */
 	public CompletionStage<List<Long>> removed(String id, List<Long> incarnations) {
 		int slot = Slots.of(id);
@@ -212,8 +206,6 @@ public final class DirectoryClient {
 
 	/**
 	 * Send the same query to several slots.
-	 * @param slots the slots
-	 * @param question the query
 	 * @return the replies by slot
 	 */
 	public CompletionStage<Map<Integer, SlotReply>> ask(Collection<Integer> slots, SlotCommand question) {
@@ -221,24 +213,23 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Return the slots whose owner this member is.
+	 * Return the slots that this member owns.
 	 */
 	List<Integer> ownedSlots() {
 		return this.directory.ownedSlots();
 	}
 
 	/**
-	 * Return whether the directory can answer about a process now, rather than when it
-	 * has replaced a member that is gone.
-	 * @param id the process id
-	 * @return whether it can
+	 * Return whether the slot of a process currently has an owner. If not, requests wait
+	 * until the directory has replaced the departed member.
 	 */
 	public boolean isReady(String id) {
 		return this.directory.isOwned(Slots.of(id));
 	}
 
 	/**
-	 * Read the whole directory, regardless of what this node knows of it.
+	 * Read the whole directory. Unlike other reads, this also works after a merge, before
+	 * the registry has been reloaded.
 	 * @return the replies by slot
 	 */
 	public CompletionStage<Map<Integer, SlotReply>> readAnew() {
@@ -257,9 +248,10 @@ public final class DirectoryClient {
 
 	private CompletionStage<Map<Integer, SlotReply>> checked(CompletionStage<Map<Integer, SlotReply>> execution) {
 		return execution.thenApply((replies) -> {
-			// What another side says of what runs here is not to be acted on
+			// After a merge, the directory does not know the processes of this node yet,
+			// so its replies must not be acted on
 			Assert.state(this.witness.equals(this.membership.local()),
-					"This node has just joined another side of the cluster, and has not caught up with it yet");
+					"This node has just rejoined the cluster after a network partition and has not caught up yet");
 			return replies;
 		});
 	}
@@ -281,13 +273,13 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * The answer of the directory about an id.
+	 * The reply of the directory for one id.
 	 *
 	 * @param outcome the outcome of the change, or the record that was read
-	 * @param slotRevision the revision of the slot: what is missing there was removed by
-	 * then, unless it is unsure
-	 * @param unsure the revision up to which the slot may lack records, because it was
-	 * lost once
+	 * @param slotRevision the revision of the slot. A record that is missing from the
+	 * slot had been removed by this revision, unless the slot may have lost it
+	 * @param unsure the revision up to which the slot may lack records, because its data
+	 * was once lost
 	 */
 	public record Answer(Outcome outcome, long slotRevision, long unsure) {
 
@@ -305,7 +297,8 @@ public final class DirectoryClient {
 		public boolean hasLost(ProcessRecord known) {
 			ProcessRecord present = this.outcome.present();
 			if (present != null) {
-				// A higher revision than that of the slot may stem from a later change
+				// Do not compare with the slot's revision here, because the registry may
+				// already have a change that was made after this reply
 				return present.revision() < known.revision() && known.revision() <= this.unsure;
 			}
 			return known.revision() > this.slotRevision || known.revision() <= this.unsure;

@@ -20,51 +20,50 @@ import io.processhub.supervisor.persistence.Assignment;
 public enum InstanceCheck {
 
 	/**
-	 * There is no instance, and none should run here.
+	 * No instance runs here, and none should.
 	 */
 	ABSENT,
 
 	/**
-	 * There is no instance, but one should run here.
+	 * No instance runs here, but one should.
 	 */
 	MISSING,
 
 	/**
-	 * It is the one that should run here.
+	 * The instance matches its record.
 	 */
 	CURRENT,
 
 	/**
-	 * It should continue under a newer epoch, because its assignment went on after a
-	 * split or a move that was given back.
+	 * The instance should continue under a newer epoch, because its assignment was
+	 * carried over after a network partition or a rolled-back migration.
 	 */
 	RENEWED,
 
 	/**
-	 * The process was assigned to this node anew while the instance ran.
+	 * The process got a new assignment to this node while the instance was running.
 	 */
 	REPLACED,
 
 	/**
-	 * It runs under an epoch that the record does not have yet: the directory has lost
-	 * the assignment.
+	 * The instance has a newer epoch than its record, because the directory has lost the
+	 * assignment.
 	 */
 	AHEAD,
 
 	/**
-	 * There is an instance, but none should run here: the process is on another node, was
-	 * removed, or was given up.
+	 * An instance runs here but should not, because the process is assigned to another
+	 * node, was removed, or has permanently failed.
 	 */
 	STRAY;
 
 	/**
 	 * Compare an instance with the record of its process.
-	 * @param here what the instance on this node runs under, or {@code null} if there is
-	 * none
-	 * @param record the record of the instance that belongs on this node, or another, or
-	 * {@code null} if there is none
+	 * @param here the assignment of the local instance, or {@code null} if there is no
+	 * instance
+	 * @param record the record that is assigned to this node if there is one, otherwise
+	 * another record of the process or {@code null}
 	 * @param node the id of this node
-	 * @return the result
 	 */
 	public static InstanceCheck of(@Nullable Assignment here, @Nullable ProcessRecord record, String node) {
 		if (record == null || !record.node().equals(node)) {
@@ -88,32 +87,26 @@ public enum InstanceCheck {
 	}
 
 	/**
-	 * Return whether an instance continues under the assignment of a record, even if
-	 * under a newer epoch.
-	 * @param here what the instance runs under, or {@code null} if there is none
-	 * @param record the record
-	 * @return whether both come from the same request
+	 * Return whether a record continues the assignment of an instance, possibly under a
+	 * newer epoch. This is the case if both have the same request token.
+	 * @param here the assignment of the instance, or {@code null} if there is no instance
 	 */
 	public static boolean isContinued(@Nullable Assignment here, ProcessRecord record) {
 		return isContinued(here, record.token());
 	}
 
 	/**
-	 * Return whether an instance continues under an assignment.
-	 * @param here what the instance runs under, or {@code null} if there is none
-	 * @param token the token of the assignment
-	 * @return whether both come from the same request
+	 * Return whether an instance was assigned by the request with the given token.
+	 * @param here the assignment of the instance, or {@code null} if there is no instance
 	 */
 	public static boolean isContinued(@Nullable Assignment here, long token) {
 		return here != null && here.token() == token;
 	}
 
 	/**
-	 * Return whether a process was assigned anew since an instance was started, to
-	 * whatever node.
-	 * @param here what the instance runs under
-	 * @param record the record
-	 * @return whether the record is newer, and not of the same assignment
+	 * Return whether a process has been reassigned, to any node, since an instance was
+	 * started. This is the case if the record has a newer epoch and a different token.
+	 * @param here the assignment of the instance
 	 */
 	public static boolean isReplaced(Assignment here, ProcessRecord record) {
 		return record.epoch() > here.epoch() && !isContinued(here, record);

@@ -50,7 +50,7 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Keeps the registries equal to the directory: publishes the changes that this node
+ * Keeps the registries in sync with the directory. Publishes the changes that this node
  * makes, compares digests at regular intervals, and fetches the slots that differ.
  *
  * @since 0.1.0
@@ -86,7 +86,8 @@ public final class Synchronizer {
 	private final Set<Integer> suspects = new HashSet<>();
 
 	/**
-	 * When the registry was found to differ from the directory, by slot.
+	 * The time at which the registry was first found to differ from the directory, by
+	 * slot.
 	 */
 	private final Map<Integer, Long> behind = new ConcurrentHashMap<>();
 
@@ -116,9 +117,8 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Take in changes of the directory that this node has made, and tell the other nodes
-	 * of them.
-	 * @param changes the changes
+	 * Apply directory changes that this node has made to its own registry, and publish
+	 * them to the other nodes.
 	 */
 	public void announce(List<RegistryChange> changes) {
 		changes.forEach(this.registry::apply);
@@ -126,17 +126,16 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Tell the other nodes of changes that this node has made.
-	 * @param changes the changes
+	 * Publish changes that this node has made to the other nodes.
 	 */
 	public void publish(List<RegistryChange> changes) {
 		publish(changes, Set.of());
 	}
 
 	/**
-	 * Tell the other nodes of changes that this node has made.
-	 * @param changes the changes
-	 * @param withoutState the ids of processes that have started without their state
+	 * Publish changes that this node has made to the other nodes.
+	 * @param withoutState the ids of the processes that have started without their
+	 * previous state
 	 */
 	public void publish(List<RegistryChange> changes, Set<String> withoutState) {
 		this.withoutState.accept(withoutState);
@@ -187,8 +186,8 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Apply a message, and forward it to other nodes.
-	 * @param message the ids of the nodes, and the message
+	 * Apply a relayed message and forward it to further nodes.
+	 * @param message the ids of the nodes to forward to, followed by the relayed message
 	 */
 	public void relay(WireReader message) {
 		Set<String> ids = new HashSet<>(message.readAll(WireFields::readName));
@@ -197,14 +196,13 @@ public final class Synchronizer {
 		switch (frame.kind()) {
 			case CHANGES -> changed(frame.body());
 			case DIGESTS -> compare(frame.body());
-			default -> throw new WireException("Message " + frame.kind() + " is not passed on");
+			default -> throw new WireException("Message " + frame.kind() + " must not be relayed");
 		}
 		spread(this.nodes.cluster().others().stream().filter((node) -> ids.contains(node.id())).toList(), relayed);
 	}
 
 	/**
-	 * Apply changes that another node has made.
-	 * @param message the changes
+	 * Apply the changes that another node has published.
 	 */
 	public void changed(WireReader message) {
 		List<RegistryChange> changes = message.readAll(RegistryChange::readFrom);
@@ -214,24 +212,22 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Fetch the whole directory.
-	 * @return completes when it is in the registry
+	 * Load the whole directory into the registry.
 	 */
 	public CompletionStage<?> load() {
 		return fetch(Slots.all());
 	}
 
 	/**
-	 * Fetch the whole directory after two sides have merged, and send its digests to the
-	 * other nodes so that they compare, too.
-	 * @return completes when it is in the registry
+	 * Load the whole directory into the registry after a network partition has healed,
+	 * and send its digests to the other nodes so that they check their registries too.
 	 */
 	public CompletionStage<Void> loadMerged() {
 		return fetch(Slots.all()).thenAccept((replies) -> tellDigests(this.nodes.cluster(), replies));
 	}
 
 	/**
-	 * Merge slots of the directory with the registry.
+	 * Read slots of the directory and merge them with the registry.
 	 */
 	private CompletionStage<Map<Integer, SlotReply>> fetch(Collection<Integer> slots) {
 		return this.directory.ask(slots, new SlotCommand.ReadAll()).thenApply((replies) -> {
@@ -241,8 +237,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Send the digests of the slots that this node looks after to the other nodes.
-	 * @return completes when they have been told
+	 * Compare digests of the directory with the registry, and send the digests of the
+	 * slots that this node is responsible for to the other nodes.
+	 * @return completes when the digests have been sent
 	 */
 	public CompletionStage<Void> tellDigests() {
 		Cluster cluster = this.nodes.cluster();
@@ -268,10 +265,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return the slots that this node looks after: each slot has one node that does, the
-	 * one that holds it if every member of the cluster takes part in the hub.
-	 * @param cluster the cluster
-	 * @return the slots
+	 * Return the slots that this node is responsible for. Each slot has exactly one
+	 * responsible node. If every member of the cluster runs the hub, this is the owner of
+	 * the slot. Otherwise, the slots are divided evenly among the nodes.
 	 */
 	public List<Integer> slotsToLookAfter(Cluster cluster) {
 		List<HubNode> nodes = cluster.view().nodes();
@@ -289,8 +285,7 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Compare with digests that another node has sent.
-	 * @param message the digests
+	 * Compare the registry with the digests that another node has sent.
 	 */
 	public void compare(WireReader message) {
 		int count = message.readCount();
@@ -322,7 +317,8 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return whether a slot differs, and note since when.
+	 * Return whether the digest of a slot differs from the registry, and track since when
+	 * it has differed.
 	 */
 	private boolean differs(int slot, SlotReply reply) {
 		boolean differs = this.registry.digest(slot) != reply.digest();
@@ -381,23 +377,26 @@ public final class Synchronizer {
 				lost.add(restoration(record, current));
 			}
 			else if (record == null && current != null && current.number() == 0 && this.registry.isBuried(current)) {
-				// The only copy that had the removal is gone
+				// The directory has lost the removal together with the only copy of the
+				// slot that contained it
 				lost.add(new SlotOperation.MarkRemoved(current.id(), current.incarnation()));
 			}
 		}
 		if (!lost.isEmpty()) {
-			// A replica can only be put back after its process
+			// A replica can only be restored after the first instance of its process
 			lost.sort(Comparator.comparingInt((operation) -> ReplicaId.number(operation.id())));
 			restore(lost);
 		}
 	}
 
 	/**
-	 * Return the operation that settles a record which the directory has lost. If the
-	 * directory has another assignment to a present node, that can be a takeover after
-	 * the loss, and revisions do not show which assignment is the later one. Unless this
-	 * node knows, it offers the record of the directory, whose refusal corrects its
-	 * registry.
+	 * Return the operation that restores a record which the directory has lost.
+	 * <p>
+	 * The directory may have a competing assignment to a present node, which can result
+	 * from a takeover after the loss. Revisions do not show which of the two assignments
+	 * is newer. Unless this node knows that the lost one is still valid, it submits the
+	 * directory's own record instead. The directory rejects that, and the rejection
+	 * corrects the registry of this node.
 	 */
 	private SlotOperation restoration(ProcessRecord lost, @Nullable ProcessRecord current) {
 		boolean competing = current != null && current.incarnation() == lost.incarnation()
@@ -406,8 +405,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return whether this node runs the lost assignment, or is the node of the current
-	 * one and does not run it.
+	 * Return whether the lost assignment wins over the directory's current one. It does
+	 * if this node is running the lost assignment, or if the current one points to this
+	 * node but is not running here.
 	 */
 	private boolean prevails(ProcessRecord lost, ProcessRecord current) {
 		Assignment here = this.supervisor.assignment(lost.process());
@@ -418,10 +418,10 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return the operations that restore the records which this node knows of some
-	 * processes, in case the directory has lost them.
-	 * @param ids the process ids
-	 * @return completes with the operations, at once if none of the processes is known
+	 * Return the operations that restore the registry's records of the given processes,
+	 * in case the directory has lost them.
+	 * @return completes with the operations, immediately if none of the processes is in
+	 * the registry
 	 */
 	public CompletionStage<List<SlotOperation>> restorations(Collection<String> ids) {
 		List<String> known = ids.stream().filter((id) -> this.registry.get(id) != null).toList();
@@ -446,9 +446,8 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Put records of the registry back into the directory if it has lost them. Otherwise
-	 * the registry is corrected.
-	 * @param records the records as the registry has them
+	 * Write records from the registry back to the directory if it has lost them. If it
+	 * has not, the registry is corrected instead.
 	 */
 	public void restoreIfLost(List<ProcessRecord> records) {
 		if (!records.isEmpty()) {
@@ -461,7 +460,7 @@ public final class Synchronizer {
 			for (SlotOperation operation : lost) {
 				DirectoryClient.Answer answer = answers.get(operation.id());
 				if (answer != null && !answer.done()) {
-					// It was removed, or is known better there
+					// The directory has removed the process or has a newer record
 					correct(operation.id(), answer.outcome().present(), answer.slotRevision());
 				}
 			}
@@ -469,10 +468,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Read the records of processes that this node knows from the directory, and restore
-	 * those that it has lost.
-	 * @param ids the process ids
-	 * @return the answers by process id
+	 * Read the records of processes from the directory and apply them to the registry.
+	 * Records that the directory has lost are restored first.
+	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, DirectoryClient.Answer>> resolve(Collection<String> ids) {
 		return this.directory.read(ids).thenCompose((answers) -> {
@@ -492,10 +490,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Apply what the directory says of processes to the registry, which may be a moment
-	 * behind.
-	 * @param ids the process ids
-	 * @return completes with the present records
+	 * Refresh the registry, which may lag slightly, by reading the given processes from
+	 * the directory.
+	 * @return completes with the records of the processes that exist
 	 */
 	public CompletionStage<List<ProcessRecord>> learn(Collection<String> ids) {
 		return this.directory.read(ids).thenApply((answers) -> {
@@ -511,12 +508,10 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Apply an answer of the directory to the registry. A process that is missing there
-	 * was removed, unless the directory has lost it. A lost record is restored, also if
-	 * the directory still has an older one.
-	 * @param id the process id
-	 * @param answer the answer
-	 * @return the present record, or {@code null} if the process was removed
+	 * Apply a reply of the directory to the registry. A process that is missing from the
+	 * directory is treated as removed, unless the directory has lost it. A lost record is
+	 * restored, even if the directory still has an older one.
+	 * @return the current record, or {@code null} if the process was removed
 	 */
 	public @Nullable ProcessRecord learn(String id, DirectoryClient.Answer answer) {
 		ProcessRecord known = this.registry.get(id);
@@ -530,9 +525,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return the replicas whose place an assignment of the first instance has taken.
-	 * @param first its record as it is now
-	 * @return the removals of their records
+	 * Return the removals of the replicas that the first instance has replaced by being
+	 * assigned to their node.
+	 * @param first the current record of the first instance
 	 */
 	public List<RegistryChange> replacedBy(ProcessRecord first) {
 		return this.registry.replicas(first.id())
@@ -551,10 +546,8 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Restore the records of processes that run here and whose assignments the directory
-	 * has lost.
-	 * @param records the processes
-	 * @return completes when the registry has the reply of the directory
+	 * Restore the records of processes whose assignments the directory has lost.
+	 * @return completes when the reply of the directory has been applied to the registry
 	 */
 	public CompletionStage<Void> bringAlong(Collection<ProcessRecord> records) {
 		return this.directory.rejoin(records, this.membership.local()).thenAccept((answers) -> {
@@ -564,8 +557,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Remember the processes that the directory did not restore because they were removed
-	 * there. If it loses that knowledge, they must still not be restored.
+	 * Add tombstones to the registry for the processes that the directory refused to
+	 * restore because they had been removed. This keeps them from being restored if the
+	 * directory later loses its own tombstones.
 	 */
 	public void bury(Collection<ProcessRecord> records, Map<String, DirectoryClient.Answer> answers) {
 		for (ProcessRecord record : records) {

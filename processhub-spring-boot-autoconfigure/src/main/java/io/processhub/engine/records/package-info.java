@@ -4,12 +4,14 @@
  */
 
 /**
- * Keeps registry and directory equal, and compares instances with their records.
+ * Keeps the registry in sync with the directory, and compares running instances with
+ * their records.
  * <p>
- * A node reads the whole directory at its start, then gets changes from the others.
- * Anti-entropy repairs what gets lost: in every {@code sync-interval}, and half a second
- * after nodes have come or gone, the node that looks after a slot sends its digest to the
- * others. A node that still differs half a second later fetches the slot.
+ * A node reads the whole directory at startup, and then receives changes from the other
+ * nodes. Anti-entropy repairs lost updates: once per {@code sync-interval}, and half a
+ * second after nodes have joined or left, the node that is responsible for a slot sends
+ * the digest of that slot to the others. A node whose registry still differs half a
+ * second later fetches the slot.
  */
 @NullMarked
 package io.processhub.engine.records;
