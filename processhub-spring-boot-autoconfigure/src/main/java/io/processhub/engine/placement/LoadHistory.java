@@ -27,7 +27,7 @@ final class LoadHistory {
 
 	/**
 	 * Create an empty history.
-	 * @param size how many samples of each node are kept
+	 * @param size the number of samples to keep per node
 	 */
 	LoadHistory(int size) {
 		this.size = size;
@@ -49,7 +49,7 @@ final class LoadHistory {
 	}
 
 	/**
-	 * Forget all other nodes.
+	 * Discard the samples of all nodes except the given ones.
 	 */
 	synchronized void retain(Collection<HubNode> nodes) {
 		this.samples.keySet().retainAll(nodes.stream().map(HubNode::id).collect(Collectors.toSet()));

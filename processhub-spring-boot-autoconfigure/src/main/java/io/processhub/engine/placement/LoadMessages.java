@@ -55,7 +55,8 @@ public final class LoadMessages {
 	}
 
 	/**
-	 * Round a capacity as it is sent, so that all nodes calculate with the same value.
+	 * Round a capacity to the precision in which it is sent, so that all nodes calculate
+	 * with the same value.
 	 */
 	static double round(double capacity) {
 		return Math.min(WHOLE, Math.max(1, thousandths(capacity))) / (double) WHOLE;
@@ -68,7 +69,7 @@ public final class LoadMessages {
 	private static double readPart(WireReader reader, int least) {
 		int part = reader.readInt();
 		if (part < least || part > WHOLE) {
-			throw new WireException("Part " + part + " is not between " + least + " and " + WHOLE);
+			throw new WireException("Fraction (in thousandths) " + part + " is not between " + least + " and " + WHOLE);
 		}
 		return part / (double) WHOLE;
 	}

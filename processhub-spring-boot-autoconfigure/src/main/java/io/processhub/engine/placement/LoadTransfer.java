@@ -12,9 +12,10 @@ import io.processhub.HubNode;
 import io.processhub.strategy.NodeLoad;
 
 /**
- * Calculates how many processes a node gives to which others when the hub is rebalanced.
- * Every node calculates its own part: the excess of some nodes is matched with what
- * others lack, in the order of the nodes, so that each has its share afterwards.
+ * Calculates how many processes a node migrates to each other node when the hub is
+ * rebalanced. The surpluses of overloaded nodes are matched with the deficits of the
+ * others in node order, so every node can calculate its own part independently and all
+ * end up with their share.
  */
 final class LoadTransfer {
 
@@ -22,10 +23,9 @@ final class LoadTransfer {
 	}
 
 	/**
-	 * Return how many processes a node gives away.
-	 * @param shares how many processes each node is to have
-	 * @param loads how many each has
-	 * @return how many go to each node
+	 * Return how many processes a node migrates to each other node.
+	 * @param shares how many processes each node should have
+	 * @param loads the current load of each node, by node id
 	 */
 	static Map<HubNode, Integer> of(HubNode giver, Map<HubNode, Integer> shares, Map<String, NodeLoad> loads) {
 		int begin = 0;

@@ -36,26 +36,27 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.wire.WireReader;
 
 /**
- * Collects the load of the nodes if the distribution strategy uses it. Every node reports
- * to the leader, the oldest node that takes processes, and the leader sends the result to
- * all nodes. So no node has to ask when it places a process.
+ * Collects the load of all nodes if the distribution strategy is load-aware. Every node
+ * reports to the leader, which is the oldest node that accepts processes, and the leader
+ * sends the result to all nodes. Placing a process therefore needs no request to another
+ * node.
  *
  * @since 0.1.0
  */
 public final class Loads {
 
 	/**
-	 * Named as {@code LoadBalanced} documents it.
+	 * Uses the logger name that is documented in {@code LoadBalanced}.
 	 */
 	private static final Log logger = LogFactory.getLog("io.processhub.engine.Loads");
 
 	/**
-	 * How long after a change of the view this node reports to the new leader.
+	 * The delay between a view change and this node's report to the possibly new leader.
 	 */
 	private static final Duration SOON = Duration.ofMillis(500);
 
 	/**
-	 * How long the leader waits for the reports of other new nodes.
+	 * How long the leader waits for further reports before it publishes the loads.
 	 */
 	private static final Duration GATHERING = Duration.ofMillis(100);
 
@@ -103,16 +104,16 @@ public final class Loads {
 	}
 
 	/**
-	 * Return how often this node reports its load.
-	 * @return the interval, or {@code null} if the strategy does not use it
+	 * Return how often this node reports its load, or {@code null} if the strategy is not
+	 * load-aware.
 	 */
 	public @Nullable Duration interval() {
 		return (this.strategy != null) ? this.strategy.pushInterval() : null;
 	}
 
 	/**
-	 * Return the cluster for the placement of processes whose node is lost. All nodes
-	 * with the same view place each process alike.
+	 * Return the cluster snapshot to use for placing the processes of a lost node. With
+	 * it, all nodes that have the same view choose the same node for each process.
 	 */
 	public Cluster takeover() {
 		Cluster cluster = this.nodes.cluster();
@@ -120,7 +121,7 @@ public final class Loads {
 	}
 
 	/**
-	 * Return the cluster for the placement of one batch of processes by this node.
+	 * Return the cluster snapshot that this node uses to place one batch of processes.
 	 */
 	public Cluster batch() {
 		Cluster cluster = this.nodes.cluster();
@@ -128,8 +129,8 @@ public final class Loads {
 	}
 
 	/**
-	 * Return whether a node that was chosen for a new process a moment ago is still
-	 * acceptable.
+	 * Return whether the node that was recently chosen for a new process is still a valid
+	 * target.
 	 */
 	public boolean isStillRight(Cluster cluster, StoredSpec spec, HubNode node) {
 		return (this.strategy != null) ? cluster.view().targets().contains(node) && cluster.mayRun(node, spec)
@@ -137,7 +138,8 @@ public final class Loads {
 	}
 
 	/**
-	 * Return whether a node that was chosen for a move a moment ago is still acceptable.
+	 * Return whether the node that was recently chosen for a migration is still a valid
+	 * target.
 	 */
 	public boolean isStillRight(Cluster cluster, ProcessRecord here, HubNode node, boolean rebalancing) {
 		if (this.strategy == null) {
@@ -148,10 +150,10 @@ public final class Loads {
 	}
 
 	/**
-	 * Return how many processes this node gives to which others so that it keeps its
-	 * share.
-	 * @return the numbers by node, the oldest first; {@code null} if the strategy chooses
-	 * a node for each process
+	 * Return how many processes this node must migrate to each other node to get down to
+	 * its share.
+	 * @return the counts by node, oldest node first, or {@code null} if the strategy is
+	 * not load-aware and chooses a node for each process
 	 */
 	public @Nullable Map<HubNode, Integer> surplus() {
 		if (this.strategy == null) {
@@ -163,7 +165,8 @@ public final class Loads {
 	}
 
 	/**
-	 * Return the present load of each target in the view of this node.
+	 * Return the current load of each target, with the process counts from this node's
+	 * registry.
 	 */
 	private Map<String, NodeLoad> present(Cluster cluster) {
 		Map<String, NodeLoad> loads = new HashMap<>();
@@ -175,8 +178,9 @@ public final class Loads {
 	}
 
 	/**
-	 * Return the loads that are the same on all nodes: those from the leader, and for
-	 * other nodes those from the registry. Nodes that have gone count, too.
+	 * Return load figures on which all nodes agree. They come from the leader, or from
+	 * the registry for nodes that the leader has not reported. Departed nodes are
+	 * included.
 	 */
 	private Map<String, NodeLoad> known(Cluster cluster) {
 		Map<String, NodeLoad> loads = new HashMap<>();
@@ -245,7 +249,8 @@ public final class Loads {
 		for (HubNode node : cluster.view().targets()) {
 			List<LoadSample> samples = this.history.of(node.id());
 			NodeLoad known = before.get(node.id());
-			// A new leader goes on with what the one before it said
+			// A new leader keeps the capacity that its predecessor published until it has
+			// samples of its own
 			if (!samples.isEmpty()) {
 				double capacity = LoadMessages.round(this.strategy.capacity(samples));
 				logger.debug("Hub '%s' gives %s a capacity of %s after %d reports".formatted(this.context.hubId(), node,
@@ -271,7 +276,7 @@ public final class Loads {
 	}
 
 	/**
-	 * As the leader, receive the load of a node.
+	 * As the leader, record a load sample that a node has sent.
 	 */
 	public void sampled(String member, WireReader message) {
 		LoadSample sample = LoadMessages.readSample(message);
@@ -294,7 +299,7 @@ public final class Loads {
 	}
 
 	/**
-	 * Receive the loads from the leader.
+	 * Apply the loads that a member has sent, if that member is the leader.
 	 */
 	public void told(String member, WireReader message) {
 		Map<String, NodeLoad> loads = LoadMessages.readLoads(message);

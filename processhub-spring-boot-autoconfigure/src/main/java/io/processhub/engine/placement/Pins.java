@@ -13,16 +13,16 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.registry.Registry;
 
 /**
- * The processes that were moved to this node by hand. They stay until the hub is
- * rebalanced, or this node takes no processes any more. Another node that takes them over
- * places them like others.
+ * Tracks the processes that were manually migrated to this node. They stay here until the
+ * hub is rebalanced or this node stops accepting processes. Pins are local, so after a
+ * failover such a process is placed like any other.
  *
  * @since 0.1.0
  */
 public final class Pins {
 
 	/**
-	 * How long a process may take to come here after it was pinned.
+	 * How long a pin is kept for a process that has not arrived on this node.
 	 */
 	private static final Duration ARRIVAL = Duration.ofMinutes(1);
 
@@ -46,7 +46,8 @@ public final class Pins {
 	}
 
 	/**
-	 * Forget the processes that belong to other nodes now.
+	 * Remove the pins of processes that are not assigned to this node, unless they may
+	 * still arrive.
 	 */
 	public void forgetGone() {
 		long now = this.context.now();

@@ -25,16 +25,17 @@ import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Describes processes for users, from their records and the view of this node.
+ * Creates the process descriptions for the public API from the registry and this node's
+ * view.
  *
- * @param payloads deserializes their arguments
+ * @param payloads deserializes the arguments of processes
  * @param types the process types by name
- * @param registry the records of their further replicas
- * @param nodes the nodes that they run on
- * @param replicas the roles of their instances
- * @param unreachable finds the processes that wait for their state
- * @param defaultShutdownTimeout how long a process may take to stop if neither it nor its
- * type sets a limit
+ * @param registry provides the records of processes and their replicas
+ * @param nodes resolves the nodes on which processes run
+ * @param replicas determines the roles of instances
+ * @param unreachable identifies the processes that are waiting for their replicated state
+ * @param defaultShutdownTimeout how long a process may take to stop if neither its spec
+ * nor its type sets a timeout
  * @since 0.1.0
  */
 public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType> types, Registry registry, Nodes nodes,
@@ -51,9 +52,7 @@ public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType>
 	}
 
 	/**
-	 * Return what is known of a process.
-	 * @param id the process id
-	 * @return the process, or {@code null} if there is none
+	 * Return the description of a process, or {@code null} if it is not in the registry.
 	 */
 	public @Nullable ProcessInfo find(String id) {
 		ProcessRecord record = this.registry.get(id);
@@ -62,8 +61,6 @@ public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType>
 
 	/**
 	 * Return the processes that have an instance on a node.
-	 * @param node the node
-	 * @return the processes
 	 */
 	public List<ProcessInfo> onNode(HubNode node) {
 		List<ProcessRecord> there = this.registry.onNode(node.id());
@@ -75,10 +72,9 @@ public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType>
 	}
 
 	/**
-	 * Return the state of an instance as users see it.
-	 * @param cluster the cluster
-	 * @param record the record of the instance
-	 * @return {@code WAITING} if it waits for a node or for its state
+	 * Return the state of an instance as it is shown to users. This is {@code WAITING} if
+	 * the instance is waiting for a node or for its saved state, and otherwise the state
+	 * in the record.
 	 */
 	public ProcessState state(Cluster cluster, ProcessRecord record) {
 		boolean waiting = record.state() == ProcessState.RUNNING
@@ -87,9 +83,7 @@ public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType>
 	}
 
 	/**
-	 * Return how long a process may take to stop unless its spec says so.
-	 * @param type the type of the process
-	 * @return the time
+	 * Return the shutdown timeout for processes of a type whose spec does not set one.
 	 */
 	public Duration shutdownTimeout(ProcessType type) {
 		Duration timeout = type.shutdownTimeout();

@@ -27,10 +27,10 @@ import io.processhub.state.JsonStateSerializer;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * A process as the registry of this node describes it.
+ * A {@link ProcessInfo} that is backed by a record from this node's registry.
  *
- * @param lookup finds what the record does not contain
- * @param record the record
+ * @param lookup provides the information that the record does not contain
+ * @param record the record of the first instance
  */
 record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements ProcessInfo {
 
@@ -78,7 +78,8 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 	}
 
 	/**
-	 * Return the spec without the values that come from the process type and the hub.
+	 * Return the spec without the values that equal the defaults of the process type and
+	 * the hub.
 	 */
 	private ProcessSpec asGiven(ProcessSpec spec, ProcessType type) {
 		return spec.withRestart((spec.restart() != type.restart()) ? spec.restart() : null)

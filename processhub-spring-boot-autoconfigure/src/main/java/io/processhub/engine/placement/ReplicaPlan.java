@@ -25,21 +25,21 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 
 /**
- * The steps that give a process one instance on each node where it belongs. It does not
- * matter which instance is on which node: none moves because of its number. All nodes
- * with the same view calculate the same plan, and each carries out its part.
+ * The steps that give a process one instance on each node where it belongs. Instances are
+ * interchangeable, so none is migrated only because of its replica number. All nodes with
+ * the same view calculate the same plan, and each executes its own part. The node of the
+ * first instance executes {@code replaced}, {@code dropped} and {@code added}.
  *
- * @param successor the id of the node where the first instance continues, because its own
- * node is gone; nothing else is planned until it does. A node that has another instance
- * is preferred
- * @param moves the new nodes of instances that move, by record id; each is moved by the
- * node that it is on
- * @param surplus the ids of the records of instances that are not needed; each is stopped
- * by the node that it is on
- * @param replaced the new nodes of instances that were lost, by record id. These and the
- * following steps are for the node of the first instance
- * @param dropped the ids of the records to remove: their instances were lost, or given up
- * on nodes where they do not belong any more
+ * @param successor the id of the node that takes over the first instance because its node
+ * is gone, preferably a node that already has a replica. If this is set, nothing else is
+ * planned
+ * @param moves the target nodes of instances that migrate, by record id; each instance is
+ * migrated by its current node
+ * @param surplus the record ids of instances that are not needed; each instance is
+ * stopped by its current node
+ * @param replaced the new nodes of instances that were lost, by record id
+ * @param dropped the ids of the records to remove, because their instances were lost, or
+ * have permanently failed on nodes where they no longer belong
  * @param added the nodes of additional instances, by replica number
  * @since 0.1.0
  */
@@ -47,12 +47,11 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 		Map<String, HubNode> replaced, Set<String> dropped, Map<Integer, HubNode> added) {
 
 	/**
-	 * Make a plan.
-	 * @param targets the nodes where the process belongs, the preferred first
-	 * @param records the records of its instances, that of the first one before the
-	 * others
+	 * Calculate the plan for a process.
+	 * @param targets the nodes where the process belongs, in order of preference
+	 * @param records the records of its instances, beginning with the first instance
 	 * @param isThere tests by node id whether a node is present
-	 * @param rebalancing whether the first instance goes to the preferred node
+	 * @param rebalancing whether to migrate the first instance to the preferred node
 	 */
 	static ReplicaPlan of(List<HubNode> targets, List<ProcessRecord> records, Predicate<String> isThere,
 			boolean rebalancing) {
@@ -83,8 +82,8 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	}
 
 	/**
-	 * Return which of two instances that are recorded on one node is really there: the
-	 * first instance, or else the newer one.
+	 * Return the record that is valid when two instances of a process are recorded on the
+	 * same node. The first instance wins, and otherwise the one with the higher epoch.
 	 */
 	public static ProcessRecord real(ProcessRecord one, ProcessRecord other) {
 		if (one.number() == 0 || other.number() == 0) {
@@ -150,9 +149,9 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	}
 
 	/**
-	 * Return where the first instance moves: preferably to a node with a standby
-	 * instance, then to one without an instance, then to one where an instance was given
-	 * up.
+	 * Choose the node to which the first instance migrates. A node with a standby
+	 * instance is preferred, then a node without an instance, and finally a node whose
+	 * instance has permanently failed.
 	 */
 	private static HubNode newPlace(List<HubNode> targets, Collection<ProcessRecord> current, Queue<HubNode> missing) {
 		HubNode heir = heir(targets, current);
@@ -164,7 +163,8 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	}
 
 	/**
-	 * Return the node of the standby instance that continues as the first one.
+	 * Return the node of the standby instance to promote to the first instance, or
+	 * {@code null} if there is none.
 	 */
 	private static @Nullable HubNode heir(List<HubNode> targets, Collection<ProcessRecord> current) {
 		Set<String> standingBy = new HashSet<>();
@@ -197,8 +197,8 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	}
 
 	/**
-	 * Return whether the node of the first instance has nothing to do.
-	 * @return whether no instance is missing or was lost
+	 * Return whether no instance needs to be added, replaced or dropped, so that the node
+	 * of the first instance has nothing to do.
 	 */
 	public boolean isComplete() {
 		return this.replaced.isEmpty() && this.dropped.isEmpty() && this.added.isEmpty();

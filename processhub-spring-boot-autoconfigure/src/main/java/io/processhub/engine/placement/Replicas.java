@@ -32,8 +32,8 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.Replica;
 
 /**
- * Determines where the instances of each process belong in the view of this node, and
- * their roles.
+ * Determines, based on this node's view, where the instances of each process belong and
+ * which roles they have.
  *
  * @since 0.1.0
  */
@@ -68,14 +68,16 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether no process has, or should have, more than one instance.
+	 * Return whether redundancy is not in use, which means that no process has or should
+	 * have more than one instance.
 	 */
 	public boolean areNone(Cluster cluster) {
 		return cluster.replicas() == 1 && !this.registry.hasReplicas();
 	}
 
 	/**
-	 * Return whether every process of this node may run on any other that has its type.
+	 * Return whether every process on this node may run on any other node that has its
+	 * type.
 	 */
 	public boolean areUnbound() {
 		return !this.distribution.isGuided() && this.unopened.areNone()
@@ -83,7 +85,7 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether all instances of a process answer calls.
+	 * Return whether all instances of a process handle calls (active-active).
 	 */
 	boolean areAllActive() {
 		return this.redundancy.model() == ReplicationModel.ACTIVE_ACTIVE;
@@ -94,11 +96,8 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return the request to the supervisor to run an instance.
-	 * @param record its record
-	 * @param type the type of the process
-	 * @param state the state that it starts with, or {@code null}
-	 * @return the request
+	 * Create the request that makes the supervisor run an instance.
+	 * @param state the serialized state to start from, or {@code null}
 	 */
 	public Activation activation(ProcessRecord record, ProcessType type, byte @Nullable [] state) {
 		ProcessRole role = role(record);
@@ -108,11 +107,10 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return the node that takes over a process whose first instance was on a node that
-	 * is gone.
-	 * @param cluster the cluster
+	 * Return the node that takes over a process whose first instance was on a departed
+	 * node.
 	 * @param first the record of the first instance
-	 * @return the id of the node, or {@code null} if no node can run it
+	 * @return the id of the node, or {@code null} if no node can run the process
 	 */
 	public @Nullable String successor(Cluster cluster, ProcessRecord first) {
 		if (areNone(cluster)) {
@@ -123,11 +121,10 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether an instance on this node stays, moves or stops.
-	 * @param cluster the cluster
-	 * @param here its record
-	 * @param rebalancing whether instances that may stay move, too
-	 * @return its new node, or that it is surplus
+	 * Decide whether an instance on this node stays, migrates or stops.
+	 * @param here the record of the instance
+	 * @param rebalancing whether to also migrate instances that a sticky strategy would
+	 * otherwise leave in place
 	 */
 	public Fate fate(Cluster cluster, ProcessRecord here, boolean rebalancing) {
 		if (areNone(cluster)) {
@@ -146,8 +143,9 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return where an instance moves if its next node may be unable to read its state.
-	 * Then it stays, or moves to another node if this one leaves.
+	 * Return the given target unless it has failed to read the state of the instance. If
+	 * it has, return an alternative if this node is leaving, and otherwise {@code null}
+	 * so that the instance stays.
 	 */
 	private @Nullable HubNode able(Cluster cluster, ProcessRecord here, @Nullable HubNode target) {
 		if (target == null || !this.unopened.isRefusedBy(target, here.process())) {
@@ -158,12 +156,10 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether this node has something to do for a process that it runs an instance
-	 * of.
-	 * @param cluster the cluster
+	 * Return whether this node has pending work for one of its instances. This is the
+	 * case if the instance must migrate or stop, if it is the first instance and its
+	 * replicas are incomplete, or if it must replace a failed first instance.
 	 * @param here the record of the instance
-	 * @return whether the instance does not stay, or is the first and others are lacking,
-	 * or is to become the first
 	 */
 	public boolean isUnsettled(Cluster cluster, ProcessRecord here) {
 		ProcessRecord first = areNone(cluster) ? null : this.registry.get(here.process());
@@ -177,15 +173,15 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether processes on this node may stay although they would be placed on
-	 * another.
+	 * Return whether processes may stay on this node even though the strategy would place
+	 * them on another node.
 	 */
 	public boolean mayStay(Cluster cluster) {
 		return this.distribution.isSticky() && cluster.takesHere();
 	}
 
 	/**
-	 * Return whether an instance was put on this node by hand, and may stay.
+	 * Return whether an instance was manually placed on this node and may stay.
 	 */
 	private boolean isPinned(Cluster cluster, ProcessRecord here) {
 		return here.number() == 0 && this.pins.contains(here.id()) && here.node().equals(this.context.node().id())
@@ -193,12 +189,10 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether a process may be given to a node. Of several instances of one, only
-	 * one is given away at a time, so that no two go to the same node.
-	 * @param cluster the cluster
+	 * Return whether an instance may migrate to a node. If a process has several
+	 * instances, only one of them is eligible at a time, so that two instances never
+	 * migrate to the same node.
 	 * @param here the record of the instance on this node
-	 * @param node the node
-	 * @return whether it may go there
 	 */
 	public boolean mayGo(Cluster cluster, ProcessRecord here, HubNode node) {
 		String id = here.process();
@@ -213,8 +207,8 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether the instances of a process are in no fewer zones after one has
-	 * moved.
+	 * Return whether migrating an instance to a node would not reduce the number of zones
+	 * that its process covers.
 	 */
 	private boolean keepsZones(Cluster cluster, ProcessRecord here, HubNode node) {
 		Topology topology = cluster.topology();
@@ -256,10 +250,10 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return the instance that a call without an address goes to: the active one, or if
-	 * all are, the nearest that runs.
+	 * Return the record of the instance that receives a call which is not addressed to a
+	 * specific replica. This is the active instance. If all instances are active, the
+	 * local one is preferred, then the first instance, then any reachable replica.
 	 * @param first the record of the first instance
-	 * @return its record
 	 */
 	public ProcessRecord forCall(ProcessRecord first) {
 		if (!this.registry.hasReplicas() || !areAllActive()) {
@@ -286,10 +280,11 @@ public final class Replicas {
 	}
 
 	/**
-	 * Whether an instance stays, moves or stops.
+	 * The decision whether an instance stays, migrates or stops.
 	 *
-	 * @param destination the node that it is to move to, or {@code null} if none
-	 * @param surplus whether it stops because it is not needed
+	 * @param destination the node to migrate to, or {@code null} if the instance does not
+	 * migrate
+	 * @param surplus whether the instance stops because it is not needed
 	 */
 	public record Fate(@Nullable HubNode destination, boolean surplus) {
 

@@ -49,8 +49,8 @@ public final class StateDiagnosis {
 	}
 
 	/**
-	 * Return the processes that do not run because no node can read their state.
-	 * @return the process ids
+	 * Return the ids of the processes that are not running because no node can read their
+	 * state.
 	 */
 	public Set<String> waiting() {
 		return Set.copyOf(this.unopened.waiting().keySet());

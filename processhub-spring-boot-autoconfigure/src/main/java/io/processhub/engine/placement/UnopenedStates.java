@@ -19,8 +19,9 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.registry.Registry;
 
 /**
- * Remembers which nodes cannot read the states of which processes of this node, so that
- * these do not move there, and which processes wait because no node can.
+ * Tracks which nodes cannot read the state of which local processes, so that these
+ * processes are not migrated there. Also tracks the processes that are waiting because no
+ * node can read their state.
  *
  * @since 0.1.0
  */
@@ -36,7 +37,8 @@ public final class UnopenedStates {
 	private final Map<String, Map<String, String>> reasons = new ConcurrentHashMap<>();
 
 	/**
-	 * Why processes wait that are assigned to this node but that no node can continue.
+	 * The processes that are assigned to this node but whose state no node can read, with
+	 * the reason, by process id.
 	 */
 	private final Map<String, String> waiting = new ConcurrentHashMap<>();
 
@@ -50,16 +52,17 @@ public final class UnopenedStates {
 	}
 
 	/**
-	 * Return why some node cannot read the state of a process.
-	 * @param process the process id
-	 * @return the reason of one of the nodes, or {@code null} if none has refused it
+	 * Return why a node cannot read the state of a process.
+	 * @return the reason reported by any one node, or {@code null} if no node has
+	 * rejected the state
 	 */
 	public @Nullable String reason(String process) {
 		return this.reasons.getOrDefault(process, Map.of()).values().stream().findFirst().orElse(null);
 	}
 
 	/**
-	 * Return why a node cannot read states, by process id.
+	 * Return the processes whose state a node cannot read, with the reason, by process
+	 * id.
 	 */
 	Map<String, String> refusedBy(HubNode node) {
 		Map<String, String> refused = new HashMap<>();
@@ -81,28 +84,24 @@ public final class UnopenedStates {
 	}
 
 	/**
-	 * Return why a process that is assigned to this node waits for a node that can read
-	 * its state.
-	 * @param process the process id
-	 * @return the reason, or {@code null} if it does not wait
+	 * Return why a process that is assigned to this node is waiting for a node that can
+	 * read its state, or {@code null} if it is not waiting.
 	 */
 	public @Nullable String whyWaiting(String process) {
 		return this.waiting.get(process);
 	}
 
 	/**
-	 * Let a process wait until a node joins that can read its state.
-	 * @param process the process id
-	 * @param reason why this node cannot
-	 * @return whether it did not wait before
+	 * Mark a process as waiting until a node joins that can read its state.
+	 * @param reason why this node cannot read the state
+	 * @return {@code true} if the process was not already waiting
 	 */
 	public boolean await(String process, String reason) {
 		return this.waiting.put(process, reason) == null;
 	}
 
 	/**
-	 * Note that this node has read the state of a process.
-	 * @param process the process id
+	 * Record that this node has successfully read the state of a process.
 	 */
 	public void opened(String process) {
 		this.waiting.remove(process);
@@ -114,7 +113,7 @@ public final class UnopenedStates {
 	}
 
 	/**
-	 * Forget the processes that belong to other nodes now.
+	 * Remove the entries of processes that are no longer assigned to this node.
 	 */
 	public void forgetGone() {
 		String local = this.context.node().id();
@@ -123,18 +122,18 @@ public final class UnopenedStates {
 	}
 
 	/**
-	 * Forget all refusals, so that all nodes may try again.
+	 * Clear all recorded rejections, so that every node is tried again.
 	 */
 	public void forget() {
 		this.reasons.clear();
 	}
 
 	/**
-	 * Return the next best of the other nodes for an instance of a process. Only the
-	 * first one may take the place of another.
-	 * @param cluster the cluster
+	 * Return the best alternative node for an instance. Only the first instance may go to
+	 * a node that already has a replica of the process.
 	 * @param here the record of the instance
-	 * @return the first by placement that has not refused it, or {@code null} if all have
+	 * @return the first other node in placement order that has not rejected the state, or
+	 * {@code null} if there is none
 	 */
 	public @Nullable HubNode alternative(Cluster cluster, ProcessRecord here) {
 		String process = here.process();

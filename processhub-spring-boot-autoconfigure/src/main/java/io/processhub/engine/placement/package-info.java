@@ -4,12 +4,12 @@
  */
 
 /**
- * Decides on which nodes the instances of processes belong, but does not start, move or
- * stop them.
+ * Decides on which nodes the instances of processes belong, but does not start, migrate
+ * or stop them.
  * <p>
- * Each further replica has its own record in the slot of the process ({@code ReplicaId}).
- * {@code ReplicaPlan} is a pure function of these records and the nodes, so all nodes
- * reach the same plan and each does its part.
+ * Each additional replica has its own record in the slot of its process
+ * ({@code ReplicaId}). {@code ReplicaPlan} is a pure function of these records and the
+ * nodes, so all nodes calculate the same plan and each executes its own part.
  */
 @NullMarked
 package io.processhub.engine.placement;
