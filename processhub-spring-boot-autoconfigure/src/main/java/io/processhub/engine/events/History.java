@@ -32,22 +32,22 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.strategy.HubView;
 
 /**
- * Remembers the latest events of processes and nodes. It derives them from changes of the
- * registry, so every node knows the events of all nodes.
+ * Keeps the recent events of processes and nodes. Process events are derived from
+ * registry changes, so every node knows the events of the whole cluster.
  *
  * @since 0.1.0
  */
 public final class History {
 
 	/**
-	 * The time within which changes of the same kind count as one event.
+	 * The time window within which changes of the same kind are grouped into one event.
 	 */
 	private static final long TOGETHER_NANOS = 1_000_000_000;
 
 	private static final int MAX_EVENTS = 1_000;
 
 	/**
-	 * How many process ids are remembered, in all events.
+	 * The maximum total number of process ids in all retained events.
 	 */
 	private static final int MAX_IDS = 100_000;
 
@@ -58,12 +58,12 @@ public final class History {
 	private final Nodes nodes;
 
 	/**
-	 * The oldest first.
+	 * The retained events, oldest first.
 	 */
 	private final Deque<Event> events = new ArrayDeque<>();
 
 	/**
-	 * The last nodes that have gone, by id, with whether they were lost.
+	 * The most recently departed nodes, by node id.
 	 */
 	private final Map<String, Gone> gone = new LinkedHashMap<>();
 
@@ -79,8 +79,8 @@ public final class History {
 	}
 
 	/**
-	 * Note that a node has gone.
-	 * @param lost whether it was lost rather than stopped
+	 * Record the departure of a node.
+	 * @param lost whether the node was lost rather than shut down in an orderly way
 	 */
 	synchronized void gone(HubNode node, boolean lost) {
 		this.gone.put(node.id(), new Gone(node, lost));
@@ -89,7 +89,8 @@ public final class History {
 		}
 		add(lost ? Kind.NODE_LOST : Kind.NODE_LEFT, node.id(), null, null);
 		if (lost) {
-			// Others may have noticed earlier, and told what they took over
+			// Other nodes may have noticed the loss earlier and already published their
+			// takeovers, which were then misclassified as rebalancing
 			long now = this.context.now();
 			Iterator<Event> latest = this.events.descendingIterator();
 			while (latest.hasNext()) {
@@ -105,9 +106,9 @@ public final class History {
 	}
 
 	/**
-	 * Record a change of a process.
-	 * @param before what was known of an instance, or {@code null} if it is new
-	 * @param now what is known now, or {@code null} if it was removed
+	 * Record the event that a registry change represents, if any.
+	 * @param before the previous record of the instance, or {@code null} if it is new
+	 * @param now the new record, or {@code null} if the instance was removed
 	 */
 	public void registryChanged(@Nullable ProcessRecord before, @Nullable ProcessRecord now) {
 		if (before == null || now == null || before.incarnation() != now.incarnation()) {
@@ -125,9 +126,8 @@ public final class History {
 	}
 
 	/**
-	 * Record that processes have started without their former state, which was lost with
-	 * their node.
-	 * @param processes the process ids
+	 * Record that processes have started without their previous state, which was lost
+	 * with their node.
 	 */
 	public synchronized void begunWithoutState(Collection<String> processes) {
 		for (String process : processes) {
@@ -151,7 +151,7 @@ public final class History {
 			return Kind.REBALANCED;
 		}
 		Gone gone = this.gone.get(from);
-		// One that was lost may have come back
+		// Check the view too, because a lost node may have rejoined
 		boolean inOrder = isAmong(view.nodes(), from) || (gone != null && !gone.lost);
 		return inOrder ? Kind.HANDED_OVER : Kind.TAKEN_OVER;
 	}
@@ -191,19 +191,17 @@ public final class History {
 	}
 
 	/**
-	 * Return the latest events of the hub.
-	 * @param now the time of the clock
-	 * @return the events, the latest first
+	 * Return the recent events of the hub, newest first.
+	 * @param now the current wall-clock time
 	 */
 	public synchronized List<HubEvent> all(Instant now) {
 		return select(now, (event) -> true, null);
 	}
 
 	/**
-	 * Return the latest events of a process.
-	 * @param process the process id
-	 * @param now the time of the clock
-	 * @return the events, the latest first, with no other process in them
+	 * Return the recent events of a process, newest first. The returned events list only
+	 * that process.
+	 * @param now the current wall-clock time
 	 */
 	public synchronized List<HubEvent> of(String process, Instant now) {
 		return select(now, (event) -> event.processes.contains(process), List.of(process));
@@ -232,13 +230,13 @@ public final class History {
 	}
 
 	/**
-	 * A node that is not there any more.
+	 * A node that has departed, and whether it was lost.
 	 */
 	private record Gone(HubNode node, boolean lost) {
 	}
 
 	/**
-	 * What happened to some processes at about the same time.
+	 * An event of a node, or of a group of processes at about the same time.
 	 */
 	private static final class Event {
 
@@ -253,15 +251,15 @@ public final class History {
 		private final Set<String> withoutState = new HashSet<>();
 
 		/**
-		 * The same processes for whoever asks, until there are more: a dashboard asks
-		 * twice a second.
+		 * A cached copy of the process ids, discarded when a process is added. It avoids
+		 * copying for a dashboard that polls twice a second.
 		 */
 		private @Nullable List<String> ids;
 
 		private Kind kind;
 
 		/**
-		 * The time by the clock, once anybody has asked.
+		 * The wall-clock time of the event, calculated on first access.
 		 */
 		private @Nullable Instant time;
 

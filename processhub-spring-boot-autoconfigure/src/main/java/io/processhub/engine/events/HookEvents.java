@@ -50,8 +50,8 @@ import io.processhub.registry.RegistryChange;
 import io.processhub.strategy.HubView;
 
 /**
- * Publishes what happens on this node to hooks, and records it in metrics, history and
- * log.
+ * Publishes the events of this node to hooks, and records them in the metrics, the event
+ * history and the log.
  *
  * @since 0.1.0
  */
@@ -79,13 +79,13 @@ public final class HookEvents {
 	private final Set<HubNode> leaving = new HashSet<>();
 
 	/**
-	 * The present nodes that have ever taken processes.
+	 * The present nodes that have accepted processes at some time.
 	 */
 	private final Set<HubNode> known = new HashSet<>();
 
 	/**
-	 * How the nodes that take processes have changed since the processes were
-	 * redistributed.
+	 * The changes to the set of nodes that accept processes since the last completed
+	 * redistribution.
 	 */
 	private Redistribution pending = Redistribution.NONE;
 
@@ -104,14 +104,13 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Report which nodes join and leave.
-	 * @param after the cluster as it is now
+	 * Publish the events for the nodes that have joined or left.
 	 */
 	public synchronized void clusterChanged(Cluster after) {
 		HubView before = this.view;
 		HubView now = after.view();
 		if (now.version() <= before.version()) {
-			// Two threads have looked, and the other one was quicker
+			// The view is unchanged, or another thread has already reported a newer one
 			return;
 		}
 		this.view = now;
@@ -149,8 +148,8 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Record which nodes join and leave while this node is up. Those that it found when
-	 * it joined do not count.
+	 * Record joining and leaving nodes in the history and the log. Called only while this
+	 * node is up, so the nodes that were already present when it joined are not recorded.
 	 */
 	private void note(HubView before, HubView now, List<HubNode> joined, List<HubNode> left, List<HubNode> gone) {
 		History history = this.history;
@@ -177,16 +176,16 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Return the change of nodes for which processes are still to be redistributed.
-	 * @return how the nodes have changed
+	 * Return the node changes for which processes have not been redistributed yet.
 	 */
 	public synchronized Redistribution pending() {
 		return this.pending;
 	}
 
 	/**
-	 * Report that processes are where they belong, unless the nodes have changed again.
-	 * @param done what was to be redistributed
+	 * Publish that the redistribution is complete, unless the nodes have changed again in
+	 * the meantime.
+	 * @param done the value that {@link #pending()} returned before the redistribution
 	 */
 	public synchronized void redistributed(Redistribution done) {
 		if (done == this.pending && done != Redistribution.NONE) {
@@ -197,8 +196,8 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Report whether processes are being moved or taken over.
-	 * @param locked whether they are
+	 * Publish whether the hub is locked, which means that processes are being migrated or
+	 * taken over. Hooks are notified only of changes.
 	 */
 	public synchronized void locked(boolean locked) {
 		if (this.locked != locked) {
@@ -229,7 +228,8 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Run a step once all hooks have completed or timed out; at once if there are none.
+	 * Run a step after the hooks have completed or timed out. If they already have, or
+	 * there are none, the step runs immediately on the calling thread.
 	 */
 	public <T extends @Nullable Object> CompletionStage<T> then(CompletionStage<Void> told,
 			Supplier<? extends CompletionStage<T>> step) {
@@ -238,8 +238,8 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Report that processes are about to move away.
-	 * @return completes when all hooks have been told
+	 * Publish that processes are about to migrate away from this node.
+	 * @return completes when all hooks have been notified
 	 */
 	public CompletionStage<Void> moving(HubNode node, Supplier<List<String>> ids) {
 		return this.hooks.tellBefore(HookKey.PRE_CHILDREN_REDISTRIBUTION,
@@ -247,8 +247,8 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Report that the hub stops here.
-	 * @return completes when all hooks have been told
+	 * Publish that the hub is stopping on this node.
+	 * @return completes when all hooks have been notified
 	 */
 	public CompletionStage<Void> leaving(int processes) {
 		return this.hooks.tellBefore(HookKey.COORDINATOR_SHUTDOWN,
@@ -256,11 +256,10 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Report which processes have moved away.
-	 * @param node their new node
-	 * @param ids the process ids
-	 * @param givenUp how many others stay, because their move was given up
-	 * @param duration how long it took
+	 * Publish that processes have migrated away from this node.
+	 * @param node the node to which they have migrated
+	 * @param givenUp the number of other processes that stay because their migration was
+	 * aborted
 	 */
 	public void moved(HubNode node, Collection<String> ids, int givenUp, Duration duration) {
 		this.monitor.moved(ids.size(), givenUp, duration);
@@ -272,8 +271,8 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Report that instances are about to start here.
-	 * @return completes when all hooks have been told
+	 * Publish that instances are about to start on this node.
+	 * @return completes when all hooks have been notified
 	 */
 	public CompletionStage<Void> starting(StartCause cause, Supplier<List<String>> ids) {
 		return this.hooks.tellBefore(HookKey.PRE_CHILDREN_START,
@@ -281,7 +280,7 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Report which instances have started here, and which have failed.
+	 * Publish which instances have started on this node and which have failed to start.
 	 */
 	public void started(StartCause cause, List<ProcessRecord> records, Map<String, Throwable> failures) {
 		this.membershipLog.started(cause, records.size() - failures.size());
@@ -300,8 +299,9 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Note that the directory has assigned processes of a lost node to this one.
-	 * @param claimed when it was asked to, by the monotonic clock
+	 * Record that the directory has assigned processes of a lost node to this node.
+	 * @param claimed the time on the monotonic clock at which this node requested the
+	 * assignment
 	 */
 	public void assigned(long claimed) {
 		this.membershipLog.assigned(claimed);
@@ -331,10 +331,10 @@ public final class HookEvents {
 	}
 
 	/**
-	 * A change of the nodes that take processes.
+	 * A change to the set of nodes that accept processes.
 	 *
-	 * @param joined those that take processes since then
-	 * @param left those that take none any more
+	 * @param joined the nodes that have begun to accept processes
+	 * @param left the nodes that no longer accept processes
 	 */
 	public record Redistribution(List<HubNode> joined, List<HubNode> left) {
 

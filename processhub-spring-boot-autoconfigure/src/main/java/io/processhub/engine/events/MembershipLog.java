@@ -24,8 +24,9 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.hook.StartCause;
 
 /**
- * Logs which nodes have joined or left, and how many processes moved because of it: one
- * line once the hub has settled, however many processes there are.
+ * Logs which nodes have joined or left, and how many processes have migrated as a result.
+ * A single line is logged once the hub has settled, regardless of the number of
+ * processes.
  *
  * @since 0.1.0
  */
@@ -34,12 +35,13 @@ public final class MembershipLog {
 	private static final Log logger = LogFactory.getLog(MembershipLog.class);
 
 	/**
-	 * How long the hub must have been quiet before a line is logged.
+	 * How long no further change must have occurred before the line is logged.
 	 */
 	private static final Duration QUIET = Duration.ofSeconds(1);
 
 	/**
-	 * The longest time until the changes so far are logged.
+	 * The maximum delay after which the changes are logged even if the hub has not
+	 * settled.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -89,14 +91,14 @@ public final class MembershipLog {
 	}
 
 	/**
-	 * Note that a node which was about to leave takes processes again.
+	 * Record that a node which was leaving accepts processes again.
 	 */
 	synchronized void stayed(HubNode node) {
 		this.leaving.remove(node);
 	}
 
 	/**
-	 * Note that a node takes no more processes.
+	 * Record that a node no longer accepts processes.
 	 */
 	synchronized void leaving(HubNode node) {
 		this.leaving.add(node);
@@ -104,8 +106,9 @@ public final class MembershipLog {
 	}
 
 	/**
-	 * Note that a node has gone.
-	 * @param up whether it took processes until now, and so was lost
+	 * Record the departure of a node.
+	 * @param up whether the node accepted processes until it departed, which means that
+	 * it was lost
 	 */
 	synchronized void gone(HubNode node, boolean up) {
 		boolean inOrder = this.leaving.remove(node);
@@ -134,8 +137,8 @@ public final class MembershipLog {
 	}
 
 	/**
-	 * Note that the directory has assigned processes of a lost node to this one.
-	 * @param claimed when it was asked to
+	 * Record that the directory has assigned processes of a lost node to this node.
+	 * @param claimed the time at which this node requested the assignment
 	 */
 	synchronized void assigned(long claimed) {
 		this.steps.note(Step.CLAIMED, claimed);
@@ -152,7 +155,7 @@ public final class MembershipLog {
 	}
 
 	/**
-	 * Stop logging: this node leaves, and logs that itself.
+	 * Stop logging, because this node is leaving and logs its own summary.
 	 */
 	public synchronized void close() {
 		this.closed = true;
@@ -172,7 +175,8 @@ public final class MembershipLog {
 	}
 
 	private void look() {
-		// Not while locked: who knows the answer may be about to note something here
+		// Query the other components before taking this object's lock. They call this
+		// class while holding their own locks, so the reverse order could deadlock
 		look(this.redistributing.getAsBoolean() && this.nodes.cluster().quorum());
 	}
 
@@ -225,7 +229,8 @@ public final class MembershipLog {
 		add(moves, this.takenOver, "taken over");
 		add(moves, this.movedHere, "moved here");
 		add(moves, this.movedAway, "moved away");
-		// Processes may take longer to start than the log waits for them
+		// The takeover may have begun before the previous line was logged, if its
+		// processes were slow to start
 		long from = (this.takenOver > 0) ? Math.min(this.first, this.steps.begin(this.first)) : this.first;
 		String processes = moves.isEmpty() ? "no process moved" : "processes: %s, in %d ms%s"
 			.formatted(String.join(", ", moves), (this.lastMove - from) / 1_000_000, this.steps.text(from));

@@ -25,8 +25,8 @@ import io.processhub.registry.Registry;
 import io.processhub.supervisor.handler.MessageNames;
 
 /**
- * Creates the observations of messages, moves and other operations. It costs nothing if
- * nobody observes them.
+ * Creates the observations of messages, migrations and other operations. No context
+ * objects are created while observations are inactive.
  *
  * @since 0.1.0
  */

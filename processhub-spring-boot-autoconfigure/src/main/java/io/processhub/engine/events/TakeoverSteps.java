@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * When the steps of a takeover were done on this node, for the log. Not thread-safe.
+ * Records when this node performed the steps of a takeover, for the log. Not thread-safe.
  */
 final class TakeoverSteps {
 
@@ -23,8 +23,8 @@ final class TakeoverSteps {
 	}
 
 	/**
-	 * Return when the takeover that is under way has begun.
-	 * @param otherwise what to return if there is none
+	 * Return when the current takeover began.
+	 * @param otherwise the value to return if no takeover is in progress
 	 */
 	long begin(long otherwise) {
 		long[] claimed = this.times.get(Step.CLAIMED);
@@ -36,9 +36,10 @@ final class TakeoverSteps {
 	}
 
 	/**
-	 * Return the steps in words.
-	 * @param from the time from which to count
-	 * @return a text in brackets, or an empty one if nothing was taken over
+	 * Describe the timing of the steps for the log.
+	 * @param from the time from which to measure
+	 * @return a description in parentheses, or an empty string if no process was taken
+	 * over
 	 */
 	String text(long from) {
 		if (!this.times.containsKey(Step.RUNNING)) {
@@ -54,7 +55,7 @@ final class TakeoverSteps {
 	}
 
 	/**
-	 * What happens to each batch of processes.
+	 * The steps that each batch of processes goes through.
 	 */
 	enum Step {
 

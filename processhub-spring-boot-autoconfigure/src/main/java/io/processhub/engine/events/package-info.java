@@ -4,7 +4,7 @@
  */
 
 /**
- * Reports what happens in the hub to hooks, history, log and observations.
+ * Publishes the events of the hub to hooks, the event history, the log and observations.
  */
 @NullMarked
 package io.processhub.engine.events;
