@@ -22,7 +22,8 @@ import io.processhub.registry.Registry;
 import io.processhub.wire.WireReader;
 
 /**
- * Takes over processes without a node that belong here, and tells the nodes of the
+ * Finds new nodes for orphans, which are processes whose node is gone. Takes over the
+ * orphans that belong on this node, and asks the respective target nodes to take over the
  * others.
  *
  * @since 0.1.0
@@ -62,9 +63,10 @@ public final class Adoption {
 		List<ProcessRecord> homeless = new ArrayList<>();
 		for (SlotReply reply : replies.values()) {
 			for (ProcessRecord orphan : reply.records()) {
-				// One that was never seen may not have said yet who it is
+				// A node that this node has never seen may still be present and not have
+				// announced itself yet
 				boolean gone = cluster.complete() || this.nodes.isDeparted(orphan.node());
-				// A further replica is looked after by the node of the first
+				// Additional replicas are replaced by the node of the first instance
 				String target = (gone && orphan.number() == 0) ? this.replicas.successor(cluster, orphan) : null;
 				if (target != null) {
 					byTarget.computeIfAbsent(target, (node) -> new ArrayList<>()).add(orphan);
@@ -88,8 +90,7 @@ public final class Adoption {
 	}
 
 	/**
-	 * Take over orphans that another node has found.
-	 * @param message the processes
+	 * Take over the orphans that another node has found and sent to this node.
 	 */
 	public void adopt(WireReader message) {
 		Cluster cluster = this.nodes.cluster();

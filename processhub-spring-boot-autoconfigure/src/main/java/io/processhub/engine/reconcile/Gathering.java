@@ -11,8 +11,8 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 
 /**
- * Lets a node that has just started wait for others before it takes over processes. When
- * all nodes were down, the first one would start everything otherwise.
+ * Makes a newly started node wait for other nodes before it takes over processes.
+ * Otherwise, the first node after a full cluster restart would start all processes.
  *
  * @since 0.1.0
  */
@@ -27,10 +27,9 @@ public final class Gathering {
 	private volatile boolean over;
 
 	/**
-	 * Begin to wait.
-	 * @param context the context of the hub
-	 * @param nodes how many nodes there should be that take processes
-	 * @param patience how long to wait for them
+	 * Create a barrier whose timeout starts now.
+	 * @param nodes the number of nodes that must accept processes
+	 * @param patience how long to wait for these nodes
 	 */
 	public Gathering(HubContext context, int nodes, Duration patience) {
 		this.context = context;
@@ -39,7 +38,8 @@ public final class Gathering {
 	}
 
 	/**
-	 * Return whether there have been enough nodes, or the time is over.
+	 * Return whether enough nodes have joined or the timeout has expired. Once true, the
+	 * result stays true.
 	 */
 	boolean isOver(Cluster cluster) {
 		this.over |= cluster.view().targets().size() >= this.nodes || this.context.now() - this.deadline >= 0;

@@ -40,7 +40,7 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Compares the instances on this node with what the directory says: starts those that are
+ * Compares the instances on this node with the directory. Starts the instances that are
  * missing, and stops those that are not assigned to this node.
  *
  * @since 0.1.0
@@ -95,9 +95,9 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Stop the instance of a process that was removed or assigned to another node, and
-	 * look after a process that should run here but does not.
-	 * @param change a change of the registry
+	 * React to a registry change. Stops the instance of a process that was removed or
+	 * assigned to another node, and triggers a sweep if the process should run here but
+	 * does not.
 	 */
 	public void registryChanged(RegistryChange change) {
 		if (!this.clearance.isRunning()) {
@@ -110,15 +110,17 @@ public final class InstanceReview {
 			boolean givenUp = record.state() == ProcessState.FAILED && here != null;
 			boolean behind = InstanceCheck.of(here, record, this.context.node().id()).isBehind();
 			if (givenUp || (behind && !this.busy.contains(process))) {
-				// The order to run it was lost, or repeated after it was given up, or
-				// its assignment continues under a new epoch after a split
+				// The request to run the process was lost, or was retried after the
+				// process had permanently failed, or the assignment continues under a new
+				// epoch after a network partition
 				this.trigger.sweep();
 			}
 			return;
 		}
 		ProcessRecord elsewhere = change.record();
 		if (here != null && ReplicaId.isFurther(change.id()) && this.registry.get(process) != null) {
-			// It may go on as the first one, which is not known here yet
+			// The replica may have been promoted to the first instance by a change that
+			// has not arrived here yet
 			this.trigger.sweep();
 			return;
 		}
@@ -130,7 +132,8 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Ask the directory about instances on this node that do not match the registry.
+	 * Look up the instances that do not match the registry in the directory, and correct
+	 * them.
 	 */
 	CompletionStage<Void> review() {
 		String local = this.context.node().id();
@@ -140,7 +143,8 @@ public final class InstanceReview {
 		}
 		this.registry.onNode(local).forEach((record) -> doubt(record.process(), record, doubtful));
 		doubtful.keySet().removeIf(this::postponeIfBusy);
-		// They may have been busy when they were looked at
+		// Read the assignments again, because an operation may still have been in
+		// progress at the first read
 		doubtful.replaceAll((process, here) -> this.supervisor.assignment(process));
 		if (doubtful.isEmpty()) {
 			return CompletableFuture.completedStage(null);
@@ -197,9 +201,9 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Return whether an instance keeps its state according to the registry. Any other
-	 * process may need its last checkpoint, because an earlier instance can have run
-	 * under the same assignment.
+	 * Return whether, according to the registry, an instance continues with its in-memory
+	 * state. In all other cases the process may need its last checkpoint, because an
+	 * earlier instance may have run under the same assignment.
 	 */
 	private boolean isContinued(String process, @Nullable Assignment here) {
 		String local = this.context.node().id();
@@ -216,14 +220,14 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Start, stop or restore instances as the directory says.
-	 * @param doubtful the assignments of the instances when the directory was asked, by
+	 * Start or stop instances, or restore their records, according to the replies of the
+	 * directory.
+	 * @param doubtful the assignments of the instances at the time of the request, by
 	 * process id
-	 * @param answers the answers of the directory
 	 */
 	private void clear(Map<String, @Nullable Assignment> doubtful, Map<String, DirectoryClient.Answer> answers) {
 		if (!this.clearance.isRunning()) {
-			// Nothing runs here any more, and nothing is to
+			// The hub has stopped in the meantime, so no instance must be started
 			return;
 		}
 		String local = this.context.node().id();

@@ -16,8 +16,9 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.registry.Registry;
 
 /**
- * Runs processes of this node again that have crashed and lost their states, with the
- * last copies. Only the directory has these, and gives them out with a new assignment.
+ * Restarts local processes from their last checkpoint after they have crashed and lost
+ * their state. Only the directory has the checkpoint, and it returns the checkpoint with
+ * a new assignment, so this node claims the process as in a takeover.
  *
  * @since 0.1.0
  */
@@ -44,13 +45,12 @@ public final class Recall {
 	}
 
 	/**
-	 * Run a process again.
-	 * @param id the process id
+	 * Restart a process from its last checkpoint after a backoff.
 	 * @param epoch the epoch of the instance that has crashed
-	 * @param pause how long to wait before
 	 */
 	public void runAgain(String id, long epoch, Duration pause) {
-		// Or it would be started without its state
+		// Mark the process as busy, or a sweep would start it without its state in the
+		// meantime
 		this.busy.mark(Set.of(id));
 		this.context.later(pause, () -> {
 			ProcessRecord record = this.registry.on(this.context.node().id(), id);

@@ -28,8 +28,9 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 
 /**
- * Brings the processes on this node in line with the directory and the strategies, in
- * repeated rounds of takeovers, moves and replication. Events only start a round earlier.
+ * Reconciles the processes on this node with the directory and the strategies, in
+ * repeated rounds of takeovers, migrations and replication. Events merely cause a round
+ * to start earlier.
  *
  * @since 0.1.0
  */
@@ -40,7 +41,8 @@ public final class Reconciler {
 	private static final Duration SOON = Duration.ofMillis(500);
 
 	/**
-	 * When processes that did not want to move are asked again after a rebalance.
+	 * The delay before processes that postponed their migration during a rebalance are
+	 * asked again.
 	 */
 	private static final Duration PUT_OFF = Duration.ofSeconds(9);
 
@@ -108,8 +110,9 @@ public final class Reconciler {
 	}
 
 	/**
-	 * Reconcile now, and also move processes that could stay where they are.
-	 * @return completes when all have moved, or cannot
+	 * Reconcile now, and also migrate the processes that would otherwise be allowed to
+	 * stay on this node.
+	 * @return completes when all processes have migrated or cannot migrate
 	 */
 	public CompletableFuture<Void> rebalance() {
 		this.pins.clear();
@@ -119,7 +122,7 @@ public final class Reconciler {
 	}
 
 	/**
-	 * Move the processes that did not want to move when the hub was rebalanced.
+	 * Retry the processes that postponed their migration during a rebalance.
 	 */
 	private void moveRest() {
 		this.rebalancing.set(true);
@@ -127,7 +130,7 @@ public final class Reconciler {
 	}
 
 	/**
-	 * Wait for further rounds while some processes could not be moved yet.
+	 * Run further rounds until the rebalance is complete or this node may no longer act.
 	 */
 	private CompletableFuture<Void> whenRebalanced() {
 		if (!this.rebalancing.get() || !mayAct()) {
@@ -152,8 +155,8 @@ public final class Reconciler {
 	}
 
 	/**
-	 * Compare digests and look for orphans soon, once for all changes of the view until
-	 * then.
+	 * Schedule a digest comparison and a sweep for orphans. All view changes until then
+	 * are coalesced into one run.
 	 */
 	private void lookSoon() {
 		if (this.changes.getAndIncrement() == 0) {
@@ -166,14 +169,14 @@ public final class Reconciler {
 		this.synchronizer.tellDigests();
 		this.trigger.sweep();
 		if (again) {
-			// The last change may have come just now
+			// The last view change may have been too recent for this run to cover it
 			lookSoon();
 		}
 	}
 
 	/**
-	 * Carry out a round.
-	 * @return completes when it has ended
+	 * Run one reconciliation round.
+	 * @return completes when the round has ended
 	 */
 	public CompletionStage<Void> reconcile() {
 		boolean all = this.rebalancing.getAndSet(false);
@@ -207,7 +210,7 @@ public final class Reconciler {
 	}
 
 	/**
-	 * Return whether this node's view is current, and its side of the cluster may work.
+	 * Return whether the hub is running, has a quorum, and has a current view.
 	 */
 	public boolean mayAct() {
 		return this.running && this.nodes.cluster().quorum() && !this.clearance.isRecovering();

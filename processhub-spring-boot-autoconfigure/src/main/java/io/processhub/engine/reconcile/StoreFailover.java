@@ -32,10 +32,11 @@ import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * Hands the stored processes of a node that cannot reach the store over to other nodes. A
- * migration would wait for their last saves, so they fail over instead: the next instance
- * starts from the row, or from the copy that the directory got during the outage. Calls
- * whose replies are still buffered here are retried there, and deduplicated.
+ * Hands the stored processes of this node over to other nodes when this node cannot reach
+ * the store. A migration would wait for their last saves, so they fail over instead: the
+ * next instance starts from the row in the store, or from the copy that was written to
+ * the directory during the outage. Calls whose replies are still buffered here are
+ * retried on the new node and deduplicated.
  *
  * @since 0.1.0
  */
@@ -107,8 +108,8 @@ public final class StoreFailover {
 	}
 
 	/**
-	 * Stop the remaining instances. A change of the registry stops only those that are
-	 * not busy.
+	 * Stop the local instances of the processes that were reassigned. The registry change
+	 * alone stops only the instances that are not busy.
 	 */
 	private void stopReassigned(List<ProcessRecord> records) {
 		Map<String, Long> epochs = new HashMap<>();

@@ -23,8 +23,8 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 
 /**
- * Finds what events have missed: processes without an instance, which it takes over or
- * starts, and instances without an assignment, which it stops.
+ * Repairs inconsistencies that event handling has missed. Takes over or starts processes
+ * that have no instance, and stops instances that have no assignment.
  *
  * @since 0.1.0
  */
@@ -73,7 +73,8 @@ public final class Sweep {
 
 	/**
 	 * Look for processes without an instance, and for instances without an assignment.
-	 * @return completes when they are started or stopped, or the directory is late
+	 * @return completes when the corrections have been initiated; fails if the directory
+	 * does not respond in time
 	 */
 	public CompletionStage<Void> sweep() {
 		this.unopened.forgetGone();
@@ -97,7 +98,7 @@ public final class Sweep {
 		Set<Integer> slots = this.trigger.takeRequestedSlots();
 		slots.addAll(this.synchronizer.slotsToLookAfter(cluster));
 		return this.directory.ask(slots, new SlotCommand.ReadOrphans(nodes)).thenAccept((replies) -> {
-			// The store may take its time, or be away
+			// Do not wait for the result, because the store may be slow or unavailable
 			this.lost.restoreLost(replies).thenAccept((restored) -> {
 				if (restored) {
 					this.trigger.sweep();

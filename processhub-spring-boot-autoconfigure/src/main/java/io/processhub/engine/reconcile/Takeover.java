@@ -43,8 +43,9 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Takes over processes from nodes that are gone. Each survivor claims the processes that
- * now belong on it, and the directory lets only one node succeed.
+ * Takes over the processes of departed nodes (failover). Each surviving node claims the
+ * processes that now belong on it, and the directory lets only one claim per process
+ * succeed.
  *
  * @since 0.1.0
  */
@@ -97,8 +98,10 @@ public final class Takeover {
 	}
 
 	/**
-	 * Take over the processes that the registry has on nodes that are gone.
-	 * @return completes when that is done; fails if the directory did not answer
+	 * Take over the processes that the registry assigns to departed nodes and that now
+	 * belong on this node.
+	 * @return completes when the directory has processed the claims; fails if the
+	 * directory did not respond
 	 */
 	CompletionStage<Void> takeOverFromGone() {
 		Cluster cluster = this.loads.takeover();
@@ -124,11 +127,13 @@ public final class Takeover {
 
 	/**
 	 * Take over processes whose node is gone.
-	 * @param records the processes as they were last seen
-	 * @return completes when that is done; fails if the directory did not answer
+	 * @param records the last known records of the processes
+	 * @return completes when the directory has processed the claims; fails if the
+	 * directory did not respond
 	 */
 	CompletionStage<Void> takeOver(Collection<ProcessRecord> records) {
-		// These need not wait until the directory has replaced the member that is gone
+		// Claim the processes whose slots have an owner separately, so that they do not
+		// wait until the directory has replaced the departed member
 		Map<String, ProcessRecord> ready = new LinkedHashMap<>();
 		Map<String, ProcessRecord> others = new LinkedHashMap<>();
 		Cluster cluster = this.nodes.cluster();
@@ -151,9 +156,12 @@ public final class Takeover {
 	}
 
 	/**
-	 * Assign processes to this node and run them, with the states that the directory has.
-	 * @param orphans the processes as they were last seen, which are marked as busy
-	 * @return completes when that is done; fails if the directory did not answer
+	 * Assign processes to this node and start them with the state that the directory
+	 * holds.
+	 * @param orphans the last known records by id. The caller must have marked them as
+	 * busy, and this method removes the marks
+	 * @return completes when the directory has processed the claims; fails if the
+	 * directory did not respond
 	 */
 	CompletionStage<Void> claim(Map<String, ProcessRecord> orphans) {
 		if (orphans.isEmpty()) {
@@ -175,8 +183,8 @@ public final class Takeover {
 	}
 
 	/**
-	 * Return the assignment to this node. If it has another instance of the process, that
-	 * one continues as the first.
+	 * Return the operation that assigns a process to this node. If this node already has
+	 * a replica of the process, that replica is promoted to the first instance.
 	 */
 	private SlotOperation assignment(ProcessRecord orphan, long token) {
 		String local = this.context.node().id();
@@ -221,7 +229,7 @@ public final class Takeover {
 						taken.size() - failures.size(), (this.context.now() - from) / 1_000_000));
 			}
 			Map<String, Throwable> others = new LinkedHashMap<>(failures);
-			// Those are said by whoever looks after them
+			// Processes with unreadable state are logged by the code that redirects them
 			others.keySet().removeAll(UnopenedStateException.among(failures).keySet());
 			if (!others.isEmpty()) {
 				Map.Entry<String, Throwable> first = others.entrySet().iterator().next();
@@ -232,7 +240,8 @@ public final class Takeover {
 	}
 
 	/**
-	 * Record how long processes did not run, unless their nodes are still present.
+	 * Record the downtime of the processes, measured from the departure of their nodes.
+	 * Nothing is recorded if those nodes are still present.
 	 */
 	private void count(int running, Collection<ProcessRecord> orphans) {
 		if (running == 0) {

@@ -18,7 +18,8 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.view.Cluster;
 
 /**
- * Says in the log which labels processes wait for, once for as long as they do.
+ * Logs a warning when processes are waiting for a node with certain labels. Each set of
+ * labels is logged only once while processes keep waiting for it.
  */
 final class WaitingLog {
 
@@ -33,8 +34,8 @@ final class WaitingLog {
 	}
 
 	/**
-	 * Look at the processes that no node takes over.
-	 * @param homeless all of them that this node looks after
+	 * Log the sets of labels that have newly become unavailable.
+	 * @param homeless all processes in this node's slots that no node can take over
 	 */
 	void update(Cluster cluster, List<ProcessRecord> homeless) {
 		Map<List<String>, List<ProcessRecord>> byLabels = homeless.stream()

@@ -4,22 +4,23 @@
  */
 
 /**
- * Compares the processes that should run with those that do, and takes over from lost
- * nodes.
+ * Compares the processes that should run with those that do, and takes over the processes
+ * of lost nodes (failover).
  * <p>
- * The steps of a takeover:
+ * A takeover has the following steps:
  * <ol>
- * <li>On each survivor, {@code view.Nodes} notices the loss, which wakes
+ * <li>On each surviving node, {@code view.Nodes} detects the loss, which triggers
  * {@code reconcile.Reconciler}.</li>
- * <li>{@code reconcile.Takeover} picks the processes that now belong here
+ * <li>{@code reconcile.Takeover} selects the processes that now belong on this node
  * ({@code placement.Replicas}).</li>
- * <li>It assigns them to this node in the directory, where only one node succeeds.</li>
- * <li>{@code lifecycle.Activator} runs them. If a state cannot be read here,
- * {@code lifecycle.ProcessRedirector} tries another node.</li>
- * <li>What was missed is found by {@code reconcile.Sweep} on the node that looks after
- * the slot.</li>
- * <li><em>Fencing</em>: {@code reconcile.InstanceReview} stops an instance that has a
- * newer epoch elsewhere, or no record.</li>
+ * <li>{@code reconcile.Takeover} assigns them to this node in the directory, which lets
+ * only one node succeed.</li>
+ * <li>{@code lifecycle.Activator} starts them. If this node cannot read the state of a
+ * process, {@code lifecycle.ProcessRedirector} tries another node.</li>
+ * <li>{@code reconcile.Sweep} finds any processes that were missed, on the node that is
+ * responsible for their slot.</li>
+ * <li><em>Fencing</em>: {@code reconcile.InstanceReview} stops an instance if its process
+ * has a newer epoch on another node or has no record.</li>
  * </ol>
  */
 @NullMarked
