@@ -16,8 +16,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * Stops the processes on this node and refuses operations while its side of the cluster
- * has no quorum.
+ * Stops the processes on this node and rejects operations while this node has no quorum.
  *
  * @since 0.1.0
  */
@@ -41,7 +40,7 @@ public final class QuorumGuard {
 
 	/**
 	 * Create a new {@code QuorumGuard}.
-	 * @param whenBack what else to do when there is a quorum again
+	 * @param whenBack a callback that runs when the quorum is gained or restored
 	 */
 	public QuorumGuard(HubContext context, Nodes nodes, ProcessSupervisor supervisor, Router router,
 			ReconcileTrigger trigger, Runnable whenBack) {
@@ -61,14 +60,15 @@ public final class QuorumGuard {
 	}
 
 	/**
-	 * Stop or permit processes according to the present quorum, whatever it was before.
+	 * Stop the processes or allow them to run, based only on the current quorum rather
+	 * than on the change that triggered this call.
 	 */
 	private synchronized void settle() {
 		Cluster cluster = this.nodes.cluster();
 		int nodes = cluster.view().nodes().size() - cluster.silent();
 		if (cluster.quorum()) {
 			if (this.stopped) {
-				logger.info("Hub '%s' on %s has a quorum again with %d nodes, and goes on"
+				logger.info("Hub '%s' on %s has a quorum again with %d nodes and resumes its work"
 					.formatted(this.context.hubId(), this.context.node(), nodes));
 				this.stopped = false;
 				this.supervisor.permit();

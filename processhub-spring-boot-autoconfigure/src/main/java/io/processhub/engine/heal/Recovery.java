@@ -37,9 +37,9 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Recovers this node after a pause, or after its side of a split has joined another.
- * While its view may be stale, it takes nothing over and moves nothing. After a pause, it
- * does not handle messages either.
+ * Recovers this node after a pause, or after it has joined another side of a network
+ * partition. While its view may be stale, the node neither takes over nor migrates
+ * processes. After a pause, it does not handle messages either.
  *
  * @since 0.1.0
  */
@@ -48,8 +48,9 @@ public final class Recovery {
 	private static final Log logger = LogFactory.getLog(Recovery.class);
 
 	/**
-	 * When to compare with the directory after two sides have merged: the cluster library
-	 * merges the slots of the smaller side one after the other.
+	 * The delays after a merge at which the registry is compared with the directory
+	 * again. Several checks are needed because the cluster library merges the slots of
+	 * the smaller side one at a time.
 	 */
 	private static final List<Duration> LATER_LOOKS = List.of(Duration.ofMillis(500), Duration.ofSeconds(2),
 			Duration.ofSeconds(5));
@@ -59,9 +60,9 @@ public final class Recovery {
 	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
 	/**
-	 * How long a node that was paused, and finds most others gone, waits to rejoin them
-	 * before it continues as a side of its own. They have probably removed it, rather
-	 * than died.
+	 * How long a paused node that finds most other nodes gone waits to rejoin them before
+	 * it continues on its own. It is more likely that they have removed this node than
+	 * that they have all crashed.
 	 */
 	private static final Duration ALONE = Duration.ofSeconds(30);
 
@@ -94,13 +95,12 @@ public final class Recovery {
 	private long stalledSince;
 
 	/**
-	 * The nodes that were present when this one was last known to be running without a
-	 * pause.
+	 * The nodes that were present before the pause.
 	 */
 	private List<HubNode> nodesBefore = List.of();
 
 	/**
-	 * Those of them that were missing at some time since the pause.
+	 * The nodes from before the pause that have been absent at some time since.
 	 */
 	private final Set<HubNode> missing = new HashSet<>();
 
@@ -122,17 +122,17 @@ public final class Recovery {
 	}
 
 	/**
-	 * Return whether this node's view may be stale.
-	 * @return whether it must not act yet
+	 * Return whether a recovery is in progress. If so, this node's view may be stale and
+	 * the node must not act yet.
 	 */
 	public synchronized boolean isUnderWay() {
 		return this.merged || this.stalled || !this.member.equals(this.membership.local());
 	}
 
 	/**
-	 * Defer a task while this node's view may be stale.
-	 * @param task the task
-	 * @return {@code false} if the view is current, and the task was not deferred
+	 * Defer a task until the recovery is complete, if this node's view may be stale. The
+	 * task is dropped if too many tasks are already deferred.
+	 * @return {@code false} if the view is current and the task was not deferred
 	 */
 	public boolean defer(Runnable task) {
 		if (!this.supervisor.isStalled() && !isUnderWay()) {
@@ -148,11 +148,10 @@ public final class Recovery {
 	}
 
 	/**
-	 * Wait until this node's view is current. An earlier start or stop would meet a
-	 * directory that does not have the processes of this node yet.
-	 * @param patience how long to wait at most
-	 * @return completes then, at once if it is current, or exceptionally when the time is
-	 * over
+	 * Wait until this node's view is current. A start or stop before then would operate
+	 * on a directory that does not contain the processes of this node yet.
+	 * @return completes when the view is current, which may be immediately, or fails at
+	 * the timeout
 	 */
 	public CompletionStage<Void> whenCertain(Duration patience) {
 		CompletableFuture<Void> certain = new CompletableFuture<>();
@@ -161,13 +160,13 @@ public final class Recovery {
 		}
 		return TimeLimit.bound(this.context, certain, patience, () -> {
 			throw new ProcessUnavailableException(this.context.hubId(), null,
-					"This node was paused or cut off, and has not caught up with the others yet");
+					"This node was paused or isolated, and has not caught up with the other nodes yet");
 		});
 	}
 
 	/**
-	 * Check whether this node has become another member, as it does when its side of the
-	 * cluster joins another.
+	 * Start a recovery if the member id of this node has changed, which happens when it
+	 * joins another side of a network partition.
 	 */
 	public void membersChanged() {
 		synchronized (this) {
@@ -178,15 +177,15 @@ public final class Recovery {
 			this.member = current;
 			this.merged = true;
 		}
-		logger.info("Hub '%s' on %s has joined another side of the cluster".formatted(this.context.hubId(),
+		logger.info("Hub '%s' on %s has rejoined the cluster after a network partition".formatted(this.context.hubId(),
 				this.context.node()));
 		this.rejoining.wake();
 	}
 
 	/**
-	 * Remember the present nodes: the cluster library may be the first to notice that
-	 * this node was paused, and remove the others.
-	 * @param after the cluster as it is now
+	 * Remember the present nodes, unless this node has been paused. The cluster library
+	 * may notice a pause before the hub does and remove the other members, so the view
+	 * after a pause is not a reliable baseline.
 	 */
 	public void clusterChanged(Cluster after) {
 		if (!this.supervisor.isStalled()) {
@@ -201,7 +200,7 @@ public final class Recovery {
 	}
 
 	/**
-	 * Note that this node was paused.
+	 * Start a recovery because this node was paused.
 	 */
 	public void stalled() {
 		synchronized (this) {
@@ -210,7 +209,7 @@ public final class Recovery {
 			this.stalledSince = this.context.now();
 		}
 		logger.warn(("Hub '%s' on %s was paused, and checks whether others have taken over its processes before it "
-				+ "goes on")
+				+ "resumes")
 			.formatted(this.context.hubId(), this.context.node()));
 		this.rejoining.wake();
 	}
@@ -243,7 +242,7 @@ public final class Recovery {
 	}
 
 	/**
-	 * Check whether the others still count this node as a member.
+	 * Check whether the other nodes still consider this node a member.
 	 */
 	private CompletionStage<Boolean> standing() {
 		return this.nodes.announce().thenApply((answered) -> answered && isAmongMost());
@@ -253,12 +252,14 @@ public final class Recovery {
 		if (!this.stalled) {
 			return true;
 		}
-		// The view may lag behind the members who were asked
+		// Check the membership too, because the view may still contain nodes that had
+		// already left when the announcement was sent
 		Cluster cluster = this.nodes.cluster();
 		Set<String> members = new HashSet<>(this.membership.members());
 		Predicate<HubNode> isPresent = (node) -> cluster.isHere(node) || members.contains(cluster.member(node.id()));
 		Set<HubNode> left = this.nodesBefore.stream().filter(isPresent).collect(Collectors.toSet());
-		// If one comes back, the side that it was on has joined this one
+		// If a missing node has returned, its side of the partition has merged into this
+		// one
 		boolean joined = left.stream().anyMatch(this.missing::contains);
 		this.nodesBefore.stream().filter((node) -> !left.contains(node)).forEach(this.missing::add);
 		long waited = this.context.now() - this.stalledSince;
@@ -267,7 +268,7 @@ public final class Recovery {
 	}
 
 	/**
-	 * Return whether the present members are a quorum, so that no other side can be
+	 * Return whether the present nodes form a quorum, so that no other side can be
 	 * working. They need not be the nodes from before the pause, which may have
 	 * restarted.
 	 */
@@ -304,8 +305,8 @@ public final class Recovery {
 	}
 
 	/**
-	 * Return whether a process was assigned anew without this node's knowledge, to this
-	 * node or another. An assignment that continues under a new epoch does not count.
+	 * Return whether a process was reassigned, to this node or another, without this node
+	 * noticing. An assignment that continues under a new epoch does not count.
 	 */
 	private boolean isOutdated(String id, Assignment assignment) {
 		ProcessRecord record = this.registry.get(ReplicaId.of(id, assignment.replica()));

@@ -36,8 +36,9 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Replaces the registry with the directory of the side that this node has joined, and
- * adds what only its former side knows to that directory.
+ * Synchronizes this node with the side of a network partition that it has joined.
+ * Replaces the registry with the directory of that side, and adds the records and
+ * removals that only this node's former side knows to that directory.
  *
  * @since 0.1.0
  */
@@ -60,13 +61,14 @@ public final class Rejoin {
 	private final Membership membership;
 
 	/**
-	 * The records of other nodes that this node knew before it started over, and that the
-	 * directory lacks.
+	 * The records that this node knew before the merge and that are missing from the
+	 * directory of the new side.
 	 */
 	private final Map<String, ProcessRecord> leftBehind = new ConcurrentHashMap<>();
 
 	/**
-	 * The nodes that were present when this node had started over.
+	 * The ids of the nodes that were present when the registry was reloaded after the
+	 * merge.
 	 */
 	private volatile Set<String> companions = Set.of();
 
@@ -83,10 +85,11 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Replace the registry with the whole directory: after a split has healed, the
-	 * revisions of this side are meaningless. Processes that run here and are missing
-	 * there are added to the directory, and removals of this side are repeated there.
-	 * @return completes when the registry equals the directory
+	 * Reload the registry from the directory, because the revisions of this node's former
+	 * side are meaningless after a merge. Processes that run here and are missing from
+	 * the directory are added to it, and the removals of the former side are applied to
+	 * it.
+	 * @return completes when the registry matches the directory
 	 */
 	CompletionStage<Void> startOver() {
 		String member = this.membership.local();
@@ -109,8 +112,8 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Remove earlier processes of the same ids from the directory, too: the other side
-	 * may have known only those.
+	 * Also apply the removals of earlier incarnations to the directory, because the other
+	 * side may know a process only in such an incarnation.
 	 */
 	private CompletionStage<Void> buryAll(Collection<Integer> slots) {
 		List<SlotOperation> removed = slots.stream()
@@ -145,8 +148,8 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return a record that this node knew before the merge, and that it has yet to add to
-	 * the directory.
+	 * Return a record that this node knew before the merge and has not added to the
+	 * directory yet.
 	 * @return the record, or {@code null} if there is none or its process was stopped
 	 */
 	@Nullable ProcessRecord missingRecord(String id) {
@@ -155,14 +158,15 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Add the missing records of nodes that are gone to the directory. Such a node may
-	 * have died before its part of the directory had been merged.
+	 * Add the missing records of departed nodes to the directory. Such a node may have
+	 * crashed before its part of the directory was merged.
 	 */
 	void bringOrphans() {
 		Map<String, HubNode> nodes = this.nodes.cluster().nodesById();
 		long left = this.companions.stream().filter(nodes::containsKey).count();
 		if (2 * left <= this.companions.size()) {
-			// Cut off again: who seems to be gone may know more
+			// This node appears to be in a minority again. The nodes that seem to be gone
+			// may have newer records, so restore nothing
 			this.leftBehind.clear();
 			return;
 		}
@@ -178,8 +182,9 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return whether a process is assigned to this node but does not run, because there
-	 * was no quorum. Then only its record can be added.
+	 * Return whether a process is assigned to this node but is not running, because there
+	 * was no quorum. Such a process was not added with the running ones, so its record is
+	 * added like that of an orphan.
 	 */
 	private boolean isIdle(ProcessRecord record) {
 		return record.node().equals(this.context.node().id()) && !this.supervisor.contains(record.process())
@@ -187,7 +192,7 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return the records in a slot, except those that are known here to be removed.
+	 * Return the records of a slot, except those that this node knows to be removed.
 	 */
 	private static List<ProcessRecord> present(SlotReply reply, Map<String, Long> removed) {
 		List<ProcessRecord> records = new ArrayList<>(reply.records());
@@ -196,8 +201,8 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return the processes that run here, except those that the directory assigns to
-	 * other nodes.
+	 * Return the processes of a slot that run here and that the directory either lacks or
+	 * assigns to this node under a different epoch.
 	 */
 	private List<ProcessRecord> running(int slot, List<ProcessRecord> records) {
 		String local = this.context.node().id();

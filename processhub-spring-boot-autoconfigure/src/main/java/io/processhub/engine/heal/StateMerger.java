@@ -30,8 +30,9 @@ import io.processhub.supervisor.StateOffer;
 import io.processhub.supervisor.UnmergedState;
 
 /**
- * Offers the states of instances that were stopped on this node to the instances that
- * continue, after both sides of a split have run a process.
+ * Resolves split-brain conflicts. If both sides of a network partition ran a process and
+ * the instance on this node was stopped, this class offers its state to the surviving
+ * instance for merging.
  *
  * @since 0.1.0
  */
@@ -40,15 +41,15 @@ public final class StateMerger {
 	private static final Log logger = LogFactory.getLog(StateMerger.class);
 
 	/**
-	 * How long to retry the delivery of a state. Its process may be moving, because the
-	 * sides have just merged.
+	 * How long to retry the delivery of the state. The process may be migrating, because
+	 * the partition has only just healed.
 	 */
 	private static final Duration PATIENCE = Duration.ofMinutes(1);
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
 	/**
-	 * How many states are delivered at the same time.
+	 * The maximum number of deliveries in flight.
 	 */
 	private static final int MAX_UNDER_WAY = 64;
 
@@ -88,24 +89,23 @@ public final class StateMerger {
 	}
 
 	/**
-	 * Return whether no state is being delivered.
+	 * Return whether no delivery is in flight.
 	 */
 	public synchronized boolean isIdle() {
 		return this.underWay == 0;
 	}
 
 	/**
-	 * Review all states that stopped instances have left, once this node's view is
-	 * current.
+	 * Review the unmerged state of all stopped instances. Does nothing unless this node
+	 * may act.
 	 */
 	public void review() {
 		this.supervisor.states().leftStates().forEach(this::review);
 	}
 
 	/**
-	 * Review the state of an instance that was stopped because another has taken its
-	 * place.
-	 * @param id the process id
+	 * Review the state of an instance that was stopped because another instance has
+	 * replaced it, and offer the state to that instance if it can be merged.
 	 */
 	public void review(String id) {
 		UnmergedState left = this.supervisor.states().leftStates().get(id);
@@ -119,10 +119,11 @@ public final class StateMerger {
 		ProcessRecord record = this.registry.get(instance);
 		ProcessRecord assigned = (record != null) ? record : this.rejoin.missingRecord(instance);
 		if (assigned != null && InstanceCheck.isContinued(left.assignment(), assigned)) {
-			// It goes on with that state, here, as soon as it is started
+			// The assignment is still valid, so the process resumes here with this state
+			// as soon as it is started
 			return;
 		}
-		// A replicated state never diverges, so merging would apply its changes twice
+		// Replicated state never diverges, so merging it would apply its changes twice
 		if (this.supervisor.states().takeLeftState(id, left) && record != null && left.mergeable()
 				&& !this.replicated.isReplicated(record.spec().type())) {
 			offer(new Offer(id, left));
@@ -177,10 +178,7 @@ public final class StateMerger {
 	}
 
 	/**
-	 * A state that is being delivered.
-	 *
-	 * @param id the process id
-	 * @param left the state
+	 * The unmerged state of a process that is queued for delivery or in flight.
 	 */
 	private record Offer(String id, UnmergedState left) {
 
