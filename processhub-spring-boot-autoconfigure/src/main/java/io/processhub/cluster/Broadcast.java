@@ -6,40 +6,39 @@
 package io.processhub.cluster;
 
 /**
- * The port through which a hub lays out news where the cluster library brings them to all
- * members by itself. News may be lost, come late, twice, or in another order: whoever
- * uses this must have another way to make them good. Thread-safe.
+ * Best-effort broadcast to the same hub on all other members. The cluster library
+ * distributes the messages, which may be lost, delayed, duplicated or reordered, so users
+ * of this interface need another way to recover missed messages. Thread-safe.
  *
  * @since 0.1.0
  */
 public interface Broadcast {
 
 	/**
-	 * Tell the hub on all other members that take news. Never blocks.
-	 * @param news the news, not to be changed afterwards
-	 * @throws io.processhub.ProcessUnavailableException if too many wait to be laid out
+	 * Publish a message to the hub on all other members that have registered a handler.
+	 * Never blocks.
+	 * @param news the message, which must not be modified afterwards
+	 * @throws io.processhub.ProcessUnavailableException if too many messages are waiting
+	 * to be published
 	 */
 	void tell(byte[] news);
 
 	/**
-	 * Take the news of other members, until the returned registration is closed. One
-	 * handler at a time. May block for a moment.
-	 * @param handler the handler
-	 * @return the registration
+	 * Register the handler for the messages of other members. Only one handler can be
+	 * registered at a time. May block briefly.
+	 * @return a registration that removes the handler when it is closed
 	 */
 	Registration receive(NewsReceiver handler);
 
 	/**
-	 * Takes news that come in.
+	 * Callback for incoming broadcast messages.
 	 */
 	@FunctionalInterface
 	interface NewsReceiver {
 
 		/**
-		 * Take news. Throws nothing.
-		 * @param member the member that tells them, which is one of the cluster at this
-		 * moment
-		 * @param news the news
+		 * Handle a broadcast message. Must not throw an exception.
+		 * @param member the sender, which is currently a member of the cluster
 		 */
 		void receive(String member, byte[] news);
 

@@ -11,28 +11,31 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How this node is a member of the cluster, when the cluster is ours to set up.
+ * The settings of this node's cluster member. They apply only if ProcessHub creates the
+ * member itself.
  *
- * @param name the name of the cluster: members of other names are never joined
- * @param port the port, or the first of the ports to try
- * @param portAutoIncrement whether the next port is tried when one is taken
- * @param portCount how many ports are tried; also how many are looked at on a host that
- * is listed without a port
+ * @param name the name of the cluster; members with different cluster names never join
+ * each other
+ * @param port the port to listen on, or the first of the ports to try
+ * @param portAutoIncrement whether the next port is tried if a port is in use
+ * @param portCount the number of ports to try, and also the number of ports to scan on a
+ * host that is listed without a port
  * @param networkInterface the address to bind to, which may have wildcards such as
- * {@code 10.3.*.*}; {@code null} is the loopback address, the address of the pod if
- * members are found through Kubernetes, or any address if by multicast
- * @param members the hosts to find others on, as {@code host} or {@code host:port}; if
- * there are none, the ports of the loopback address
+ * {@code 10.3.*.*}. If {@code null}, the member binds to the address of the pod with
+ * Kubernetes discovery, to any address with multicast discovery, and to the loopback
+ * address otherwise
+ * @param members the hosts to search for other members, as {@code host} or
+ * {@code host:port}; if empty, the ports of the loopback address are searched
  * @param discovery how members find each other
- * @param detection when a member is taken for dead
- * @param nodeName the readable name of this node, or {@code null} if it has none
- * @param deserializationAllowed the prefixes of the names of classes that may be
- * deserialized with Java serialization, beside those of the Java language
- * @param backupCount how many other members hold a copy of the directory
+ * @param detection the settings of the failure detection
+ * @param nodeName the human-readable name of this node, or {@code null} if it has none
+ * @param deserializationAllowed the class name prefixes that are allowed for Java
+ * deserialization, in addition to the built-in allow list
+ * @param backupCount the number of other members that hold a backup of the directory
  * @param threads the sizes of thread pools
- * @param application the name of the application, which other applications on this
- * machine do not have, or {@code null} if it is not known
- * @param kubernetes where members are found if they are found through Kubernetes
+ * @param application the name that distinguishes this application from others on the same
+ * machine, or {@code null} if it is not known
+ * @param kubernetes the settings of the Kubernetes discovery
  * @since 0.1.0
  */
 public record ClusterSettings(String name, int port, boolean portAutoIncrement, int portCount,
@@ -40,9 +43,6 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 		@Nullable String nodeName, List<String> deserializationAllowed, int backupCount, Threads threads,
 		@Nullable String application, Kubernetes kubernetes) {
 
-	/**
-	 * Create settings.
-	 */
 	public ClusterSettings {
 		members = List.copyOf(members);
 		deserializationAllowed = List.copyOf(deserializationAllowed);
@@ -54,58 +54,59 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 	public enum Discovery {
 
 		/**
-		 * By a list of hosts.
+		 * Search a configured list of hosts.
 		 */
 		TCP_IP,
 
 		/**
-		 * By the service that the pods are behind.
+		 * Search the pods of a Kubernetes service.
 		 */
 		KUBERNETES,
 
 		/**
-		 * By multicast.
+		 * Announce and find members by multicast.
 		 */
 		MULTICAST,
 
 		/**
-		 * Not at all: the node stays alone.
+		 * Disable discovery, so that the node forms a cluster of its own.
 		 */
 		NONE
 
 	}
 
 	/**
-	 * Presets for when a member is taken for dead. A member that was killed closes its
-	 * connections and refuses new ones; how often it must refuse is the connection
-	 * monitor's part. A member that hangs, or whose machine or network is gone, is silent
-	 * only; that is the heartbeat's part.
+	 * Presets for the failure detection. A member that was killed closes its connections
+	 * and refuses new ones. The connection monitor detects that, after a number of
+	 * refused connections. A member that hangs, or whose machine or network has failed,
+	 * only stops responding. The heartbeat timeout detects that.
 	 * <p>
-	 * What a preset gains in speed it pays for in wrong verdicts: a living member that is
-	 * taken for dead finds itself in a split, its processes are run elsewhere, and it
-	 * comes back with the next merge.
+	 * A faster preset causes more false positives. A live member that is declared dead
+	 * ends up in a network partition, its processes are started on other nodes, and it
+	 * rejoins the cluster with the next merge.
 	 */
 	public enum FailureDetection {
 
 		/**
-		 * For one machine or one quiet network. The first refused connection is a death,
-		 * and so are 4 seconds of silence: a pause for garbage collection, or a suspended
-		 * virtual machine, that lasts longer makes a split.
+		 * For a single machine or a reliable network. A member is declared dead after the
+		 * first refused connection, or after 4 seconds without a heartbeat. A longer GC
+		 * pause or suspension of the virtual machine therefore causes a network
+		 * partition.
 		 */
 		FAST(new Detection(Duration.ofSeconds(1), Duration.ofSeconds(4), Duration.ofMillis(1), 0, Duration.ofSeconds(2),
 				Duration.ofSeconds(2))),
 
 		/**
-		 * For one data center. A member must refuse three connections in about a tenth of
-		 * a second, or be silent for 10 seconds.
+		 * For one data center. A member is declared dead after three refused connections
+		 * within about a tenth of a second, or after 10 seconds without a heartbeat.
 		 */
 		BALANCED(new Detection(Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofMillis(30), 2,
 				Duration.ofSeconds(3), Duration.ofSeconds(3))),
 
 		/**
-		 * For networks that lose connections now and then. A member must refuse
-		 * connections for several seconds, or be silent for 60 seconds, and a healed
-		 * split is looked for less often.
+		 * For networks that occasionally drop connections. A member is declared dead
+		 * after refusing connections for several seconds, or after 60 seconds without a
+		 * heartbeat. The check for a healed network partition runs less often.
 		 */
 		WAN(new Detection(Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(1), 4,
 				Duration.ofSeconds(30), Duration.ofSeconds(15)));
@@ -119,40 +120,32 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 	}
 
 	/**
-	 * When a member is taken for dead.
+	 * The settings of the failure detection, and of the merge after a network partition.
 	 *
 	 * @param heartbeatInterval the time between two heartbeats, in whole seconds
-	 * @param maxNoHeartbeat the silence after which a member is dead, in whole seconds
+	 * @param maxNoHeartbeat the time without a heartbeat after which a member is declared
+	 * dead, in whole seconds
 	 * @param connectionMonitorInterval the time within which several connection errors
 	 * count as one
-	 * @param connectionMonitorMaxFaults how many connection errors a member may have
-	 * before it is dead
-	 * @param mergeFirstRunDelay the time from the start until a healed split is looked
-	 * for, in whole seconds
-	 * @param mergeNextRunDelay the time between two such looks, in whole seconds
+	 * @param connectionMonitorMaxFaults the number of connection errors that are
+	 * tolerated before a member is declared dead
+	 * @param mergeFirstRunDelay the time from startup until the first check for a healed
+	 * network partition, in whole seconds
+	 * @param mergeNextRunDelay the time between two such checks, in whole seconds
 	 */
 	public record Detection(Duration heartbeatInterval, Duration maxNoHeartbeat, Duration connectionMonitorInterval,
 			int connectionMonitorMaxFaults, Duration mergeFirstRunDelay, Duration mergeNextRunDelay) {
 
 		/**
-		 * Return what a preset stands for.
-		 * @param preset the preset
-		 * @return its values
+		 * Return the settings of the given preset.
 		 */
 		public static Detection of(FailureDetection preset) {
 			return preset.detection;
 		}
 
 		/**
-		 * Return what a preset stands for, with some of its values replaced.
-		 * @param preset the preset
-		 * @param heartbeatInterval the replacement, or {@code null} to keep the preset's
-		 * @param maxNoHeartbeat the replacement, or {@code null}
-		 * @param connectionMonitorInterval the replacement, or {@code null}
-		 * @param connectionMonitorMaxFaults the replacement, or {@code null}
-		 * @param mergeFirstRunDelay the replacement, or {@code null}
-		 * @param mergeNextRunDelay the replacement, or {@code null}
-		 * @return the values
+		 * Return the settings of the given preset with overrides. Each argument that is
+		 * {@code null} keeps the value of the preset.
 		 */
 		public static Detection of(FailureDetection preset, @Nullable Duration heartbeatInterval,
 				@Nullable Duration maxNoHeartbeat, @Nullable Duration connectionMonitorInterval,
@@ -176,20 +169,21 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 	/**
 	 * The sizes of thread pools.
 	 *
-	 * @param control how many threads handle what hubs send each other
-	 * @param messages how many threads handle messages to processes
-	 * @param io how many threads read, and how many write, or {@code null} for the
-	 * cluster library's default
-	 * @param operations how many threads carry out changes of the directory, or
-	 * {@code null}
-	 * @param generic how many threads carry out other operations, or {@code null}
+	 * @param control the number of threads that handle coordination messages between
+	 * nodes
+	 * @param messages the number of threads that handle messages to processes
+	 * @param io the number of threads for network input, and likewise for output, or
+	 * {@code null} for the cluster library's default
+	 * @param operations the number of threads that apply changes to the directory, or
+	 * {@code null} for the default
+	 * @param generic the number of threads that run other operations, or {@code null} for
+	 * the default
 	 */
 	public record Threads(int control, int messages, @Nullable Integer io, @Nullable Integer operations,
 			@Nullable Integer generic) {
 
 		/**
-		 * Return the defaults.
-		 * @return sizes as they are when nothing is configured
+		 * Return the pool sizes that apply if none are configured.
 		 */
 		public static Threads defaults() {
 			return new Threads(8, 8, null, null, null);
@@ -198,14 +192,15 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 	}
 
 	/**
-	 * Where members are found through Kubernetes: behind a service, whose pods are told
-	 * by its DNS name or by the API. If neither is set, all pods of the namespace are
-	 * members.
+	 * The settings of the Kubernetes discovery. The pods of a service are looked up
+	 * either by its DNS name or through the Kubernetes API. If no service is set, all
+	 * pods of the namespace are candidates.
 	 *
 	 * @param serviceDns the DNS name of a headless service, or {@code null}
-	 * @param serviceName the name of a service that the API is asked for, or {@code null}
-	 * @param namespace the namespace that the API is asked for, or {@code null} for that
-	 * of this pod
+	 * @param serviceName the name of a service to look up through the API, or
+	 * {@code null}
+	 * @param namespace the namespace to query, or {@code null} for the namespace of this
+	 * pod
 	 */
 	public record Kubernetes(@Nullable String serviceDns, @Nullable String serviceName, @Nullable String namespace) {
 

@@ -13,28 +13,32 @@ import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotReply;
 
 /**
- * The port to the directory of a hub: the backed-up, slotted record of what should run
- * where. Each command is one atomic step on its slot; a change is acknowledged once the
- * backups have it, or have failed to reply in time. A change whose witness is not a
- * member where it arrives is rejected. Thread-safe; never blocks. Stages complete on any
- * thread.
+ * Access to the directory of a hub, which records which process should run on which node.
+ * The directory is divided into slots, and each slot has backups on other members. Each
+ * command is applied atomically to its slot. A change is acknowledged once the backups
+ * have applied it, or have failed to reply in time.
+ * <p>
+ * A change carries the member id that its sender had when it loaded the directory. It is
+ * rejected if that id is not a member of the cluster in which the change arrives.
+ * Implementations are thread-safe and never block. The returned stages may complete on
+ * any thread.
  *
  * @since 0.1.0
  */
 public interface Directory {
 
 	/**
-	 * Carry out a command on each of some slots, all at once. A command may be carried
-	 * out more than once if a member dies meanwhile.
+	 * Execute one command on each of the given slots, in parallel. A command may be
+	 * executed more than once if a member dies in the meantime.
 	 * @param commands the commands by slot
-	 * @return the replies by slot; fails as a whole if any slot failed, though others may
-	 * have been changed
+	 * @return the replies by slot. The stage fails if any slot has failed, although other
+	 * slots may have been changed
 	 */
 	CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands);
 
 	/**
-	 * Carry out changes as {@link #execute} does, but fail unless every backup that the
-	 * cluster can provide is known to have them.
+	 * Execute changes as {@link #execute} does, but fail unless every backup that the
+	 * cluster can provide has confirmed them.
 	 * @param commands the commands by slot
 	 * @return the replies by slot; after a failure, the slots may have been changed
 	 */
@@ -43,41 +47,36 @@ public interface Directory {
 	}
 
 	/**
-	 * Return whether every slot has all its copies now, so that it survives the end of
-	 * any member.
-	 * @return whether it has
+	 * Return whether every slot currently has all its backups, so that it survives the
+	 * loss of any member.
 	 */
 	CompletionStage<Boolean> isSafe();
 
 	/**
-	 * Return the slots that this member is the owner of now: every slot has one owner in
-	 * a settled cluster.
-	 * @return the slots
+	 * Return the slots that this member currently owns. In a stable cluster, every slot
+	 * has exactly one owner.
 	 */
 	List<Integer> ownedSlots();
 
 	/**
-	 * Return whether a slot has an owner, as far as this member knows. One that was lost
-	 * with its member has none until a backup has taken its place, and a command for it
-	 * waits for that.
-	 * @param slot the slot
-	 * @return whether it has
+	 * Return whether a slot has an owner, as far as this member knows. A slot whose owner
+	 * has failed has none until a backup is promoted, and commands for that slot wait
+	 * until then.
 	 */
 	default boolean isOwned(int slot) {
 		return true;
 	}
 
 	/**
-	 * Return how many backups each slot is configured to have.
-	 * @return the number of backups
+	 * Return the configured number of backups per slot.
 	 */
 	default int backupCount() {
 		return 1;
 	}
 
 	/**
-	 * Return the settings of the directory that should be the same on all members.
-	 * @return a short text, which is shown to the user
+	 * Return a short description of the directory settings that should be equal on all
+	 * members. The description is shown to the user.
 	 */
 	default String signature() {
 		return "";

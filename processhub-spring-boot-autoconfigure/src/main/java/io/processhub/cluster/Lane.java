@@ -6,16 +6,18 @@
 package io.processhub.cluster;
 
 /**
- * The kinds of traffic between two nodes, which do not hold each other up.
+ * The kinds of traffic between two nodes. Each kind is queued separately, so that it does
+ * not block the others.
  *
  * @since 0.1.0
  */
 public enum Lane {
 
 	/**
-	 * What the hub itself sends: announcements, batches, deltas. Handled on a thread of
-	 * the transport that may block for a short while. If a message blocks that thread for
-	 * a second, the sender may consider it lost, and later messages may overtake it.
+	 * Coordination messages of the hub itself, such as announcements, batches and deltas.
+	 * They are handled on a thread of the transport that may block briefly. If a message
+	 * blocks that thread for a second, the sender may consider it lost, and later
+	 * messages may overtake it.
 	 */
 	CONTROL,
 
@@ -25,8 +27,8 @@ public enum Lane {
 	MESSAGE,
 
 	/**
-	 * Answers to messages. Handled on any thread, so the handler must not block and must
-	 * not run user code.
+	 * Replies to messages. They are handled on any thread, so the handler must not block
+	 * and must not run user code.
 	 */
 	REPLY
 

@@ -6,14 +6,14 @@
 package io.processhub.cluster;
 
 /**
- * Says what the machine of this node has to do.
+ * Reports the CPU and heap usage of this node.
  *
  * @since 0.1.0
  */
 public interface LoadSource {
 
 	/**
-	 * A machine that has nothing to do.
+	 * A source that always reports no load.
 	 */
 	LoadSource IDLE = new LoadSource() {
 
@@ -30,14 +30,14 @@ public interface LoadSource {
 	};
 
 	/**
-	 * Return which part of the processors this node uses.
-	 * @return from 0 to 1; 0 if it is not known
+	 * Return the CPU usage of this node.
+	 * @return a fraction from 0 to 1, or 0 if the usage is not known
 	 */
 	double cpu();
 
 	/**
-	 * Return which part of the heap is in use.
-	 * @return from 0 to 1
+	 * Return the heap usage of this node.
+	 * @return a fraction from 0 to 1
 	 */
 	double heap();
 

@@ -11,45 +11,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port through which a hub sees the members of the cluster. Which of them take part
- * in the hub, the hub finds out by itself. Thread-safe; never blocks.
+ * A hub's view of the members of the cluster. Not every member runs the hub, and the hub
+ * itself determines which members do. Implementations are thread-safe and never block.
  *
  * @since 0.1.0
  */
 public interface Membership {
 
 	/**
-	 * Return the local member.
-	 * @return its name within the cluster, which another member never had
+	 * Return the name of the local member. Names are unique within the cluster and are
+	 * never reused.
 	 */
 	String local();
 
 	/**
-	 * Return the members that are there now, the oldest first.
-	 * @return the members, the local one included
+	 * Return the current members including the local one, with the oldest first.
 	 */
 	List<String> members();
 
 	/**
-	 * Return whether a member has said that the hub does not run on it. One on which the
-	 * hub starts sends messages, and takes them from then on.
-	 * @param member the member
-	 * @return whether it has said so since it last sent something; {@code false} if that
-	 * is not known
+	 * Return whether a member has reported that it does not run the hub. The report is
+	 * reset by the next message from that member, because a member sends messages as soon
+	 * as the hub starts on it.
+	 * @return {@code false} if the member runs the hub, or if that is not known
 	 */
 	default boolean lacksHub(String member) {
 		return false;
 	}
 
 	/**
-	 * Return the address of a member, for people.
-	 * @param member the member
-	 * @return host and port, or the member itself if it is not there any more
+	 * Return the address of a member, for display.
+	 * @return the host and port, or the name of the member if it has left the cluster
 	 */
 	String address(String member);
 
 	/**
-	 * Return the zone of the local member, as the cluster library has found it out.
+	 * Return the zone of the local member, as discovered by the cluster library.
 	 * @return the zone, or {@code null} if it is not known
 	 */
 	default @Nullable String zone() {
@@ -57,14 +54,12 @@ public interface Membership {
 	}
 
 	/**
-	 * Return how often members let each other know that they are there.
-	 * @return the time between two heartbeats
+	 * Return the time between two heartbeats of a member.
 	 */
 	Duration heartbeatInterval();
 
 	/**
-	 * Return after what silence a member is taken for dead.
-	 * @return the time without a heartbeat
+	 * Return the time without a heartbeat after which a member is declared dead.
 	 */
 	Duration maxSilence();
 
@@ -79,10 +74,10 @@ public interface Membership {
 	}
 
 	/**
-	 * Be told when members came or went, or have said that they lack the hub, on a thread
-	 * of the cluster library: the listener must return at once.
-	 * @param listener told after {@link #members()} or {@link #lacksHub} has changed
-	 * @return the registration
+	 * Register a listener that is notified after the result of {@link #members()} or
+	 * {@link #lacksHub} has changed. The listener runs on a thread of the cluster library
+	 * and must not block.
+	 * @return a registration that removes the listener when it is closed
 	 */
 	Registration listen(Runnable listener);
 

@@ -8,46 +8,43 @@ package io.processhub.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port through which a hub sends messages to the same hub on other members.
- * Thread-safe; never blocks.
+ * Sends messages to the same hub on other members, and receives messages from them.
+ * Implementations are thread-safe and never block.
  *
  * @since 0.1.0
  */
 public interface Messaging {
 
 	/**
-	 * Send a message to a member, at most once. Messages to one member on the same lane
-	 * with the same key arrive in the order in which they were sent. A message to a
-	 * member that is not there, or that leaves, is dropped.
-	 * @param member the member, as {@link Membership} names it; not the local one
-	 * @param lane the kind of traffic
-	 * @param key messages with the same key keep their order
-	 * @param message the message, not to be changed afterwards
+	 * Send a message to a member, with at-most-once delivery. Messages with the same
+	 * member, lane and key arrive in the order in which they were sent. A message is
+	 * dropped if its target is not a member of the cluster, or leaves.
+	 * @param member the name of the target in {@link Membership}, which must not be the
+	 * local member
+	 * @param key the ordering key
+	 * @param message the message, which must not be modified afterwards
 	 */
 	void send(String member, Lane lane, int key, byte[] message);
 
 	/**
-	 * Take the messages that come in, until the returned registration is closed. One
-	 * handler at a time.
-	 * @param handler the handler
-	 * @return the registration
+	 * Register the handler for incoming messages. Only one handler can be registered at a
+	 * time.
+	 * @return a registration that removes the handler when it is closed
 	 */
 	Registration receive(MessageReceiver handler);
 
 	/**
-	 * Takes messages that come in.
+	 * Callback for incoming messages.
 	 */
 	@FunctionalInterface
 	interface MessageReceiver {
 
 		/**
-		 * Take a message. Does not block, and throws nothing.
-		 * @param member the member that sent it
-		 * @param lane the kind of traffic
-		 * @param message the message
-		 * @param replying to be run on this thread before the method returns if a reply
-		 * to the message is about to be sent; then that may travel with others.
-		 * {@code null} if none can
+		 * Handle a message. Must not block or throw an exception.
+		 * @param member the sender
+		 * @param replying a callback to run on this thread, before this method returns,
+		 * if a reply is about to be sent. The transport can then batch that reply with
+		 * others. Is {@code null} if the transport cannot do so
 		 */
 		void receive(String member, Lane lane, byte[] message, @Nullable Runnable replying);
 

@@ -15,41 +15,37 @@ import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Turns what users send (arguments, messages, answers, states) into bytes and back.
- * Thread-safe. May block the first time that it meets a type, so it is never used on a
- * thread of the cluster library.
+ * Serializes and deserializes application values: arguments, messages, replies and state.
+ * Thread-safe. A codec may block the first time that it encounters a type, so it must not
+ * be used on a thread of the cluster library.
  *
  * @since 0.1.0
  */
 public interface PayloadCodec {
 
 	/**
-	 * The greatest size of a value, in bytes.
+	 * The maximum size of a serialized value, in bytes.
 	 */
 	int MAX_SIZE = 16 * 1024 * 1024;
 
 	/**
 	 * Serialize a value.
-	 * @param value the value
-	 * @return its bytes
-	 * @throws RuntimeException if the value is too large, or would not be read back as it
-	 * is; in that case, the cause is a {@link ValueRefusedException}
+	 * @throws RuntimeException if the value is too large, or would not be deserialized
+	 * unchanged; in the latter case, the cause is a {@link ValueRefusedException}
 	 */
 	byte[] encode(@Nullable Object value);
 
 	/**
 	 * Deserialize a value.
-	 * @param bytes the bytes of the value
-	 * @return the value
-	 * @throws RuntimeException if the bytes are not those of a value that this node knows
+	 * @throws RuntimeException if the bytes are malformed or do not match the classes of
+	 * this node
 	 */
 	@Nullable Object decode(byte[] bytes);
 
 	/**
-	 * Find out whether values of a declared type can be serialized, before there are any.
-	 * Types that depend on the run-time class, such as interfaces, pass.
-	 * @param type the declared type
-	 * @throws ValueRefusedException if it is certain that they would be refused
+	 * Check in advance whether values of a declared type can be serialized. The check
+	 * passes if the result depends on the run-time class, as it does for interfaces.
+	 * @throws ValueRefusedException if all values of the type would be refused
 	 */
 	default void check(Type type) {
 	}
@@ -65,8 +61,9 @@ public interface PayloadCodec {
 	}
 
 	/**
-	 * Return a codec that also sends the clients and references of a hub.
-	 * @param handles converts them
+	 * Return a codec that can also serialize the clients and references of a hub's
+	 * processes.
+	 * @param handles the converter for clients and references
 	 * @return the codec, which may be this one
 	 */
 	default PayloadCodec withHandles(ProcessHandles handles) {

@@ -6,7 +6,7 @@
 package io.processhub.cluster;
 
 /**
- * A registration that can be taken back.
+ * A handle to a registered listener or handler, which is removed by closing the handle.
  *
  * @since 0.1.0
  */
@@ -14,7 +14,7 @@ package io.processhub.cluster;
 public interface Registration extends AutoCloseable {
 
 	/**
-	 * Take the registration back.
+	 * Cancel the registration.
 	 */
 	@Override
 	void close();

@@ -4,7 +4,9 @@
  */
 
 /**
- * The ports to the cluster: membership, directory, messaging, serialization.
+ * The interfaces through which a hub uses the cluster: membership, directory, messaging,
+ * broadcast and serialization. They keep the engine independent of the cluster library,
+ * which is Hazelcast in production.
  */
 @NullMarked
 package io.processhub.cluster;
