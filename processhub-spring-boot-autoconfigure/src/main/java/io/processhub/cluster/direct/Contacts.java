@@ -10,39 +10,36 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How members reach each other. They tell each other by way of the cluster library, so
- * that nobody else gets to know.
+ * Looks up the address and secret that are needed to connect to another member. Members
+ * exchange these details through the cluster library, so that only members know them.
  *
  * @since 0.1.0
  */
 public interface Contacts {
 
 	/**
-	 * Return the local member.
-	 * @return its name
+	 * Return the name of the local member.
 	 */
 	String local();
 
 	/**
-	 * Return whether there is such a member now.
-	 * @param member its name
+	 * Return whether the cluster currently has a member with the given name.
 	 */
 	boolean isMember(String member);
 
 	/**
-	 * Ask a member how to reach it.
-	 * @param member its name
-	 * @return completes with the answer, or with {@code null} if the member takes no
-	 * connections
+	 * Request the connection details of a member.
+	 * @return a stage that completes with the details, or with {@code null} if the member
+	 * does not accept direct connections
 	 */
 	CompletionStage<@Nullable Contact> ask(String member);
 
 	/**
-	 * How to reach a member.
+	 * The details that are needed to connect to a member.
 	 *
 	 * @param host the host
 	 * @param port the port
-	 * @param secret what only members know
+	 * @param secret the secret that authenticates a connection, which only members know
 	 */
 	record Contact(String host, int port, byte[] secret) {
 

@@ -13,18 +13,19 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Packets that take the detour. A hub that has begun anew on the same member must not
- * take what was meant for the one before.
+ * A group of packets that is sent through the fallback transport. The frame carries the
+ * incarnation ids of both hubs, because a hub that has restarted on the same member must
+ * not accept packets that were meant for its predecessor.
  *
- * @param from tells the sender from the hub that ran there before
- * @param to the same of the receiver
- * @param first the number of the first message that may still come
+ * @param from the incarnation id of the sending hub
+ * @param to the incarnation id of the receiving hub
+ * @param first the lowest sequence number that the sender may still send
  * @param packets the packets
  */
 record Detoured(long from, long to, long first, List<Packet> packets) {
 
 	/**
-	 * No message of a hub begins like this.
+	 * The first byte of a frame. No ordinary message of a hub starts with this byte.
 	 */
 	private static final int MARK = 0x7D;
 
@@ -33,14 +34,16 @@ record Detoured(long from, long to, long first, List<Packet> packets) {
 	}
 
 	/**
-	 * Return whether the sender does not know what earlier packets belong to.
+	 * Return whether this frame reports that its sender has rejected an earlier frame
+	 * because of unknown incarnation ids.
 	 */
 	boolean isRefusal() {
 		return this.packets.size() == 1 && this.packets.get(0).kind() == Packet.Kind.UNKNOWN;
 	}
 
 	/**
-	 * Return what is answered by a hub that does not know what these packets belong to.
+	 * Return the reply of a hub that does not recognize the incarnation ids of this
+	 * frame.
 	 */
 	Detoured refusedBy(long self) {
 		return new Detoured(self, this.from, 0, List.of(Packet.of(Packet.Kind.UNKNOWN, 0, 0)));
@@ -55,7 +58,7 @@ record Detoured(long from, long to, long first, List<Packet> packets) {
 	static Detoured fromBytes(byte[] message) {
 		WireReader reader = new WireReader(message);
 		if (reader.readByte() != MARK) {
-			throw new WireException("No packets");
+			throw new WireException("Not a fallback frame");
 		}
 		return new Detoured(reader.readLong(), reader.readLong(), reader.readLong(),
 				new ArrayList<>(reader.readAll(Packet::readFrom)));

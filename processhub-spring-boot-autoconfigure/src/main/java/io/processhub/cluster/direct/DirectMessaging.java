@@ -28,10 +28,11 @@ import io.processhub.time.HubScheduler;
 import io.processhub.wire.WireException;
 
 /**
- * Sends the messages of a hub over connections of our own. To members without one they go
- * by the cluster library, and what was on its way when a connection broke goes on by
- * another one, or there. A change of the way neither loses nor repeats a message, and
- * keeps the order.
+ * Sends the messages of a hub over direct connections. Messages to a member without a
+ * connection are sent through the cluster library, which is the fallback transport. If a
+ * connection breaks, the messages in flight are retransmitted over a new connection or
+ * through the fallback. Switching transports does not lose, duplicate or reorder
+ * messages.
  *
  * @since 0.1.0
  */
@@ -40,14 +41,15 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	private static final Log logger = LogFactory.getLog(DirectMessaging.class);
 
 	/**
-	 * How long what waits may take to arrive when the hub is closed.
+	 * How long {@link #close()} waits for pending messages to be acknowledged.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	private final String hub;
 
 	/**
-	 * Tells the hub from others that run on the same member later. It is not 0.
+	 * The incarnation id of this hub: a random, non-zero number that distinguishes it
+	 * from hubs that run on the same member earlier or later.
 	 */
 	private final long self;
 
@@ -78,10 +80,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	/**
 	 * Create the messaging of a hub.
 	 * @param hub the hub id
-	 * @param membership the members of the cluster
-	 * @param detour the way by the cluster library, closed with this
-	 * @param contacts tells how to reach other members
-	 * @param settings what makes connections
+	 * @param detour the fallback transport, which is closed together with this instance
 	 */
 	public DirectMessaging(String hub, Membership membership, FallbackMessaging detour, Contacts contacts,
 			DirectSettings settings) {
@@ -95,7 +94,8 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		this.receiver = new GuardedReceiver(this.warnings);
 		this.control = new Strands(settings.control());
 		this.detourRegistration = detour.receive(this::detoured);
-		// Whoever tells of it may be in the middle of sending to one of them
+		// Clean up asynchronously, because the notifying thread may be in the middle of
+		// sending to one of the peers
 		this.membershipRegistration = membership.listen(() -> later(Duration.ZERO, this::forgetPeers));
 		this.links = settings.links().open(hub, contacts, new Listener());
 	}
@@ -152,7 +152,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Deliver a message that has a number.
+	 * Pass a message with a sequence number to the registered handler.
 	 */
 	void deliver(String member, Packet packet) {
 		if (packet.lane() != Lane.CONTROL) {
@@ -166,14 +166,14 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Return whether all that was sent with a number has arrived.
-	 * @return whether nothing is on its way
+	 * Return whether all messages with a sequence number have been acknowledged, and none
+	 * are held.
 	 */
 	public boolean isIdle() {
 		return this.peers.values().stream().allMatch(Peer::isIdle);
 	}
 
-	// For peers
+	// Accessors for Peer
 
 	long self() {
 		return this.self;
@@ -215,8 +215,9 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Wait until what was sent has arrived, and close all connections. A call that this
-	 * node has passed on is with nobody else, and its caller has been told so.
+	 * Wait until the pending messages have been acknowledged, and close all connections.
+	 * The wait is needed because this node may hold the only copy of a call that it has
+	 * forwarded, and the caller has already been notified of the forwarding.
 	 */
 	@Override
 	public void close() {
@@ -231,7 +232,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Hands what connections tell to the peers.
+	 * Dispatches connection events to the matching {@link Peer}.
 	 */
 	private final class Listener implements LinkListener {
 

@@ -12,14 +12,14 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.time.HubScheduler;
 
 /**
- * What it takes to send messages over connections of our own.
+ * The settings and collaborators for messaging over direct connections.
  *
- * @param links makes connections
- * @param port the port to listen on, or 0 for one that follows from the port of the
- * cluster
- * @param scheduler the source of the time
- * @param control what handles coordination messages, which may block for a short while
- * @param random tells hubs from each other that run on a member one after the other
+ * @param links the factory for connections
+ * @param port the port to listen on, or 0 to derive it from the cluster port
+ * @param scheduler the clock and scheduler
+ * @param control the executor for coordination messages, whose handlers may block briefly
+ * @param random the source of incarnation ids, which distinguish hubs that run on the
+ * same member one after the other
  * @param memory the budget for the messages that wait to be sent
  * @since 0.1.0
  */

@@ -9,7 +9,8 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits at the end of a hub until what it has sent is gone.
+ * Waits for a condition by polling. A hub uses it at shutdown to wait until its outgoing
+ * messages have been delivered.
  *
  * @since 0.1.0
  */
@@ -19,9 +20,8 @@ public final class Drain {
 	}
 
 	/**
-	 * Wait until nothing is on its way, the time is over, or the thread is interrupted.
-	 * @param idle whether nothing is
-	 * @param patience how long to wait at most
+	 * Wait until the condition is true, the timeout expires, or the thread is
+	 * interrupted.
 	 */
 	public static void await(BooleanSupplier idle, Duration patience) {
 		long deadline = System.nanoTime() + patience.toNanos();

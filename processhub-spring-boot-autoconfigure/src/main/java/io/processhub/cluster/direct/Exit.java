@@ -13,8 +13,8 @@ import io.processhub.cluster.Lane;
 import io.processhub.memory.MemoryBudget;
 
 /**
- * How the messages of a lane leave for another member. But for the senders, everything is
- * guarded by the monitor of the {@link Outgoing} that it belongs to.
+ * The outbound state of one lane to another member. All fields except {@link #senders}
+ * are guarded by the monitor of the {@link Peer} that the lane belongs to.
  */
 final class Exit {
 
@@ -25,14 +25,16 @@ final class Exit {
 	final Lane lane;
 
 	/**
-	 * How many threads are about to send by the detour, without a number.
+	 * The number of threads that are about to send a message without a sequence number
+	 * through the fallback.
 	 */
 	final AtomicInteger senders = new AtomicInteger();
 
 	volatile Mode mode = Mode.PLAIN;
 
 	/**
-	 * What waits until the messages without a number have been delivered.
+	 * The messages that are held until the earlier messages without sequence numbers have
+	 * been delivered.
 	 */
 	final Deque<Packet> held = new ArrayDeque<>();
 
@@ -52,8 +54,8 @@ final class Exit {
 	}
 
 	/**
-	 * Return whether another message may wait. The memory budget never refuses those that
-	 * coordinate the nodes.
+	 * Return whether another message can be queued. The memory budget does not apply to
+	 * coordination messages.
 	 */
 	boolean hasRoomFor(int size) {
 		return this.messages < MAX_MESSAGES && this.bytes < MAX_BYTES
@@ -61,7 +63,7 @@ final class Exit {
 	}
 
 	/**
-	 * Hold the messages of this lane until the detour has delivered the earlier ones.
+	 * Hold the messages of this lane until the fallback has delivered the earlier ones.
 	 */
 	void hold() {
 		this.mode = Mode.HELD;
@@ -69,9 +71,9 @@ final class Exit {
 	}
 
 	/**
-	 * Record the backlog of the detour, and return how long this lane has been held
+	 * Record the backlog of the fallback, and return how long this lane has been held
 	 * without any progress.
-	 * @param backlog the number of messages that the detour has not delivered
+	 * @param backlog the number of messages that the fallback has not delivered
 	 * @param now the monotonic clock, in nanoseconds
 	 * @return the time in nanoseconds
 	 */
@@ -100,22 +102,24 @@ final class Exit {
 	}
 
 	/**
-	 * How messages leave.
+	 * How the messages of a lane are sent.
 	 */
 	enum Mode {
 
 		/**
-		 * By the detour, as if there were no other way.
+		 * Messages are sent through the fallback, without sequence numbers.
 		 */
 		PLAIN,
 
 		/**
-		 * Not yet: those before must not be overtaken.
+		 * Messages are held, so that they do not overtake those that were sent without
+		 * sequence numbers.
 		 */
 		HELD,
 
 		/**
-		 * With a number, so that the way may change.
+		 * Messages get sequence numbers, so that they can be retransmitted over either
+		 * transport.
 		 */
 		NUMBERED
 

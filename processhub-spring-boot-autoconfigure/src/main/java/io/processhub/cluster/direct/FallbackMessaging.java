@@ -9,29 +9,29 @@ import io.processhub.cluster.Lane;
 import io.processhub.cluster.Messaging;
 
 /**
- * The way by the cluster library, which is slower and always there.
+ * Messaging through the cluster library, which is slower than a direct connection but
+ * always available.
  *
  * @since 0.1.0
  */
 public interface FallbackMessaging extends Messaging, AutoCloseable {
 
 	/**
-	 * Note that the hub runs on a member: it has been heard from by a connection.
+	 * Record that a member runs the hub, because it has completed a handshake on a direct
+	 * connection.
 	 */
 	void heard(String member);
 
 	/**
-	 * Return whether all messages to a member have been delivered or lost.
-	 * @param lane the kind of traffic
-	 * @return whether none is on its way
+	 * Return whether all messages to a member on the given lane have been delivered or
+	 * lost.
 	 */
 	boolean isIdle(String member, Lane lane);
 
 	/**
-	 * Return the number of messages to a member that are neither delivered nor known to
-	 * be lost. The default implementation only distinguishes none from some.
-	 * @param lane the kind of traffic
-	 * @return the number of queued and in-flight messages
+	 * Return the number of queued and in-flight messages to a member on the given lane,
+	 * without those that are known to be lost. The default implementation only
+	 * distinguishes none from some.
 	 */
 	default int backlog(String member, Lane lane) {
 		return isIdle(member, lane) ? 0 : 1;

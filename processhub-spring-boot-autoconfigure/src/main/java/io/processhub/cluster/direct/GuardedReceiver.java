@@ -19,8 +19,8 @@ import io.processhub.cluster.Registration;
 import io.processhub.logging.RateLimitedLog;
 
 /**
- * Has one handler at a time, and keeps what it throws from the threads that bring the
- * messages.
+ * Delegates to the currently registered handler and logs its exceptions, so that they do
+ * not reach the threads of the transport.
  *
  * @since 0.1.0
  */
@@ -34,16 +34,14 @@ public final class GuardedReceiver implements MessageReceiver {
 
 	/**
 	 * Create a receiver without a handler.
-	 * @param warnings told of what a handler throws
+	 * @param warnings the log for the exceptions that a handler throws
 	 */
 	public GuardedReceiver(RateLimitedLog warnings) {
 		this.warnings = warnings;
 	}
 
 	/**
-	 * Hand messages to a handler, until the returned registration is closed.
-	 * @param handler the handler
-	 * @return the registration
+	 * Pass messages to the given handler until the returned registration is closed.
 	 */
 	public Registration register(MessageReceiver handler) {
 		Assert.state(this.handler.compareAndSet(null, handler), "There is a handler already");

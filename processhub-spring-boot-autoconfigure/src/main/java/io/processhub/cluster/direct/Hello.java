@@ -9,11 +9,12 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * How a hub introduces itself on a connection.
+ * The first packet that each hub sends on a new connection.
  *
- * @param self tells it from the hub that ran on the same member before
- * @param known the same of the other one, as far as this one knows it; 0 if it does not
- * @param received the number up to which this one has received all messages of the other
+ * @param self the incarnation id of the sending hub
+ * @param known the incarnation id that the sender last saw for the receiving hub, or 0 if
+ * there is none
+ * @param received the sequence number up to which the sender has received all messages
  */
 record Hello(long self, long known, long received) {
 

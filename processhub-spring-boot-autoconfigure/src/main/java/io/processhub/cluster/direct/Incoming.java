@@ -14,15 +14,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the messages of another member into their order, whichever way they came, and
- * drops those that came twice.
+ * Restores the order of the messages from another member, regardless of the transport
+ * that delivered them, and drops duplicates.
  */
 final class Incoming {
 
 	private final Consumer<Packet> receiver;
 
 	/**
-	 * What has come before the messages that it follows.
+	 * The messages that have arrived before their predecessors, by sequence number.
 	 */
 	private final Map<Long, Packet> early = new HashMap<>();
 
@@ -33,7 +33,8 @@ final class Incoming {
 	private volatile long received;
 
 	/**
-	 * Whether it is not known yet which message is the first.
+	 * Whether the first sequence number is still unknown. Messages are dropped until it
+	 * is known.
 	 */
 	private boolean blank = true;
 
@@ -42,14 +43,14 @@ final class Incoming {
 	}
 
 	/**
-	 * Return the number up to which all messages have come.
+	 * Return the sequence number up to which all messages have been received.
 	 */
 	long received() {
 		return this.received;
 	}
 
 	/**
-	 * Forget what was: the other member counts anew.
+	 * Reset the state, because the other member starts a new sequence.
 	 */
 	synchronized void reset() {
 		this.early.clear();
@@ -58,7 +59,7 @@ final class Incoming {
 	}
 
 	/**
-	 * Note the number of the first message that may still come.
+	 * Set the first sequence number to expect, unless it is known already.
 	 */
 	synchronized void begin(long first) {
 		if (this.blank) {
@@ -68,7 +69,7 @@ final class Incoming {
 	}
 
 	/**
-	 * Take a message, and deliver all whose turn it is.
+	 * Accept a message, and deliver all messages that are now in sequence.
 	 */
 	void accept(Packet packet) {
 		synchronized (this) {

@@ -7,44 +7,42 @@ package io.processhub.cluster.direct;
 
 /**
  * A connection to the same hub on another member. Packets arrive in the order in which
- * they were written, or not at all once it is down.
+ * they were written. Packets that are in flight when the connection breaks are lost.
  *
  * @since 0.1.0
  */
 public interface Link {
 
 	/**
-	 * Return the member at the other end.
-	 * @return its name
+	 * Return the name of the member at the other end.
 	 */
 	String member();
 
 	/**
-	 * Return whether this member has made the connection.
-	 * @return whether it has, rather than the other one
+	 * Return whether the local member has initiated the connection.
 	 */
 	boolean isOwn();
 
 	/**
-	 * Put a packet behind those that wait to be sent. Never blocks.
+	 * Append a packet to the send queue. Never blocks.
 	 */
 	void write(Packet packet);
 
 	/**
-	 * Send what waits. Never blocks.
+	 * Send the queued packets. Never blocks.
 	 */
 	void flush();
 
 	/**
-	 * Send what waits, on the calling thread if that can be. That spares a packet the
-	 * wait for another thread, but it shares its way with no other. Never blocks.
+	 * Send the queued packets, on the calling thread if possible. This saves the handover
+	 * to another thread, but prevents batching with later packets. Never blocks.
 	 */
 	default void flushHere() {
 		flush();
 	}
 
 	/**
-	 * Close the connection, after what waits has been sent.
+	 * Close the connection after the queued packets have been sent.
 	 */
 	void close();
 

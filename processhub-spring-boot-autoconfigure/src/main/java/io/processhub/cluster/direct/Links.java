@@ -11,26 +11,26 @@ import io.processhub.cluster.Registration;
 import io.processhub.cluster.direct.Contacts.Contact;
 
 /**
- * Makes connections to other members. Only members of the cluster get one.
+ * Opens and accepts direct connections. Only members of the cluster can connect.
  *
  * @since 0.1.0
  */
 public interface Links extends AutoCloseable {
 
 	/**
-	 * Take connections from now on.
+	 * Start accepting connections.
 	 * @param host the address to listen on
-	 * @param port the port, or the first of those to try
-	 * @param ports how many ports to try
-	 * @return how to reach this member, or {@code null} if no port is free: then only
-	 * this one can connect to others
+	 * @param port the first port to try
+	 * @param ports the number of ports to try
+	 * @return the connection details of this member, or {@code null} if no port is free,
+	 * in which case this member can only open outbound connections
 	 */
 	@Nullable Contact listen(String host, int port, int ports);
 
 	/**
-	 * Take connections for a hub until the returned registration is closed.
-	 * @param contacts tells how to reach other members
-	 * @param listener told of the connections
+	 * Accept connections for a hub until the returned registration is closed.
+	 * @param contacts the lookup for the connection details of other members
+	 * @param listener the listener for the connections of the hub
 	 */
 	HubLinks open(String hub, Contacts contacts, LinkListener listener);
 
@@ -46,38 +46,37 @@ public interface Links extends AutoCloseable {
 	interface HubLinks extends Registration {
 
 		/**
-		 * Begin to connect to a member. The listener is told what comes of it.
+		 * Start connecting to a member. The listener is notified of the outcome.
 		 */
 		void connect(String member);
 
 	}
 
 	/**
-	 * Told of connections, on their threads: it does not block, and throws nothing.
+	 * Listener for connection events. It is called on I/O threads, and must not block or
+	 * throw an exception.
 	 */
 	interface LinkListener {
 
 		/**
-		 * A connection is there.
-		 * @param link the connection
+		 * Called when a connection has been established.
 		 */
 		void connected(Link link);
 
 		/**
-		 * A packet has come.
-		 * @param link the connection
+		 * Called when a packet has been received.
 		 */
 		void received(Link link, Packet packet);
 
 		/**
-		 * A connection is down.
-		 * @param link the connection
+		 * Called when a connection has been closed.
 		 */
 		void closed(Link link);
 
 		/**
-		 * A member cannot be reached.
-		 * @param refused whether it has said that it does not want to be
+		 * Called when an attempt to connect to a member has failed.
+		 * @param refused whether the member has explicitly rejected the handshake,
+		 * because it does not run the hub or uses another protocol version
 		 */
 		void failed(String member, boolean refused);
 

@@ -16,7 +16,8 @@ import io.processhub.cluster.direct.Exit.Mode;
 import io.processhub.memory.MemoryBudget;
 
 /**
- * The messages to another member that have a number, until it has them.
+ * Assigns sequence numbers to the messages for another member, and keeps the messages
+ * until that member acknowledges them.
  */
 final class Outgoing {
 
@@ -37,7 +38,7 @@ final class Outgoing {
 	}
 
 	/**
-	 * Return the number of the first message that the other member may not have.
+	 * Return the lowest sequence number that has not been acknowledged.
 	 */
 	long first() {
 		Packet first = this.unacknowledged.peek();
@@ -57,15 +58,15 @@ final class Outgoing {
 	}
 
 	/**
-	 * Return whether so few messages are on their way that none is likely to follow at
-	 * once.
+	 * Return whether so few messages are in flight that another one is unlikely to follow
+	 * immediately, in which case batching would not help.
 	 */
 	boolean isQuiet() {
 		return this.unacknowledged.size() <= QUIET;
 	}
 
 	/**
-	 * Give a message the next number.
+	 * Assign the next sequence number to a message, and keep it until it is acknowledged.
 	 */
 	Packet number(Packet message, long received) {
 		Packet packet = Packet.message(message.lane(), ++this.last, received, message.key(), message.body());
@@ -88,15 +89,15 @@ final class Outgoing {
 	}
 
 	/**
-	 * Forget everything that has a number.
+	 * Discard all unacknowledged messages. Held messages are kept.
 	 */
 	void clear() {
 		acknowledged(this.last);
 	}
 
 	/**
-	 * Return the first messages that the other member may not have.
-	 * @param bytes how much they should have at most
+	 * Return the oldest unacknowledged messages.
+	 * @param bytes the total size after which no further message is added
 	 */
 	List<Packet> oldest(long bytes) {
 		List<Packet> oldest = new ArrayList<>();
@@ -112,8 +113,8 @@ final class Outgoing {
 	}
 
 	/**
-	 * Let lanes wait whose messages had no numbers.
-	 * @return whether there are any
+	 * Hold all lanes that have been sending without sequence numbers.
+	 * @return whether any lane is held
 	 */
 	boolean hold() {
 		boolean any = false;
@@ -127,15 +128,15 @@ final class Outgoing {
 	}
 
 	/**
-	 * Return the lanes that wait.
+	 * Return the lanes that are held.
 	 */
 	List<Exit> held() {
 		return this.exits.stream().filter((exit) -> exit.mode == Mode.HELD).toList();
 	}
 
 	/**
-	 * Remove the messages of all lanes.
-	 * @return what waits, in its order
+	 * Remove the unacknowledged and held messages of all lanes.
+	 * @return the removed messages, in sending order for each lane
 	 */
 	List<Packet> takeAll() {
 		List<Packet> waiting = new ArrayList<>(this.unacknowledged);

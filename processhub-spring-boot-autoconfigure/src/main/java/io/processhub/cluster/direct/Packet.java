@@ -11,14 +11,15 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * What two members send each other.
+ * The unit that two members exchange over a direct connection.
  *
- * @param kind what it is
- * @param lane the kind of traffic that a message is of
- * @param number the number of a message: each is one higher than that of the message
- * before
- * @param received the number up to which the sender has received all messages
- * @param key messages with the same key keep their order
+ * @param kind the kind of packet
+ * @param lane the lane of a message
+ * @param number the sequence number of a message, which increases by one with each
+ * message
+ * @param received the sequence number up to which the sender has received all messages (a
+ * cumulative acknowledgement)
+ * @param key the ordering key: messages with the same key keep their order
  * @param body the message
  * @since 0.1.0
  */
@@ -31,7 +32,7 @@ public record Packet(Kind kind, Lane lane, long number, long received, int key, 
 	private static final Lane[] LANES = Lane.values();
 
 	/**
-	 * What the header of a packet takes.
+	 * The size of a packet header, in bytes.
 	 */
 	public static final int HEADER = 22;
 
@@ -48,19 +49,14 @@ public record Packet(Kind kind, Lane lane, long number, long received, int key, 
 	}
 
 	/**
-	 * Return a packet from its parts as they travel.
-	 * @param kind the number of its kind
-	 * @param lane the number of its lane
-	 * @param number its number
-	 * @param received the number up to which all messages have been received
-	 * @param key the key
-	 * @param body the message
-	 * @return the packet
+	 * Create a packet from the fields that were read from the network.
+	 * @param kind the ordinal of its kind
+	 * @param lane the ordinal of its lane
 	 * @throws WireException if there is no such kind or lane
 	 */
 	public static Packet read(int kind, int lane, long number, long received, int key, byte[] body) {
 		if (kind < 0 || kind >= KINDS.length || lane < 0 || lane >= LANES.length) {
-			throw new WireException("A packet of kind " + kind + " on lane " + lane);
+			throw new WireException("Invalid packet of kind " + kind + " on lane " + lane);
 		}
 		return new Packet(KINDS[kind], LANES[lane], number, received, key, body);
 	}
@@ -76,37 +72,37 @@ public record Packet(Kind kind, Lane lane, long number, long received, int key, 
 	}
 
 	/**
-	 * The kinds of packets. Their order is the format.
+	 * The kinds of packets. Their ordinals are part of the wire format.
 	 */
 	public enum Kind {
 
 		/**
-		 * The first packet of each side of a connection: who it is, and whom it knows.
+		 * The first packet in each direction, which carries a {@code Hello}.
 		 */
 		HELLO,
 
 		/**
-		 * The second one: the number of the next message.
+		 * The second packet, which announces the sequence number of the next message.
 		 */
 		BEGIN,
 
 		/**
-		 * A message.
+		 * A message of the hub.
 		 */
 		MESSAGE,
 
 		/**
-		 * How much has been received.
+		 * An acknowledgement without a message.
 		 */
 		RECEIVED,
 
 		/**
-		 * The sender takes no messages any more.
+		 * Announces that the sender is closing and accepts no more messages.
 		 */
 		BYE,
 
 		/**
-		 * The sender does not know what a message belongs to that took the detour.
+		 * Rejects a fallback frame whose incarnation ids the sender does not recognize.
 		 */
 		UNKNOWN
 

@@ -16,25 +16,28 @@ import io.processhub.cluster.direct.Exit.Mode;
 import io.processhub.cluster.direct.Packet.Kind;
 
 /**
- * The same hub on another member. Once there has been a connection, messages are numbered
- * and kept until they have arrived, so that another connection or the detour can go on
- * where the last connection has ended.
+ * Manages the traffic with the same hub on one other member. Once a connection has been
+ * established, messages get sequence numbers and are kept until they are acknowledged. If
+ * the connection breaks, a new connection or the fallback transport can therefore resume
+ * where it ended.
  */
 final class Peer {
 
 	/**
-	 * How often to look whether messages without numbers have been delivered.
+	 * How often to check whether the messages without sequence numbers have been
+	 * delivered.
 	 */
 	private static final Duration LOOK = Duration.ofMillis(1);
 
 	/**
 	 * How long messages wait for a connection, or in a held lane without progress, before
-	 * they take the detour.
+	 * they are sent through the fallback.
 	 */
 	private static final Duration DETOUR_AFTER = Duration.ofMillis(200);
 
 	/**
-	 * How long the other member, which is to connect, has for it.
+	 * How long this member leaves the first connection attempt to the other member, if
+	 * that member is the preferred initiator.
 	 */
 	private static final Duration PRECEDENCE = Duration.ofMillis(300);
 
@@ -43,7 +46,8 @@ final class Peer {
 	private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
 	/**
-	 * How soon to say what has been received, if nothing goes back that says it.
+	 * The delay of an explicit acknowledgement, which is sent only if no outgoing message
+	 * has carried it in the meantime.
 	 */
 	private static final Duration REPORT = Duration.ofMillis(20);
 
@@ -62,15 +66,15 @@ final class Peer {
 	private final StallDetector stalls;
 
 	/**
-	 * Tells the hub over there from the one that ran there before; 0 if there was no
-	 * connection yet.
+	 * The incarnation id of the remote hub, which distinguishes it from hubs that ran on
+	 * that member before. Is 0 until a handshake completes, and after the session ends.
 	 */
 	private long theirs;
 
 	private @Nullable Link link;
 
 	/**
-	 * Whether both have said who they are.
+	 * Whether the hello packets have been exchanged on the current connection.
 	 */
 	private boolean greeted;
 
@@ -83,8 +87,8 @@ final class Peer {
 	private boolean gone;
 
 	/**
-	 * The ordering key on the detour. A retransmission changes it, so that it does not
-	 * queue behind a batch that was lost.
+	 * The ordering key for the fallback. A retransmission changes the key, so that it
+	 * does not queue behind a batch that was lost.
 	 */
 	private int detourKey;
 
@@ -93,7 +97,7 @@ final class Peer {
 	private volatile long nextAttempt;
 
 	/**
-	 * How many messages have come since the other member was last told.
+	 * The number of messages received since the last acknowledgement was sent.
 	 */
 	private int unreported;
 
@@ -109,17 +113,18 @@ final class Peer {
 	}
 
 	/**
-	 * Return whether this member is to connect to the other one, rather than wait for it.
+	 * Return whether the local member is the preferred initiator of connections, which is
+	 * the member whose name sorts first.
 	 */
 	private boolean comesFirst() {
 		return this.messaging.local().compareTo(this.member) < 0;
 	}
 
-	// Messages that leave
+	// Outbound messages
 
 	/**
 	 * Send a message.
-	 * @return whether it was taken; if not, too much is waiting already
+	 * @return {@code false} if the message was rejected because the queue is full
 	 */
 	boolean send(Lane lane, int key, byte[] message) {
 		Exit exit = this.outgoing.exit(lane);
@@ -190,8 +195,8 @@ final class Peer {
 	}
 
 	/**
-	 * Send packets by the detour. They all go the same way, so that they keep up with
-	 * each other.
+	 * Send packets through the fallback. All frames use the same lane and key, so that
+	 * they arrive in order.
 	 */
 	private void detour(List<Packet> packets) {
 		Detoured message = new Detoured(this.messaging.self(), this.theirs, this.outgoing.first(), packets);
@@ -199,12 +204,14 @@ final class Peer {
 			this.messaging.detour().send(this.member, Lane.REPLY, this.detourKey, message.toBytes());
 		}
 		catch (ProcessUnavailableException ex) {
-			// The detour is full. Unacknowledged messages are retransmitted later.
+			// The fallback queue is full. Unacknowledged messages are retransmitted
+			// later.
 		}
 	}
 
 	/**
-	 * Send the oldest unacknowledged messages by the detour, up to a number of bytes.
+	 * Send the oldest unacknowledged messages through the fallback, up to a number of
+	 * bytes.
 	 */
 	private void retransmit(long bytes) {
 		this.stalls.restart();
@@ -220,7 +227,8 @@ final class Peer {
 	}
 
 	/**
-	 * Let the lanes go on that have waited for messages without numbers to be delivered.
+	 * Release the held lanes whose earlier messages without sequence numbers have been
+	 * delivered, and schedule another check for the remaining lanes.
 	 */
 	private void look() {
 		Link way;
@@ -243,9 +251,9 @@ final class Peer {
 
 	/**
 	 * Send the messages of a held lane, if possible. A backlog that does not shrink may
-	 * contain a lost message, which the detour notices later than the other member misses
-	 * the heartbeats. The held messages then take the detour too, which keeps their
-	 * order.
+	 * contain a lost message. The fallback takes so long to notice the loss that the
+	 * other member would miss the held heartbeats. In that case the held messages are
+	 * sent through the fallback too, which keeps their order.
 	 */
 	private void release(Exit exit) {
 		int backlog = this.messaging.detour().backlog(this.member, exit.lane);
@@ -268,7 +276,7 @@ final class Peer {
 				exit.left(packet);
 			}
 			catch (ProcessUnavailableException ex) {
-				// The detour is full, so the remaining messages stay held.
+				// The fallback queue is full, so the remaining messages stay held.
 				exit.held.addFirst(packet);
 				return;
 			}
@@ -305,7 +313,8 @@ final class Peer {
 					silent = this.link;
 				}
 				else if (this.link == null && this.detouring && this.stalls.isDetourStalled()) {
-					// A detour that is still busy may only be slow, so it gets little
+					// A fallback that is still busy may only be slow, so limit the
+					// retransmission to one frame
 					boolean idle = this.messaging.detour().isIdle(this.member, Lane.REPLY);
 					this.detourKey++;
 					retransmit(idle ? Long.MAX_VALUE : MAX_DETOURED);
@@ -319,9 +328,9 @@ final class Peer {
 	}
 
 	/**
-	 * Close a silent connection and take the detour at once. The next connection may be
-	 * established quickly and then stall as well, for example if only large packets are
-	 * dropped.
+	 * Close an unresponsive connection and switch to the fallback immediately. Waiting
+	 * for a new connection would not help if that one stalls as well, for example because
+	 * the network drops only large packets.
 	 */
 	private void abandon(Link silent) {
 		silent.close();
@@ -334,7 +343,7 @@ final class Peer {
 		}
 	}
 
-	// Messages that come
+	// Inbound messages
 
 	void received(Link from, Packet packet) {
 		Link answer = null;
@@ -352,7 +361,7 @@ final class Peer {
 				case MESSAGE, RECEIVED -> this.outgoing.acknowledged(packet.received());
 				case BYE -> end(false);
 				case UNKNOWN -> {
-					// Only said to what took the detour
+					// This kind is sent only through the fallback
 				}
 			}
 		}
@@ -365,12 +374,13 @@ final class Peer {
 	}
 
 	/**
-	 * Take packets that took the detour.
+	 * Handle packets that were received through the fallback.
 	 */
 	void detoured(Detoured message) {
 		Link silent;
 		synchronized (this) {
-			// The other member only takes the detour if it has no connection
+			// The other member uses the fallback only if it has no connection, so an idle
+			// connection must be broken
 			silent = this.stalls.isLinkIdle() ? this.link : null;
 		}
 		if (silent != null) {
@@ -379,7 +389,8 @@ final class Peer {
 		synchronized (this) {
 			if (message.isRefusal()) {
 				if (message.to() == this.messaging.self() && !this.greeted && this.theirs != 0) {
-					// The hub that ran there before may have got what waits
+					// If the remote hub has restarted, its predecessor may have received
+					// the unacknowledged messages, so they must not be sent again
 					end(message.from() == this.theirs);
 				}
 				return;
@@ -425,7 +436,7 @@ final class Peer {
 	}
 
 	/**
-	 * Tell the other member what has been received.
+	 * Acknowledge the messages that have been received from the other member.
 	 */
 	private void report() {
 		Link way;
@@ -462,8 +473,8 @@ final class Peer {
 	}
 
 	/**
-	 * Take a connection, unless there is one. If both members have made one at the same
-	 * time, both keep that of the member whose name comes first.
+	 * Adopt a new connection. If both members have connected at the same time, both keep
+	 * the connection that was initiated by the member whose name sorts first.
 	 */
 	void connected(Link made) {
 		Link other;
@@ -499,7 +510,8 @@ final class Peer {
 		}
 		else {
 			if (this.theirs != 0 && hello.self() != this.theirs) {
-				// It was for the hub that ran there before, and may have reached it
+				// The unacknowledged messages were meant for the previous incarnation of
+				// the remote hub, which may have received them
 				this.outgoing.clear();
 			}
 			this.theirs = hello.self();
@@ -567,9 +579,10 @@ final class Peer {
 	}
 
 	/**
-	 * Go back to messages without numbers, for the other hub does not know what they
-	 * belong to.
-	 * @param again whether what waits is sent once more; otherwise it may have arrived
+	 * End the session and return to messages without sequence numbers, because the remote
+	 * hub no longer knows the sequence.
+	 * @param again whether to resend the unacknowledged messages. Must be {@code false}
+	 * if they may have been delivered
 	 */
 	private void end(boolean again) {
 		this.theirs = 0;
@@ -585,15 +598,16 @@ final class Peer {
 	}
 
 	/**
-	 * Return whether all that was to be sent has arrived.
+	 * Return whether no messages are unacknowledged or held.
 	 */
 	synchronized boolean isIdle() {
 		return this.outgoing.isEmpty();
 	}
 
 	/**
-	 * Part with the other hub.
-	 * @param telling whether it is still there
+	 * Close the connection and discard all pending messages.
+	 * @param telling whether to notify the remote hub, which is pointless if its member
+	 * has left
 	 */
 	void close(boolean telling) {
 		Link last;

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that unacknowledged messages do not reach a member. Each path is judged by its
- * own evidence. A connection loses nothing while it works, so any packet that arrives on
- * it proves it alive. The detour can lose a single batch and deliver the following ones,
- * so only an acknowledgement proves progress there. Not thread-safe.
+ * Detects that unacknowledged messages do not reach a member. The two transports need
+ * different evidence. A working connection loses nothing, so any packet that arrives on
+ * it proves that it is alive. The fallback can lose a single batch and deliver the
+ * following ones, so only an acknowledgement proves progress there. Not thread-safe.
  */
 final class StallDetector {
 
@@ -33,8 +33,8 @@ final class StallDetector {
 	/**
 	 * Create a new {@code StallDetector}.
 	 * @param clock the monotonic clock, in nanoseconds
-	 * @param maxSilence the timeout of the failure detection, well before which the
-	 * heartbeats of the hub must have changed to the detour
+	 * @param maxSilence the timeout of the failure detection. The heartbeats of the hub
+	 * must switch to the fallback well before it expires
 	 */
 	StallDetector(LongSupplier clock, Duration maxSilence) {
 		this.clock = clock;

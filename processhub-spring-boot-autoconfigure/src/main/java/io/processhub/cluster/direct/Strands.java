@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks that run side by side, but for those with the same key: these run one after the
- * other.
+ * Runs tasks concurrently, except that tasks with the same key run one at a time in
+ * submission order.
  */
 final class Strands {
 
@@ -33,8 +33,8 @@ final class Strands {
 	}
 
 	/**
-	 * Have a task run behind those with the same key.
-	 * @return {@code false} if too many wait already
+	 * Run a task after all earlier tasks with the same key.
+	 * @return {@code false} if the queue is full, or the executor has rejected the task
 	 */
 	boolean execute(int key, Runnable task) {
 		Strand strand = this.strands[Math.floorMod(key, COUNT)];
@@ -62,7 +62,7 @@ final class Strands {
 	}
 
 	/**
-	 * Tasks with the same key.
+	 * A serial queue for the tasks whose keys map to the same index.
 	 */
 	private static final class Strand implements Runnable {
 

@@ -4,34 +4,36 @@
  */
 
 /**
- * Messages over connections of our own, and over the cluster library where there are
- * none.
+ * Messaging over direct TCP connections between nodes, with the cluster library as a
+ * fallback.
  * <p>
- * {@code DirectMessaging} decides how a message goes to another node: over a connection
- * of its own, or as a task of a Hazelcast executor ({@code ExecutorMessaging}), the
- * <em>detour</em>.
+ * {@code DirectMessaging} chooses the transport for each message: a direct connection, or
+ * the <em>fallback</em>, which sends it as a task of a Hazelcast executor
+ * ({@code ExecutorMessaging}).
  * <ul>
- * <li>A node asks the other one through Hazelcast for its port and a secret, and proves
- * on the connection that it knows it ({@code ClientHandshake}, {@code ServerHandshake}).
- * One connection carries both directions, so it is enough if one of the two nodes can
- * reach the other. A node of an older version does not answer, and gets everything by the
- * detour.</li>
- * <li>Once there has been a connection, messages are numbered, and kept until the other
- * node has received them. If the connection breaks, they continue on the next one, or
- * after 200 ms by the detour. The receiver puts them in order and drops those that come
- * twice ({@code Peer}, {@code Incoming}).</li>
- * <li>A connection on which nothing arrives for 3 seconds while messages are
- * unacknowledged is closed, and so is an idle one whose other end uses the detour.
- * Messages that the detour loses are retransmitted ({@code StallDetector}).</li>
- * <li>Messages without a number must not be overtaken: the first numbered ones wait until
- * these have been delivered ({@code Outgoing.hold}). Whenever the detour makes no
- * progress for 200 ms, for example because it has lost a batch, the waiting messages take
- * the detour as well, so that heartbeats and other keys are not blocked.</li>
- * <li>While at most two messages are unacknowledged, a sender writes a short one to the
- * socket itself. Otherwise, and always with TLS, Netty's thread writes what has gathered
- * in one piece ({@code LinkWriter}). That is why the transport is the JDK's: with Netty's
- * native one, a sender could write to a descriptor that was just closed and given to
- * another file.</li>
+ * <li>A node requests the port and a secret of the other node through Hazelcast, and
+ * proves on the connection that it knows the secret ({@code ClientHandshake},
+ * {@code ServerHandshake}). One connection carries both directions, so it is enough if
+ * one of the two nodes can reach the other. A node of an older version does not provide a
+ * port, and receives all messages through the fallback.</li>
+ * <li>Once a connection has been established, messages get sequence numbers and are kept
+ * until the other node acknowledges them. If the connection breaks, they are
+ * retransmitted on the next connection, or through the fallback after 200 ms. The
+ * receiver restores their order and drops duplicates ({@code Peer},
+ * {@code Incoming}).</li>
+ * <li>A connection is closed if nothing arrives on it for 3 seconds while messages are
+ * unacknowledged, or if it is idle while the other node uses the fallback. Messages that
+ * the fallback loses are retransmitted ({@code StallDetector}).</li>
+ * <li>Messages that were sent without a sequence number must not be overtaken, so the
+ * first numbered messages are held until the earlier ones have been delivered
+ * ({@code Outgoing.hold}). Whenever the fallback makes no progress for 200 ms, for
+ * example because it has lost a batch, the held messages are sent through the fallback as
+ * well, so that heartbeats and other keys are not blocked.</li>
+ * <li>While at most two messages are unacknowledged, the sending thread writes a short
+ * message to the socket itself. Otherwise, and always with TLS, Netty's event loop writes
+ * the queued messages as one batch ({@code LinkWriter}). This requires the JDK's NIO
+ * transport. With Netty's native transport, a sending thread could write to a file
+ * descriptor that was just closed and reused for another file.</li>
  * </ul>
  * <p>
  * {@code DirectMessagingTests} breaks connections at random, and the simulation runs the
