@@ -17,7 +17,7 @@ import io.processhub.cluster.netty.Proof.Side;
 import io.processhub.wire.WireException;
 
 /**
- * The side that has made the connection.
+ * The handshake of the member that has initiated the connection.
  */
 final class ClientHandshake extends Handshake {
 
@@ -56,12 +56,12 @@ final class ClientHandshake extends Handshake {
 			return null;
 		}
 		if (block.length != Greeting.NONCE + Proof.SIZE) {
-			throw new WireException("An answer of " + block.length + " bytes");
+			throw new WireException("Invalid handshake reply of " + block.length + " bytes");
 		}
 		byte[] challenge = Arrays.copyOf(block, Greeting.NONCE);
 		byte[] proof = Arrays.copyOfRange(block, Greeting.NONCE, block.length);
 		if (!Proof.isEqual(proof, Proof.of(this.secret, Side.SERVER, this.greeting, challenge))) {
-			throw new WireException("Another member answers, or none");
+			throw new WireException("The server could not prove that it is the expected member");
 		}
 		write(context, Proof.of(this.secret, Side.CLIENT, this.greeting, challenge));
 		return new NettyLink(this.member, true, context.channel(), this.listener);

@@ -9,13 +9,13 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * What a client says first.
+ * The first handshake message, which the client sends.
  *
- * @param version the version of what follows
+ * @param version the version of the protocol
  * @param hub the hub id
  * @param client the member that connects
- * @param server the member that it wants to reach
- * @param nonce a random part, so that no proof can be used twice
+ * @param server the member that the client wants to reach
+ * @param nonce random bytes that prevent a proof from being replayed
  */
 record Greeting(int version, String hub, String client, String server, byte[] nonce) {
 

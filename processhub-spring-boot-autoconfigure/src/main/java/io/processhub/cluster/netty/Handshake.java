@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.wire.WireException;
 
 /**
- * The first blocks that go over a connection, each with its length. They are short: until
- * the other side has proved who it is, nothing else is read.
+ * Base class for the authentication handshake, which exchanges length-prefixed blocks at
+ * the start of a connection. The size of a block is limited, and no other data is read
+ * until the peer is authenticated.
  */
 abstract class Handshake extends ChannelInboundHandlerAdapter {
 
@@ -49,18 +50,18 @@ abstract class Handshake extends ChannelInboundHandlerAdapter {
 	}
 
 	/**
-	 * The connection is there.
+	 * Called when the connection has been established.
 	 */
 	abstract void begin(ChannelHandlerContext context);
 
 	/**
-	 * Take a block of the other side.
-	 * @return the connection if it may be used from now on
+	 * Handle a block from the peer.
+	 * @return the link if the handshake is complete, otherwise {@code null}
 	 */
 	abstract @Nullable NettyLink block(ChannelHandlerContext context, byte[] block);
 
 	/**
-	 * The connection has ended before it could be used.
+	 * Called when the connection has been closed before the handshake completed.
 	 */
 	abstract void failed();
 
@@ -70,7 +71,7 @@ abstract class Handshake extends ChannelInboundHandlerAdapter {
 		while (this.received.readableBytes() >= 4) {
 			int length = this.received.getInt(this.received.readerIndex());
 			if (length < 0 || length > MAX_SIZE) {
-				throw new WireException("A handshake of " + length + " bytes");
+				throw new WireException("Invalid handshake length of " + length + " bytes");
 			}
 			if (this.received.readableBytes() < 4 + length) {
 				return;

@@ -27,41 +27,43 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.cluster.direct.Packet;
 
 /**
- * Writes the packets of a connection. One thread at a time does so: that of the channel,
- * which sends what has gathered in one piece, or a sender, with a single short packet.
- * The thread of the channel remains the writer until the socket has taken all that Netty
- * was given, so no sender overtakes it.
+ * Writes the packets of a connection. Only one thread at a time is the writer: either the
+ * event loop of the channel, which sends the queued packets in batches, or a sending
+ * thread, which writes a single short packet. The event loop remains the writer until the
+ * socket has accepted all bytes that were passed to Netty, so that a sending thread
+ * cannot overtake it.
  */
 final class LinkWriter {
 
 	/**
-	 * The attribute of a channel that encrypts.
+	 * The attribute that marks a channel as using TLS.
 	 */
 	static final AttributeKey<Boolean> ENCRYPTED = AttributeKey.valueOf(LinkWriter.class, "encrypted");
 
 	private static final Log logger = LogFactory.getLog(LinkWriter.class);
 
 	/**
-	 * How much is put together before it is handed to the network.
+	 * The maximum number of bytes that are passed to the channel in one write.
 	 */
 	private static final int PIECE = 64 * 1024;
 
 	/**
-	 * The longest packet that its sender writes.
+	 * The maximum size of a packet that the sending thread writes itself.
 	 */
 	private static final int SHORT = 4 * 1024;
 
 	private final Channel channel;
 
 	/**
-	 * Missing if the channel encrypts, which only its own thread can do.
+	 * The socket for writes by sending threads. Is {@code null} if the channel uses TLS,
+	 * because only the event loop can encrypt.
 	 */
 	private final @Nullable SocketChannel socket;
 
 	private final Queue<Packet> waiting = new ConcurrentLinkedQueue<>();
 
 	/**
-	 * Whether a thread is the writer. At first, the handshake is.
+	 * Whether a thread is currently the writer. Initially the handshake holds that role.
 	 */
 	private final AtomicBoolean writing = new AtomicBoolean(true);
 
@@ -70,14 +72,14 @@ final class LinkWriter {
 	private volatile boolean closing;
 
 	/**
-	 * For the writer: a packet of which a part is sent.
+	 * The packet that has been partly written. Accessed only by the current writer.
 	 */
 	private @Nullable PacketWriter current;
 
 	private @Nullable ByteBuffer buffer;
 
 	/**
-	 * For the thread of the channel: whether the socket takes no more.
+	 * Whether the send buffer of the socket is full. Accessed only by the event loop.
 	 */
 	private boolean blocked;
 
@@ -88,7 +90,7 @@ final class LinkWriter {
 	}
 
 	/**
-	 * Begin to write, behind the handshake.
+	 * Start writing packets once the handshake has been flushed.
 	 */
 	void begin() {
 		this.channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(this::sendAfter);
@@ -134,9 +136,9 @@ final class LinkWriter {
 	}
 
 	/**
-	 * Send the first packet if it is short. The socket does not block, so an interrupt of
-	 * this thread does not close it.
-	 * @return whether all of it was sent
+	 * Write the first queued packet on the calling thread, if it is short. The socket is
+	 * non-blocking, so an interrupt of this thread does not close it.
+	 * @return whether the packet was written completely
 	 */
 	private boolean sendOne(SocketChannel socket) {
 		Packet packet = this.waiting.peek();
@@ -155,7 +157,7 @@ final class LinkWriter {
 			}
 		}
 		catch (IOException ex) {
-			// The channel meets the same error, and tells of it
+			// The event loop will hit the same error and report it
 			return false;
 		}
 		this.current = null;
@@ -163,7 +165,8 @@ final class LinkWriter {
 	}
 
 	/**
-	 * Send a piece of what waits, and go on once the socket has taken it.
+	 * Write the next chunk of queued packets, and continue once the socket has accepted
+	 * it.
 	 */
 	private void send() {
 		ByteBuf piece;
@@ -230,7 +233,8 @@ final class LinkWriter {
 	}
 
 	/**
-	 * Close the channel after what waits, unless the other side does not read.
+	 * Close the channel after the queued packets have been written, or immediately if the
+	 * peer has stopped reading.
 	 */
 	void close() {
 		execute(() -> {
@@ -245,7 +249,7 @@ final class LinkWriter {
 	}
 
 	/**
-	 * Forget what waits, for the channel is closed.
+	 * Discard the queued packets, because the channel is closed.
 	 */
 	void clear() {
 		this.waiting.clear();

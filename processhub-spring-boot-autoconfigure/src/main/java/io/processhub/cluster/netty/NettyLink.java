@@ -17,7 +17,7 @@ import io.processhub.cluster.direct.Links.LinkListener;
 import io.processhub.cluster.direct.Packet;
 
 /**
- * A connection that packets go over.
+ * A {@link Link} on an authenticated Netty channel.
  */
 final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
@@ -51,7 +51,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 	}
 
 	/**
-	 * Begin, with what has come already.
+	 * Start the link, and process the bytes that were received after the handshake.
 	 */
 	void begin(ByteBuf rest) {
 		this.writer.begin();

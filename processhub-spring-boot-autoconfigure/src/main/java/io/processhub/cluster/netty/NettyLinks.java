@@ -36,8 +36,9 @@ import io.processhub.cluster.direct.Links;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * Connections for all hubs of a member, with one port. Whoever connects has to prove that
- * it knows the secret of this member, which it gets by way of the cluster library.
+ * Provides the direct connections for all hubs of a member, which share one port. A
+ * client must prove that it knows the secret of this member, which it obtains through the
+ * cluster library.
  *
  * @since 0.1.0
  */
@@ -48,7 +49,8 @@ public final class NettyLinks implements Links {
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
-	 * One thread serves many connections, and each more makes smaller batches.
+	 * The number of event loops. One thread can serve many connections, and each
+	 * additional thread reduces the batch size.
 	 */
 	private static final int THREADS = Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 4));
 
@@ -65,15 +67,17 @@ public final class NettyLinks implements Links {
 	private @Nullable Channel server;
 
 	/**
-	 * Create connections, which nobody takes yet.
-	 * @param tls what encrypts them, whatever its mode, or {@code null} for plain text
+	 * Create an instance that does not accept connections until {@link #listen} is
+	 * called.
+	 * @param tls the TLS settings, which apply to all connections regardless of their
+	 * mode, or {@code null} for plain text
 	 */
 	public NettyLinks(@Nullable NodeTls tls) {
 		this.tls = tls;
 		this.handshakeTimeout = (tls != null) ? NodeTls.HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT;
 		new SecureRandom().nextBytes(this.secret);
-		// Not the native transport: its sockets are not safe for other threads to write
-		// to
+		// Use NIO, because other threads cannot safely write to the sockets of Netty's
+		// native transport
 		this.threads = new MultiThreadIoEventLoopGroup(THREADS, new DefaultThreadFactory("processhub-direct", true),
 				NioIoHandler.newFactory());
 	}
@@ -97,7 +101,7 @@ public final class NettyLinks implements Links {
 			}
 			failure = bound.cause();
 		}
-		logger.info("No port of %s from %d to %d can be listened on, so only this node connects to others: %s"
+		logger.info("Cannot listen on %s at any port from %d to %d, so only this node connects to others: %s"
 			.formatted(host, port, port + ports - 1, failure));
 		return null;
 	}
@@ -164,7 +168,7 @@ public final class NettyLinks implements Links {
 				}
 				else {
 					if (failure != null && logger.isDebugEnabled()) {
-						logger.debug("Member " + member + " does not say how to reach it", failure);
+						logger.debug("Member " + member + " did not return its connection details", failure);
 					}
 					this.listener.failed(member, false);
 				}

@@ -14,12 +14,13 @@ import io.processhub.cluster.direct.Packet;
 import io.processhub.wire.WireException;
 
 /**
- * Puts packets together from the pieces that come in.
+ * Reassembles packets from the chunks of bytes that a channel receives.
  */
 final class PacketReader {
 
 	/**
-	 * More than any message has; what says so is no length.
+	 * An upper bound for the size of a message. A larger length field indicates corrupt
+	 * data.
 	 */
 	private static final int MAX_SIZE = 1 << 29;
 
@@ -32,8 +33,8 @@ final class PacketReader {
 	private int bodyRead;
 
 	/**
-	 * Return the next packet, or {@code null} if more has to come first.
-	 * @throws WireException if this is no packet
+	 * Return the next packet, or {@code null} if more bytes are needed.
+	 * @throws WireException if the bytes are not a valid packet
 	 */
 	@Nullable Packet read(ByteBuf bytes) {
 		this.headRead += read(bytes, this.head, this.headRead);
@@ -44,7 +45,7 @@ final class PacketReader {
 		if (this.body == null) {
 			int length = header.getInt(0);
 			if (length < 0 || length > MAX_SIZE) {
-				throw new WireException("A packet of " + length + " bytes");
+				throw new WireException("Invalid packet length of " + length + " bytes");
 			}
 			this.body = new byte[length];
 			this.bodyRead = 0;
@@ -55,7 +56,7 @@ final class PacketReader {
 			return null;
 		}
 		if (PacketWriter.checksum(this.head, current) != header.getInt(4)) {
-			throw new WireException("A packet has changed on its way");
+			throw new WireException("A packet has an invalid checksum");
 		}
 		this.headRead = 0;
 		this.body = null;

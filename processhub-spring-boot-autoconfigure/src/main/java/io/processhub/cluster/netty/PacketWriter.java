@@ -15,7 +15,8 @@ import io.netty.buffer.ByteBuf;
 import io.processhub.cluster.direct.Packet;
 
 /**
- * Writes a packet in pieces: its length, a checksum, its header and its body.
+ * Writes one packet, in several steps if necessary. The format is the length, a checksum,
+ * the header and the body.
  */
 final class PacketWriter {
 
@@ -43,15 +44,15 @@ final class PacketWriter {
 	}
 
 	/**
-	 * Return how much is still to be written.
+	 * Return the number of bytes that remain to be written.
 	 */
 	int left() {
 		return this.head.length + this.body.length - this.written;
 	}
 
 	/**
-	 * Write as much as there is room for.
-	 * @return whether that was the rest
+	 * Write as many bytes as fit into the buffer.
+	 * @return whether the packet has been written completely
 	 */
 	boolean writeTo(ByteBuf piece) {
 		write(piece, this.head, this.written);
@@ -60,9 +61,9 @@ final class PacketWriter {
 	}
 
 	/**
-	 * Write as much of the whole packet as a socket takes at once.
-	 * @param buffer has room for the packet
-	 * @return whether that was all
+	 * Write the packet from its start, as far as the socket accepts it without blocking.
+	 * @param buffer a scratch buffer that is large enough for the packet
+	 * @return whether the packet has been written completely
 	 */
 	boolean writeTo(SocketChannel socket, ByteBuffer buffer) throws IOException {
 		this.written = socket.write(buffer.clear().put(this.head).put(this.body).flip());

@@ -12,7 +12,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Proves that one side of a connection knows the secret, without telling it.
+ * Computes the HMAC with which one side of a connection proves that it knows the secret,
+ * without revealing it.
  */
 final class Proof {
 
@@ -25,8 +26,8 @@ final class Proof {
 
 	/**
 	 * Return the proof of one side.
-	 * @param greeting what the client has said, with a random part
-	 * @param challenge a random part of the server
+	 * @param greeting the first message of the client, which contains a nonce
+	 * @param challenge the nonce of the server
 	 */
 	static byte[] of(byte[] secret, Side side, byte[] greeting, byte[] challenge) {
 		try {

@@ -16,7 +16,7 @@ import io.processhub.cluster.netty.Proof.Side;
 import io.processhub.wire.WireException;
 
 /**
- * The side that has taken the connection.
+ * The handshake of the member that has accepted the connection.
  */
 final class ServerHandshake extends Handshake {
 
@@ -50,7 +50,7 @@ final class ServerHandshake extends Handshake {
 			return null;
 		}
 		if (!Proof.isEqual(block, Proof.of(this.secret, Side.CLIENT, before, this.challenge))) {
-			throw new WireException("Whoever connects does not know the secret");
+			throw new WireException("The client does not know the secret");
 		}
 		Greeting said = Greeting.fromBytes(before);
 		NettyLinks.Hub hub = this.hubs.apply(said.hub());
@@ -67,7 +67,7 @@ final class ServerHandshake extends Handshake {
 			return;
 		}
 		if (!said.server().equals(hub.contacts().local()) || !hub.contacts().isMember(said.client())) {
-			// One of the two has not heard yet of a change of the cluster
+			// One of the two members has not seen the latest membership change yet
 			context.close();
 			return;
 		}
@@ -76,7 +76,7 @@ final class ServerHandshake extends Handshake {
 
 	@Override
 	void failed() {
-		// Whoever wanted to connect knows
+		// Nothing to do, because the client handles the failure
 	}
 
 }

@@ -13,12 +13,13 @@ import io.netty.handler.ssl.SslHandler;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * Adds TLS to a connection. The only class that needs {@code netty-handler}.
+ * Adds TLS to a connection. This is the only class that needs {@code netty-handler}.
  */
 final class TlsHandlers {
 
 	/**
-	 * A connection is also closed because its peer does not read.
+	 * The timeout for flushing {@code close_notify}. It is short because a connection may
+	 * be closed precisely because its peer has stopped reading.
 	 */
 	private static final long CLOSE_MILLIS = 100;
 
@@ -27,11 +28,12 @@ final class TlsHandlers {
 
 	static void add(Channel channel, NodeTls tls, boolean client) {
 		SslHandler handler = new SslHandler(tls.engine(client));
-		// The handshake of the hub, which follows, has the limit for both
+		// The timeout of the hub's handshake, which follows, covers both handshakes
 		handler.setHandshakeTimeoutMillis(0);
 		handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MILLIS);
 		handler.handshakeFuture().addListener((handshake) -> {
-			// Plain text fails otherwise, and is normal while a cluster changes to TLS
+			// A plain-text peer causes a different exception. That is not logged, because
+			// it is normal while a cluster migrates to TLS
 			if (handshake.cause() instanceof SSLHandshakeException refusal) {
 				tls.failed(channel.remoteAddress(), NodeTls.reason(refusal));
 			}

@@ -4,7 +4,7 @@
  */
 
 /**
- * Connections to other members with Netty.
+ * Direct connections between members, implemented with Netty.
  */
 @NullMarked
 package io.processhub.cluster.netty;
