@@ -18,8 +18,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key of a node, and whom it trusts. They are known to work: a node with these
- * credentials lets in another one with the same.
+ * The key material and trust material of a node. The constructor verifies that two nodes
+ * with these credentials would authenticate each other.
  *
  * @since 0.1.0
  */
@@ -32,11 +32,11 @@ public final class NodeCredentials {
 	private final X509Certificate certificate;
 
 	/**
-	 * Create credentials, and check them.
-	 * @param context has the key, and decides who is trusted
-	 * @param protocols the versions of TLS, or {@code null} for those of the context
-	 * @param ciphers the cipher suites, or {@code null} for those of the context
-	 * @throws SSLException if a node would refuse itself
+	 * Create the credentials and verify them with an in-memory handshake.
+	 * @param context the context that provides the key and the trusted certificates
+	 * @param protocols the TLS versions, or {@code null} for the defaults of the context
+	 * @param ciphers the cipher suites, or {@code null} for the defaults of the context
+	 * @throws SSLException if a node would reject its own certificate
 	 */
 	public NodeCredentials(SSLContext context, String @Nullable [] protocols, String @Nullable [] ciphers)
 			throws SSLException {
@@ -52,8 +52,8 @@ public final class NodeCredentials {
 	}
 
 	SSLEngine engine(boolean client) {
-		// Without the address of the peer, no session is resumed: each connection checks
-		// the certificates
+		// An engine without a peer address never resumes a session, so every connection
+		// validates the certificates
 		SSLEngine engine = this.context.createSSLEngine();
 		engine.setUseClientMode(client);
 		engine.setSSLParameters(this.parameters);

@@ -26,15 +26,16 @@ import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 
 /**
- * TLS for the connections of a node: gives each new one the credentials that are current,
- * and reports those that fail or go without. Thread-safe.
+ * Provides TLS for the connections of a node. Each new connection uses the current
+ * credentials. This class also logs failed handshakes and plain-text connections.
+ * Thread-safe.
  *
  * @since 0.1.0
  */
 public final class NodeTls {
 
 	/**
-	 * How long a handshake may take. The first ones of a busy JVM take seconds.
+	 * The timeout of a handshake. The first handshakes in a busy JVM can take seconds.
 	 */
 	public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -64,26 +65,24 @@ public final class NodeTls {
 	}
 
 	/**
-	 * Use other credentials for new connections. Open ones keep theirs.
-	 * @param credentials the credentials
+	 * Use the given credentials for new connections. Open connections are not affected.
 	 */
 	public void rotate(NodeCredentials credentials) {
 		this.credentials = credentials;
 	}
 
 	/**
-	 * Return the engine for a new connection. It requires a certificate of the peer.
-	 * @param client whether this node has made the connection
-	 * @return the engine
+	 * Create the engine for a new connection. The engine requires a certificate from the
+	 * peer.
+	 * @param client whether this node has initiated the connection
 	 */
 	public SSLEngine engine(boolean client) {
 		return this.credentials.engine(client);
 	}
 
 	/**
-	 * Shake hands with a port, and hang up. Blocks.
-	 * @param address the port
-	 * @throws IOException if no trusted node answers there with TLS
+	 * Connect to an address, perform a TLS handshake, and disconnect. Blocks.
+	 * @throws IOException if no trusted node completes the handshake
 	 */
 	public void probe(InetSocketAddress address) throws IOException {
 		try (Socket socket = new Socket(Proxy.NO_PROXY)) {
@@ -97,18 +96,15 @@ public final class NodeTls {
 	}
 
 	/**
-	 * Report a connection that one of its sides has refused.
-	 * @param peer the other side
-	 * @param reason why
+	 * Log that this node or the peer has rejected a TLS connection.
 	 */
 	public void failed(SocketAddress peer, String reason) {
 		this.failures.warn(() -> "TLS with %s failed: %s".formatted(peer, reason));
 	}
 
 	/**
-	 * Report a connection without TLS.
-	 * @param peer the other side
-	 * @return to be closed, once, when the connection is
+	 * Log and count a plain-text connection.
+	 * @return a registration that must be closed exactly once, when the connection closes
 	 */
 	public Registration usesPlainText(SocketAddress peer) {
 		this.plainText.warn(() -> ("The connection with %s is neither encrypted nor authenticated, as "
@@ -119,17 +115,15 @@ public final class NodeTls {
 	}
 
 	/**
-	 * Return how many open connections go without TLS.
-	 * @return the number
+	 * Return the number of open plain-text connections.
 	 */
 	public int plainConnections() {
 		return this.plainConnections.get();
 	}
 
 	/**
-	 * Do the computations that a handshake waits for. If one fails, the next {@code wrap}
-	 * or {@code unwrap} throws the exception.
-	 * @param engine the engine
+	 * Run the delegated tasks of a handshake. If a task fails, the next {@code wrap} or
+	 * {@code unwrap} throws the exception.
 	 */
 	public static void runTasks(SSLEngine engine) {
 		for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
@@ -138,15 +132,14 @@ public final class NodeTls {
 	}
 
 	/**
-	 * Return why a handshake has failed, with what only the root cause says, such as the
-	 * date on which a certificate expired.
-	 * @param failure the failure
-	 * @return one line
+	 * Describe a handshake failure in one line. The description includes the root cause,
+	 * which has details such as the date on which a certificate expired.
 	 */
 	public static String reason(Throwable failure) {
 		String message = ErrorText.message(failure);
 		String root = ErrorText.message(NestedExceptionUtils.getMostSpecificCause(failure));
-		// Names in certificates are the peer's choice
+		// Remove control characters, because the peer chooses the names in its
+		// certificate
 		return (message.contains(root) ? message : message + ": " + root).replaceAll("\\p{Cntrl}", " ");
 	}
 

@@ -18,8 +18,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.springframework.util.Assert;
 
 /**
- * Trusts only certificates with a certain DNS name, for a CA that also signs those of
- * other applications. A wildcard in a certificate does not match.
+ * A trust manager that accepts only certificates with a given DNS name. It is needed if
+ * the CA also signs the certificates of other applications. A wildcard in a certificate
+ * does not match.
  *
  * @since 0.1.0
  */
@@ -37,13 +38,13 @@ public final class PeerNames extends X509ExtendedTrustManager {
 	}
 
 	/**
-	 * Return trust managers that also require a name.
-	 * @param name the DNS name among the subject alternative names of each peer
-	 * @param managers those that check everything else
-	 * @return the trust managers
+	 * Wrap trust managers so that they also require a DNS name.
+	 * @param name the DNS name that each peer must have among its subject alternative
+	 * names
+	 * @param managers the trust managers that perform all other checks
 	 */
 	public static TrustManager[] require(String name, TrustManager[] managers) {
-		// An SSLContext uses only the first
+		// An SSLContext uses only the first trust manager
 		Assert.isTrue(managers.length > 0 && managers[0] instanceof X509ExtendedTrustManager,
 				"A peer name needs an X509ExtendedTrustManager");
 		return new TrustManager[] { new PeerNames((X509ExtendedTrustManager) managers[0], name) };

@@ -14,8 +14,9 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /**
- * A handshake of a node with itself, in memory. It finds certificates that do not belong
- * to their key, have expired, are not trusted, or are for servers only.
+ * Performs an in-memory TLS handshake of a node with itself. The handshake detects
+ * certificates that do not match their key, have expired, are not trusted, or are valid
+ * for server authentication only.
  */
 final class SelfCheck {
 
@@ -25,11 +26,11 @@ final class SelfCheck {
 	}
 
 	/**
-	 * Shake hands.
-	 * @return the certificate that the server has shown
+	 * Perform the handshake.
+	 * @return the certificate that the server has presented
 	 */
 	static X509Certificate run(SSLEngine client, SSLEngine server) throws SSLException {
-		// Room for a long chain of certificates
+		// Leave enough space for a long certificate chain
 		int size = 4 * client.getSession().getPacketBufferSize();
 		ByteBuffer toServer = ByteBuffer.allocate(size);
 		ByteBuffer toClient = ByteBuffer.allocate(size);
@@ -42,7 +43,7 @@ final class SelfCheck {
 				return valid((X509Certificate) client.getSession().getPeerCertificates()[0]);
 			}
 		}
-		throw new SSLException("The handshake does not end");
+		throw new SSLException("The TLS handshake did not complete");
 	}
 
 	private static void step(SSLEngine engine, ByteBuffer out, ByteBuffer in) throws SSLException {
@@ -61,7 +62,8 @@ final class SelfCheck {
 	}
 
 	/**
-	 * The JDK ignores the dates of a certificate that is itself in the trust store.
+	 * Check the validity period explicitly, because the JDK skips that check for a
+	 * certificate that is itself in the trust store.
 	 */
 	private static X509Certificate valid(X509Certificate certificate) throws SSLException {
 		try {

@@ -8,8 +8,8 @@ package io.processhub.cluster.tls;
 import java.util.Locale;
 
 /**
- * Whether a node insists on TLS. A cluster that runs in plain text goes through the modes
- * in their order; only nodes of neighbouring modes work together.
+ * Whether a node requires TLS. To migrate a running plain-text cluster to TLS, deploy the
+ * modes in their declared order. Only nodes with equal or adjacent modes can communicate.
  *
  * @since 0.1.0
  */
@@ -26,7 +26,7 @@ public enum TlsMode {
 	PREFER,
 
 	/**
-	 * Use nothing but TLS.
+	 * Use TLS for all connections, and reject plain text.
 	 */
 	REQUIRE;
 

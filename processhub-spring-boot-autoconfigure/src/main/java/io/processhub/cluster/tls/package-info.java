@@ -4,22 +4,25 @@
  */
 
 /**
- * Mutual TLS between nodes, with the JDK alone and for any transport.
+ * Mutual TLS between nodes. This package depends only on the JDK's TLS support and works
+ * with any transport.
  * <p>
- * {@code NodeTls} makes an {@code SSLEngine} for each connection. Netty has a handler for
- * it. Open-source Hazelcast has none, so {@code TlsNodeContext} puts {@code TlsInbound}
- * and {@code TlsOutbound} between the socket and Hazelcast's own handlers. That uses
- * internals: {@code NodeContext}, {@code NodeExtension}, and the pipelines of a
- * {@code Channel}.
+ * {@code NodeTls} creates an {@code SSLEngine} for each connection. Netty provides a
+ * handler for such an engine. Open-source Hazelcast does not, so {@code TlsNodeContext}
+ * inserts {@code TlsInbound} and {@code TlsOutbound} between the socket and Hazelcast's
+ * own handlers. That relies on Hazelcast internals: {@code NodeContext},
+ * {@code NodeExtension}, and the pipelines of a {@code Channel}.
  * <p>
- * A version that ignored the handlers would talk in plain text. So a member takes no
- * connection unless Hazelcast has asked for them, and shakes hands with its own port
- * before it joins. {@code TlsMemberTests} plants such versions.
+ * A Hazelcast version that ignored these handlers would communicate in plain text. A
+ * member therefore accepts no connection unless Hazelcast has requested the handlers, and
+ * it performs a TLS handshake with its own port before it joins. {@code TlsMemberTests}
+ * simulates such versions.
  * <p>
- * Nodes resume no sessions. A connection that has not finished its handshake after ten
- * seconds is closed. The port for messages has TLS in every mode, so messages to a node
- * without a bundle go through the port of the cluster. So do all messages if
- * {@code io.netty:netty-handler} is excluded from the starter.
+ * Nodes do not resume TLS sessions. A connection that has not completed its handshake
+ * after ten seconds is closed. The port for direct messages uses TLS in every mode, so
+ * messages to a node without an SSL bundle are sent through the cluster port. All
+ * messages are sent that way if {@code io.netty:netty-handler} is excluded from the
+ * starter.
  */
 @NullMarked
 package io.processhub.cluster.tls;
