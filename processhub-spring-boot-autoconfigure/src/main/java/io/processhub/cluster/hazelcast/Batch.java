@@ -13,13 +13,14 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Messages that travel together.
+ * A group of messages that are sent together.
  *
  * @param hub the hub id
- * @param sender the member that sent them
- * @param number tells news from others of the sender, and is 0 for other messages
+ * @param sender the member that sent the messages
+ * @param number a counter that distinguishes the broadcasts of a sender, or 0 if the
+ * batch is not a broadcast
  * @param lane the kind of traffic
- * @param messages the messages in their order
+ * @param messages the messages in sending order
  */
 record Batch(String hub, String sender, long number, Lane lane, List<byte[]> messages) {
 

@@ -23,8 +23,8 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.wire.WireException;
 
 /**
- * Carries a batch of messages to the hub's inbox on another member, and the replies that
- * were posted meanwhile back.
+ * An executor task that delivers a batch of messages to the inbox of a hub on another
+ * member. Its result contains the replies that were sent while it ran.
  */
 final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastInstanceAware {
 
@@ -33,8 +33,8 @@ final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastIn
 	private static final RateLimitedLog warnings = new RateLimitedLog(logger, System::nanoTime);
 
 	/**
-	 * The answer of a member that the hub does not run on: no replies, as the first
-	 * release understands it.
+	 * The result on a member that does not run the hub. It is encoded as an empty list of
+	 * replies, so that nodes of the first release can read it.
 	 */
 	static final byte[] NO_HUB = Batch.messagesToBytes(List.of());
 

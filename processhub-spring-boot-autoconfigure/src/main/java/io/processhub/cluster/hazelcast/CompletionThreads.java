@@ -14,25 +14,29 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Saves Hazelcast a new thread for each operation on machines with one or two processors.
+ * Prevents Hazelcast from starting a new thread for each operation on machines with one
+ * or two processors.
  * <p>
- * From 5.7 on, it uses what completes futures by default, for each operation whose answer
- * is an object. That is the common pool; but where the common pool has only one thread,
- * it is a new thread each time, which the thread of the partition has to wait for, and a
- * busy machine starts few. A pool does the same with threads that are used again.
+ * Since 5.7, Hazelcast uses the default executor of {@code CompletableFuture} for each
+ * operation that returns an object. That is normally the common pool. If the common pool
+ * has only one thread, the JDK starts a new thread for each task instead. The partition
+ * thread has to wait for that start, which is slow on a busy machine. This class installs
+ * a pool that reuses its threads.
  */
 final class CompletionThreads {
 
 	private static final Log logger = LogFactory.getLog(CompletionThreads.class);
 
 	/**
-	 * So many that what blocks one, as it may a thread of its own, holds up no other.
+	 * The pool is large, so that a blocking task does not delay others. Tasks may block,
+	 * because they would otherwise have a thread of their own.
 	 */
 	private static final int MAX = 64;
 
 	/**
-	 * The pool outlives the application, so nothing of ours may be in it; and its threads
-	 * end soon, for they keep the class loader of whoever started them.
+	 * The pool outlives the application, so it must not refer to classes of this library.
+	 * Its threads time out quickly, because they retain the class loader of the thread
+	 * that started them.
 	 */
 	private static final long KEEP_ALIVE_SECONDS = 1;
 
@@ -40,8 +44,8 @@ final class CompletionThreads {
 	}
 
 	/**
-	 * Let Hazelcast use threads again. There is one such setting in a JVM; what somebody
-	 * else has set stays.
+	 * Make Hazelcast reuse its completion threads. The setting is global to the JVM, so
+	 * an executor that other code has installed is left in place.
 	 */
 	static void reuse() {
 		reuse(ForkJoinPool.getCommonPoolParallelism());
@@ -50,13 +54,14 @@ final class CompletionThreads {
 	static void reuse(int parallelism) {
 		try {
 			Executor current = ConcurrencyUtil.getDefaultAsyncExecutor();
-			// Only what Hazelcast itself has set there for want of a pool
+			// Replace only the thread-per-task executor that Hazelcast itself has
+			// installed
 			if (parallelism == 1 && current.getClass().getName().startsWith(ConcurrencyUtil.class.getName())) {
 				ConcurrencyUtil.setDefaultAsyncExecutor(pool());
 			}
 		}
 		catch (LinkageError ex) {
-			logger.debug("Hazelcast does not say what it completes futures with", ex);
+			logger.debug("Cannot access the default async executor of Hazelcast", ex);
 		}
 	}
 

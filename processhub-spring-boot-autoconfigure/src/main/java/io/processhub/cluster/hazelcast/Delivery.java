@@ -11,14 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A batch whose messages are being given to their receiver. Replies that come at once go
- * back with the batch's own answer, which takes half as long as a batch for them.
+ * Collects replies while the messages of an incoming batch are passed to their handler.
+ * Replies that are ready immediately are returned as the result of the batch, which takes
+ * half as long as sending them in a batch of their own.
  */
 final class Delivery implements Runnable {
 
 	/**
-	 * How long the answer to a batch waits for replies at most: the next batch waits for
-	 * that answer.
+	 * The maximum time to wait for replies. It is short because the sender's next batch
+	 * waits for the result of this one.
 	 */
 	private static final long PATIENCE = TimeUnit.MICROSECONDS.toNanos(500);
 
@@ -41,7 +42,7 @@ final class Delivery implements Runnable {
 	}
 
 	/**
-	 * Note that a reply to one of the messages is on its way.
+	 * Record that a reply to one of the messages is about to be sent.
 	 */
 	@Override
 	public synchronized void run() {
@@ -49,9 +50,9 @@ final class Delivery implements Runnable {
 	}
 
 	/**
-	 * Keep a reply for the end of the batch.
+	 * Add a reply to the result of the batch, if possible.
 	 * @param member the member that the reply is for
-	 * @return whether the reply was kept
+	 * @return whether the reply was added
 	 */
 	boolean keep(String member, byte[] reply) {
 		boolean last;
@@ -71,9 +72,10 @@ final class Delivery implements Runnable {
 	}
 
 	/**
-	 * Look for the reply to a single message, so that this thread need not be woken.
-	 * @param looks how often to look
-	 * @return whether it came
+	 * Spin while waiting for the reply to a single message, which avoids parking and
+	 * unparking this thread.
+	 * @param looks the maximum number of spins
+	 * @return whether the reply has arrived
 	 */
 	boolean look(int looks) {
 		for (int i = 0; i < looks && this.expected > 0; i++) {
@@ -87,8 +89,8 @@ final class Delivery implements Runnable {
 	}
 
 	/**
-	 * Wait for a moment for the replies that are on their way.
-	 * @return the replies that were kept
+	 * Wait briefly for the expected replies, and stop accepting further ones.
+	 * @return the collected replies
 	 */
 	List<byte[]> end() {
 		long began = System.nanoTime();

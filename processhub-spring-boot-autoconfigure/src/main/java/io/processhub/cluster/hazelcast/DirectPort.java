@@ -17,13 +17,14 @@ import io.processhub.cluster.direct.Contacts.Contact;
 import io.processhub.cluster.direct.DirectSettings;
 
 /**
- * Opens the port for connections of our own, on the address that other members know this
- * one by.
+ * Opens the port for direct connections, on the address under which other members know
+ * this member.
  */
 final class DirectPort {
 
 	/**
-	 * How far the port is from that of the cluster, which nobody has to configure then.
+	 * The default offset from the cluster port, which makes a separate port setting
+	 * unnecessary.
 	 */
 	private static final int DISTANCE = 100;
 
@@ -36,12 +37,14 @@ final class DirectPort {
 
 	/**
 	 * Open the port.
-	 * @return how to reach this member, or {@code null} if it cannot be reached
+	 * @return the connection details of this member, or {@code null} if it cannot accept
+	 * connections
 	 */
 	static @Nullable Contact open(HazelcastInstance instance, DirectSettings settings) {
 		Address address = instance.getCluster().getLocalMember().getAddress();
 		boolean everywhere = !"false".equals(instance.getConfig().getProperty("hazelcast.socket.bind.any"));
-		// Behind a translation of addresses, others know another one
+		// Behind NAT, the public address of the member does not belong to a local
+		// interface
 		String host = isHere(address) ? address.getHost() : everywhere ? ANY : null;
 		if (host == null) {
 			return null;

@@ -38,26 +38,28 @@ import io.processhub.cluster.direct.FallbackMessaging;
 import io.processhub.memory.MemoryBudget;
 
 /**
- * Sends messages as tasks of a distributed executor, one for each lane, so that a lane's
- * blocked threads hold up no other lane.
+ * Sends messages as tasks of Hazelcast's distributed executors. Each lane has its own
+ * executor, so that blocked threads of one lane do not delay the others.
  */
 final class ExecutorMessaging implements FallbackMessaging {
 
 	private static final Log logger = LogFactory.getLog(ExecutorMessaging.class);
 
 	/**
-	 * Each uses a thread of the member over there. Where two processors are all there is,
-	 * a second one brings nothing but smaller batches.
+	 * The number of outboxes per member for messages to processes. Each outbox occupies
+	 * one thread on the receiver. With only two processors, a second outbox would only
+	 * reduce the batch size.
 	 */
 	private static final int MESSAGE_OUTBOXES = (Runtime.getRuntime().availableProcessors() > 2) ? 2 : 1;
 
 	/**
-	 * How long what waits may take to be sent when the ports are closed.
+	 * How long {@link #close()} waits for pending messages to be sent.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	/**
-	 * The same for what comes up at last.
+	 * How long {@link #close()} then waits for messages that were queued during the first
+	 * wait.
 	 */
 	private static final Duration LAST_PATIENCE = Duration.ofMillis(200);
 
@@ -116,7 +118,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 		Peer peer = peer(member);
 		if (peer == null) {
 			if (logger.isDebugEnabled()) {
-				logger.debug("Dropped a message of hub '" + this.hub + "': member " + member + " is not there");
+				logger
+					.debug("Dropped a message of hub '" + this.hub + "': member " + member + " is not in the cluster");
 			}
 			return;
 		}
@@ -168,14 +171,15 @@ final class ExecutorMessaging implements FallbackMessaging {
 	}
 
 	/**
-	 * Send what waits, and no more. A call that this node has passed on is with nobody
-	 * else, and its caller has been told so.
+	 * Send the pending messages, and then stop sending. The wait is needed because this
+	 * node may hold the only copy of a call that it has forwarded, and the caller has
+	 * already been notified of the forwarding.
 	 */
 	@Override
 	public void close() {
 		drain(PATIENCE);
 		this.userContext.remove(HubObjects.inbox(this.hub), this.inbox);
-		// What came in meanwhile may have been passed on, too
+		// Calls that arrived during the first wait may have been forwarded as well
 		drain(LAST_PATIENCE);
 		this.closed = true;
 		this.membershipRegistration.close();
@@ -189,9 +193,10 @@ final class ExecutorMessaging implements FallbackMessaging {
 	}
 
 	/**
-	 * Another member, and what waits for it. Messages are spread over outboxes by their
-	 * keys, so that they use as many threads over there; but each more makes smaller
-	 * batches, so there are few.
+	 * The outboxes for one other member. Messages to processes are distributed over
+	 * several outboxes by their keys, so that the receiver handles them on several
+	 * threads. There are only a few, because each additional outbox reduces the batch
+	 * size.
 	 */
 	private final class Peer {
 
@@ -281,7 +286,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 		}
 
 		/**
-		 * Send from a thread of our own, for Hazelcast forbids it on some of its threads.
+		 * Send the batch from the timer thread, because Hazelcast forbids remote calls on
+		 * some of its own threads.
 		 */
 		private boolean shipLater(Lane lane, List<Outbox.Message> messages, Runnable returned) {
 			try {
@@ -300,7 +306,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 		@SuppressWarnings("unchecked")
 		private CompletionStage<byte @Nullable []> submit(Lane lane, BatchTask task) {
 			IExecutorService executor = Objects.requireNonNull(ExecutorMessaging.this.executors.get(lane));
-			// The callback of Hazelcast's own method costs one more change of threads
+			// Cast the future, because Hazelcast's callback variant costs an additional
+			// thread switch
 			return (CompletionStage<byte @Nullable []>) executor.submitToMember(task, this.member);
 		}
 
@@ -314,7 +321,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 		}
 
 		/**
-		 * Return whether the member could not find the class of what was sent to it.
+		 * Return whether the target member could not load {@link BatchTask}, which means
+		 * that ProcessHub is not on its class path.
 		 */
 		private static boolean isStranger(Throwable failure) {
 			Throwable cause = failure;
@@ -340,7 +348,7 @@ final class ExecutorMessaging implements FallbackMessaging {
 				logger
 					.error(("Member %s is in the cluster but does not have ProcessHub on its class path. While it holds "
 							+ "a part of the directory of hub '%s', the processes of that part can neither be started nor "
-							+ "stopped nor moved, and two sides of a split cannot be merged. Add the library there, make it "
+							+ "stopped nor moved, and a network partition cannot be merged. Add the library there, make it "
 							+ "a lite member, or give the hubs a cluster of their own")
 						.formatted(ExecutorMessaging.this.membership.address(this.name), ExecutorMessaging.this.hub));
 			}

@@ -24,19 +24,20 @@ import io.processhub.logging.StartupWatchdog;
 import io.processhub.memory.MemoryBudget;
 
 /**
- * Gives hubs their ports to the cluster that a Hazelcast instance is in. The instance may
- * be one of {@link HazelcastClusterConfig} or the application's own; it stays the
- * caller's to shut down. Thread-safe.
+ * Connects hubs to the cluster of a Hazelcast instance. The instance may have been
+ * created from {@link HazelcastClusterConfig} or by the application. The caller remains
+ * responsible for shutting it down. Thread-safe.
  * <p>
- * All members that hold data need this library on their class path, for the directory's
- * changes are carried out there. So are the merges after a split: Hazelcast hands the
- * merge policy to the member that holds a partition, and if that lacks the class, the
- * merge of all maps of the joining member ends there, those of the application included.
+ * All data members need this library on their class path, because changes of the
+ * directory are executed on them. The same applies to the merge after a network
+ * partition. Hazelcast sends the merge policy to the member that owns a partition. If
+ * that member lacks the class, the merge of all maps of the joining member is aborted,
+ * including the maps of the application.
  * <p>
- * Members made by {@link HazelcastClusterConfig} have the configuration of the hubs'
- * maps. Another member that holds data but never opens a hub needs it as well, or
- * Hazelcast's default merge policy decides there. A hub that is opened sends it to all
- * members that are there.
+ * Members that are created from {@link HazelcastClusterConfig} have the configuration for
+ * the maps of all hubs. Any other data member needs that configuration as well, even if
+ * it never opens a hub, because it would otherwise apply Hazelcast's default merge
+ * policy. Opening a hub sends the configuration to all current members.
  *
  * @since 0.1.0
  */
@@ -51,19 +52,20 @@ public final class HazelcastCluster implements AutoCloseable {
 	private final @Nullable DirectSettings direct;
 
 	/**
-	 * How other members reach this one, but for Hazelcast.
+	 * The details for direct connections to this member, or {@code null} if it accepts
+	 * none.
 	 */
 	private final @Nullable Contact contact;
 
 	private final @Nullable UUID lifecycle;
 
 	/**
-	 * Create a new {@code HazelcastCluster} whose hubs send messages over connections of
-	 * their own, where they can.
-	 * @param instance the instance
-	 * @param callbackExecutor what the answers of the directory are handed on, so that
-	 * Hazelcast's own threads are not held up
-	 * @param direct makes the connections, or {@code null} if all goes through Hazelcast
+	 * Create a new {@code HazelcastCluster} whose hubs use direct connections where
+	 * possible.
+	 * @param callbackExecutor the executor that handles the replies of the directory, so
+	 * that Hazelcast's own threads are not blocked
+	 * @param direct the settings for direct connections, or {@code null} to send all
+	 * messages through Hazelcast
 	 * @param memory the budget for the messages that wait to be sent through Hazelcast
 	 */
 	public HazelcastCluster(HazelcastInstance instance, Executor callbackExecutor, @Nullable DirectSettings direct,
@@ -75,7 +77,8 @@ public final class HazelcastCluster implements AutoCloseable {
 		this.direct = direct;
 		this.memory = memory;
 		this.contact = (direct != null) ? DirectPort.open(instance, direct) : null;
-		// A hub whose member is gone can do nothing, and nobody should take it for alive
+		// A hub cannot work without its member, so close the direct connections, which
+		// would make it appear alive to other nodes
 		this.lifecycle = (direct != null) ? instance.getLifecycleService().addLifecycleListener((event) -> {
 			if (event.getState() == LifecycleState.SHUTTING_DOWN) {
 				direct.links().close();
@@ -84,20 +87,18 @@ public final class HazelcastCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether this member holds data. One that does not has no copy of what is
-	 * laid out for all members.
-	 * @return whether it does
+	 * Return whether this member is a data member. A lite member has no copy of the
+	 * replicated map that carries broadcasts.
 	 */
 	public boolean holdsData() {
 		return !this.instance.getCluster().getLocalMember().isLiteMember();
 	}
 
 	/**
-	 * Return the ports of a hub, and take messages for it from now on. Blocks until all
-	 * members know how the hub's objects are configured. A hub can be open once on an
-	 * instance.
-	 * @param hubId the hub id
-	 * @return the ports, to be closed when the hub stops
+	 * Create the cluster services of a hub, and start accepting messages for it. Blocks
+	 * until all members have the configuration of the hub's distributed objects. A hub
+	 * can be open only once per instance.
+	 * @return the services, which must be closed when the hub stops
 	 */
 	public HazelcastClusterPorts open(String hubId) {
 		Assert.hasText(hubId, "'hubId' must not be empty");
@@ -134,7 +135,8 @@ public final class HazelcastCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Close the connections to other members, after the ports of all hubs.
+	 * Close the direct connections to other members. The services of all hubs must be
+	 * closed first.
 	 */
 	@Override
 	public void close() {

@@ -16,7 +16,7 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 
 /**
- * Serializes as a member does, without being one.
+ * Creates the codec that a Hazelcast member would use, without starting a member.
  *
  * @since 0.1.0
  */
@@ -26,13 +26,11 @@ public final class HazelcastClusterCodec {
 	}
 
 	/**
-	 * Return the serialization that a hub would have on a member.
-	 * @param hubId the hub id
-	 * @param allowed the prefixes of the names of classes that may be deserialized with
-	 * Java serialization, beside those of the Java language
-	 * @param classLoader knows the classes of what is sent, or {@code null} for the
-	 * context class loader
-	 * @return the codec
+	 * Return the codec that a hub would use on a member.
+	 * @param allowed the class name prefixes that are allowed for Java deserialization,
+	 * in addition to the built-in allow list
+	 * @param classLoader the class loader for the deserialized values, or {@code null}
+	 * for the context class loader
 	 */
 	public static PayloadCodec create(String hubId, List<String> allowed, @Nullable ClassLoader classLoader) {
 		Assert.hasText(hubId, "'hubId' must not be empty");

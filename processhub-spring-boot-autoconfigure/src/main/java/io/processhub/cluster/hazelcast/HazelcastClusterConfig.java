@@ -29,21 +29,22 @@ import io.processhub.cluster.ClusterSettings.Detection;
 import io.processhub.cluster.ClusterSettings.Discovery;
 
 /**
- * Makes the configuration of a member, when the application has none of its own.
+ * Creates the Hazelcast configuration for applications that do not provide their own.
  *
  * @since 0.1.0
  */
 public final class HazelcastClusterConfig {
 
 	/**
-	 * The attribute of a member that says which application it is of.
+	 * The member attribute that holds the name of the application.
 	 */
 	static final String APPLICATION = "processhub.application";
 
 	static final String LOOPBACK = "127.0.0.1";
 
 	/**
-	 * Short, because changes of the directory wait for it when a member has died.
+	 * The delay between two attempts of an operation. It is short because changes of the
+	 * directory are delayed by it when a member has died.
 	 */
 	private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
@@ -64,11 +65,9 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Return the configuration of a member, for further changes. If the port is taken and
-	 * must not be incremented, the start of the member fails with a
+	 * Create the configuration of a member, which the caller may customize. If the port
+	 * is in use and auto-increment is disabled, starting the member fails with a
 	 * {@code HazelcastException} whose cause is a {@code java.net.BindException}.
-	 * @param settings the settings
-	 * @return a new configuration
 	 * @throws IllegalArgumentException if settings contradict each other
 	 */
 	public static Config create(ClusterSettings settings) {
@@ -96,12 +95,12 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Check that a member with a configuration could listen and ask for others, before
-	 * Hazelcast fails to and logs a stack trace, or stays alone.
-	 * @param config the configuration
-	 * @throws HazelcastClusterKubernetesException if members are to be asked for at the
-	 * API of Kubernetes, but it does not tell
-	 * @throws IllegalStateException if this machine has no such address
+	 * Check in advance that a member with the given configuration can bind its port and
+	 * discover other members. Hazelcast would otherwise log a stack trace, or silently
+	 * form a cluster of its own.
+	 * @throws HazelcastClusterKubernetesException if the discovery uses the Kubernetes
+	 * API, and the pods cannot be looked up
+	 * @throws IllegalStateException if this machine does not have the configured address
 	 * @throws java.io.UncheckedIOException with a {@link java.net.BindException} if no
 	 * port is free
 	 */
@@ -114,7 +113,8 @@ public final class HazelcastClusterConfig {
 
 	private static void quieten(Config config) {
 		config.setProperty("hazelcast.phone.home.enabled", "false");
-		// Hazelcast would shut down before the processes have moved
+		// With its shutdown hook, Hazelcast would stop before the processes have been
+		// migrated
 		config.setProperty("hazelcast.shutdownhook.enabled", "false");
 		config.setProperty("hazelcast.health.monitoring.level", "OFF");
 		config.getJetConfig().setEnabled(false);
@@ -126,18 +126,19 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Keep other applications out that have the same cluster name: without our classes
-	 * they could not hold their part of the directory. Hazelcast compares these settings
-	 * when a member joins, and groups of one member each are what there is without them.
+	 * Prevent other applications with the same cluster name from joining, because they
+	 * lack the classes that are needed to own a part of the directory. Hazelcast rejects
+	 * a joining member whose partition group settings differ. Enabling one group per
+	 * member has no other effect, because that is also the default behavior.
 	 */
 	private static void fence(Config config) {
 		config.getPartitionGroupConfig().setEnabled(true).setGroupType(MemberGroupType.PER_MEMBER);
 	}
 
 	private static void network(Config config, ClusterSettings settings) {
-		// A port for members only: while a member accepts connections but hangs, a thread
-		// that also serves clients turns in a loop and does not send what it should, and
-		// healthy members take each other for dead
+		// Use a port for members only. If a member accepts connections but hangs, an I/O
+		// thread that also serves clients spins instead of sending, and healthy members
+		// declare each other dead.
 		AdvancedNetworkConfig network = config.getAdvancedNetworkConfig().setEnabled(true);
 		ServerSocketEndpointConfig endpoint = new ServerSocketEndpointConfig();
 		endpoint.setPort(settings.port());
@@ -157,9 +158,9 @@ public final class HazelcastClusterConfig {
 		// The advanced network configuration ignores the property for this timeout.
 		// Without one, an attempt blocks all others to its address for up to two minutes.
 		endpoint.setSocketConnectTimeoutSeconds(connectTimeoutSeconds(settings.detection()));
-		// Hazelcast does not close a connection that it cannot bind, and tries thousands
-		// of times a second once the address is gone, as it is when a network is taken
-		// away
+		// Hazelcast leaks a socket that it fails to bind, and it retries thousands of
+		// times per second once the local address is gone, for example after a network
+		// was detached
 		config.setProperty("hazelcast.socket.client.bind", "false");
 		JoinConfig join = network.getJoin();
 		join.getAutoDetectionConfig().setEnabled(false);
@@ -178,7 +179,8 @@ public final class HazelcastClusterConfig {
 
 	/**
 	 * Return the timeout of a connection attempt. Each timeout counts as a fault of the
-	 * other member, and these must not add up to its removal sooner than silence does.
+	 * other member, and these faults must not remove that member before the heartbeat
+	 * timeout would.
 	 */
 	private static int connectTimeoutSeconds(Detection detection) {
 		long share = detection.maxNoHeartbeat().toSeconds() / (detection.connectionMonitorMaxFaults() + 1L);
@@ -186,8 +188,8 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Let a member listen at an address, which may be one of IPv6: Hazelcast passes over
-	 * these otherwise.
+	 * Bind a member to an address. For an IPv6 address this also turns off Hazelcast's
+	 * preference for IPv4, which would make it ignore the address.
 	 */
 	static void listen(Config config, EndpointConfig endpoint, String address) {
 		endpoint.getInterfaces().setEnabled(true).addInterface(address.replaceAll("[\\[\\]]", ""));
@@ -204,7 +206,8 @@ public final class HazelcastClusterConfig {
 		config.setProperty("hazelcast.discovery.enabled", "true");
 		config.addListenerConfig(new ListenerConfig(JoinGuard.listener(discovery)));
 		// If two members suspect each other for one more heartbeat, the oldest member
-		// removes one. Only this discovery keeps it from returning: see MergePrecheck.
+		// removes one of them. This is enabled only with this discovery, which keeps the
+		// removed member from rejoining too early (see MergePrecheck).
 		config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "1");
 	}
 
@@ -224,9 +227,8 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Return whether a member can be reached, and looks for others, on this machine only.
-	 * @param config its configuration
-	 * @return whether it cannot be in a cluster with members on other machines
+	 * Return whether a member binds to loopback addresses only and searches for other
+	 * members there, so that it cannot form a cluster with other machines.
 	 */
 	static boolean staysOnThisMachine(Config config) {
 		EndpointConfig endpoint = config.getAdvancedNetworkConfig().getEndpointConfigs().get(EndpointQualifier.MEMBER);
@@ -257,7 +259,7 @@ public final class HazelcastClusterConfig {
 		// A joining member waits for its connections to all others. After this time the
 		// failure detection has removed either this member or the unreachable one.
 		config.setProperty("hazelcast.connect.all.wait.seconds", seconds(detection.maxNoHeartbeat().multipliedBy(2)));
-		// A change whose backup died with it must not wait for the backup
+		// Limit how long a change waits for the acknowledgement of a backup that has died
 		config.setProperty("hazelcast.operation.backup.timeout.millis", "1000");
 		config.setProperty("hazelcast.invocation.retry.pause.millis", String.valueOf(RETRY_PAUSE.toMillis()));
 		config.setProperty("hazelcast.invocation.max.retry.count", String.valueOf(retries(detection.maxNoHeartbeat())));
@@ -287,12 +289,14 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * When the oldest member is gone, the next asks the others to follow it. One that has
-	 * not missed the oldest yet refuses, and is asked again after the retry pause; if it
-	 * is asked too few times, it is cast out of the cluster though it is well. The
-	 * property that is named a timeout in seconds is the number of attempts as well.
-	 * @param heartbeatInterval how far apart two members may find that a third is silent
-	 * @return the number of attempts
+	 * Return how often a new master repeats its mastership claim. When the oldest member
+	 * fails, the next oldest asks the others to accept it as the master. A member that
+	 * has not detected the failure yet refuses, and is asked again after the retry delay.
+	 * If the attempts run out, that member is removed from the cluster although it is
+	 * healthy. Hazelcast uses its timeout property, in seconds, also as the number of
+	 * attempts.
+	 * @param heartbeatInterval the time by which two members may differ in detecting the
+	 * failure of a third
 	 */
 	private static long claimAttempts(Duration heartbeatInterval) {
 		return Math.max(MIN_CLAIM_ATTEMPTS, heartbeatInterval.multipliedBy(3).dividedBy(RETRY_PAUSE));
@@ -317,16 +321,17 @@ public final class HazelcastClusterConfig {
 	static void serialization(Config config, List<String> allowed) {
 		JavaSerializationFilterConfig filter = new JavaSerializationFilterConfig();
 		filter.setDefaultsDisabled(true);
-		// Exceptions of an operation travel in Java serialization
+		// Hazelcast sends the exceptions of an operation with Java serialization
 		filter.getWhitelist()
 			.addPrefixes("java.lang.", "java.util.", "java.time.", "java.math.", "[", "com.hazelcast.",
 					"io.processhub.wire.")
-			// Values that arguments bound from the configuration often have
+			// Common types of arguments that are bound from configuration properties, and
+			// I/O exceptions
 			.addClasses("java.net.URI", "org.springframework.util.unit.DataSize", "java.io.IOException",
 					"java.io.EOFException", "java.io.NotSerializableException", "java.io.UncheckedIOException");
 		// A transactional handler throws it if the state is refused at the commit
 		filter.getWhitelist().addClasses("io.processhub.value.ValueRefusedException");
-		// Exceptions that web controllers answer with, or that data access fails with
+		// Exceptions that web controllers map to responses, and those of data access
 		filter.getWhitelist()
 			.addPrefixes("org.springframework.dao.", "org.springframework.util.LinkedCaseInsensitiveMap")
 			.addClasses("org.springframework.core.NestedRuntimeException",
@@ -336,7 +341,8 @@ public final class HazelcastClusterConfig {
 					"org.springframework.http.ProblemDetail", "org.springframework.util.LinkedMultiValueMap",
 					"org.springframework.util.MultiValueMapAdapter",
 					"org.springframework.security.access.AccessDeniedException");
-		// By name, for their packages have classes that are not safe to deserialize
+		// Listed individually, because their packages contain classes that are not safe
+		// to deserialize
 		filter.getWhitelist()
 			.addClasses("org.springframework.orm.ObjectOptimisticLockingFailureException",
 					"org.springframework.orm.ObjectRetrievalFailureException",

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessHubException;
 
 /**
- * Thrown when the API of Kubernetes does not tell who the members of the cluster are.
+ * Thrown when the members of the cluster cannot be looked up through the Kubernetes API.
  *
  * @since 0.1.0
  */
@@ -26,9 +26,9 @@ public class HazelcastClusterKubernetesException extends ProcessHubException {
 
 	/**
 	 * Create a new {@code HazelcastClusterKubernetesException}.
-	 * @param reason why it does not tell
-	 * @param message what has happened
-	 * @param namespace the namespace that was asked for
+	 * @param reason the reason for the failed lookup
+	 * @param message the detail message
+	 * @param namespace the namespace that was queried
 	 * @param serviceAccount the service account of this pod, as {@code namespace:name}
 	 * @param cause the cause, or {@code null} if there is none
 	 */
@@ -41,51 +41,48 @@ public class HazelcastClusterKubernetesException extends ProcessHubException {
 	}
 
 	/**
-	 * Return why the API does not tell.
-	 * @return the reason
+	 * Return the reason for the failed lookup.
 	 */
 	public Reason getReason() {
 		return this.reason;
 	}
 
 	/**
-	 * Return the namespace that was asked for.
-	 * @return its name, empty if it is not known
+	 * Return the namespace that was queried, or an empty string if it is not known.
 	 */
 	public String getNamespace() {
 		return this.namespace;
 	}
 
 	/**
-	 * Return the service account of this pod.
-	 * @return its namespace and name, separated by a colon
+	 * Return the service account of this pod, as {@code namespace:name}.
 	 */
 	public String getServiceAccount() {
 		return this.serviceAccount;
 	}
 
 	/**
-	 * Why the API does not tell.
+	 * The reasons for a failed lookup.
 	 */
 	public enum Reason {
 
 		/**
-		 * This pod has no service account token, or is none.
+		 * The pod has no service account token, or the application does not run in a pod.
 		 */
 		NO_TOKEN,
 
 		/**
-		 * The service account may not read what is needed.
+		 * The service account is not permitted to read the required resources.
 		 */
 		FORBIDDEN,
 
 		/**
-		 * There is no such service.
+		 * The configured service does not exist.
 		 */
 		NO_SERVICE,
 
 		/**
-		 * The API cannot be reached, or fails.
+		 * The API is unreachable or has returned an error.
 		 */
 		UNREACHABLE
 

@@ -27,7 +27,8 @@ import io.processhub.cluster.tls.NodeTls;
 import io.processhub.logging.StartupWatchdog;
 
 /**
- * Starts a member of the cluster, and says why if it is not let in.
+ * Starts a Hazelcast member, and explains the failure if the member cannot join the
+ * cluster.
  *
  * @since 0.1.0
  */
@@ -39,16 +40,16 @@ public final class HazelcastClusterMember {
 	}
 
 	/**
-	 * Start a member of a cluster that nobody has named. If its members can only be on
-	 * this machine, where other applications may do the same, it is that of the
-	 * application. Blocks until the member has joined it, or has made one if there is
-	 * none.
-	 * @param config the configuration, made of the settings
-	 * @param settings the settings, with the name that the cluster has otherwise
-	 * @param tls what encrypts its connections, or {@code null} for plain text
-	 * @param refused told on a thread of Hazelcast's if the cluster has another version,
-	 * before the member ends
-	 * @return the member, which is the caller's to shut down
+	 * Start a member for which no cluster name is configured. If the cluster is confined
+	 * to this machine, it is named after the application, so that other applications on
+	 * the machine do not join it. Blocks until the member has joined the cluster or has
+	 * created a new one.
+	 * @param config the configuration that was created from the settings
+	 * @param settings the settings, which contain the default cluster name
+	 * @param tls the TLS settings, or {@code null} for plain text
+	 * @param refused called on a Hazelcast thread, before the member shuts down, if the
+	 * cluster rejects it because of its version
+	 * @return the member, which the caller must shut down
 	 * @throws HazelcastClusterVersionException if the cluster has another minor version
 	 * of Hazelcast
 	 */
@@ -68,13 +69,11 @@ public final class HazelcastClusterMember {
 	}
 
 	/**
-	 * Start a member. Blocks until it has joined the cluster, or has made one if there is
-	 * none.
-	 * @param config the configuration
-	 * @param tls what encrypts its connections, or {@code null} for plain text
-	 * @param refused told on a thread of Hazelcast's if the cluster has another version,
-	 * before the member ends
-	 * @return the member, which is the caller's to shut down
+	 * Start a member. Blocks until it has joined the cluster or has created a new one.
+	 * @param tls the TLS settings, or {@code null} for plain text
+	 * @param refused called on a Hazelcast thread, before the member shuts down, if the
+	 * cluster rejects it because of its version
+	 * @return the member, which the caller must shut down
 	 * @throws HazelcastClusterVersionException if the cluster has another minor version
 	 * of Hazelcast
 	 */
@@ -114,9 +113,9 @@ public final class HazelcastClusterMember {
 	}
 
 	/**
-	 * Have the backups of a member kept in other zones.
-	 * @param config the configuration of the member
-	 * @param zone its zone, or {@code null} for what its discovery finds out
+	 * Configure a member so that the backups of its partitions are placed in other zones.
+	 * @param zone the zone of the member, or {@code null} to use the zone that its
+	 * discovery reports
 	 */
 	public static void spreadOverZones(Config config, @Nullable String zone) {
 		if (zone != null) {
@@ -126,8 +125,8 @@ public final class HazelcastClusterMember {
 	}
 
 	/**
-	 * Return whether the backups of a member may be kept by zones.
-	 * @param instance the member
+	 * Return whether a member may use partition groups, such as zones, to place its
+	 * backups.
 	 * @return {@code false} if each member is a partition group of its own
 	 */
 	public static boolean hasGroups(HazelcastInstance instance) {
@@ -140,17 +139,14 @@ public final class HazelcastClusterMember {
 
 	/**
 	 * Return whether a member was started with TLS.
-	 * @param instance the member
-	 * @return whether it was
 	 */
 	public static boolean isEncrypted(HazelcastInstance instance) {
 		return TlsMember.isEncrypted(instance);
 	}
 
 	/**
-	 * Return where a member listens, and which others it has found.
-	 * @param instance the member
-	 * @return a sentence for the log
+	 * Return a log message with the address of a member and those of the other members
+	 * that it has found.
 	 */
 	public static String describe(HazelcastInstance instance) {
 		Cluster cluster = instance.getCluster();

@@ -13,22 +13,22 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.cluster.Registration;
 
 /**
- * The ports of one hub.
+ * The cluster services of one hub.
  *
  * @param membership the members of the cluster
  * @param directory the hub's directory
- * @param messaging the messages between the hub's nodes
- * @param broadcast news for the hub on all other members
- * @param codec turns what users send into bytes and back
- * @param registration what is taken back when the ports are closed
+ * @param messaging the messaging between the hub's nodes
+ * @param broadcast the broadcast to the hub on all other members
+ * @param codec the codec for application values
+ * @param registration releases the resources of these services
  * @since 0.1.0
  */
 public record HazelcastClusterPorts(Membership membership, Directory directory, Messaging messaging,
 		Broadcast broadcast, PayloadCodec codec, Registration registration) implements AutoCloseable {
 
 	/**
-	 * Close the ports: messages are neither sent nor taken any more. What the directory
-	 * holds stays in the cluster.
+	 * Stop sending and receiving messages. The content of the directory remains in the
+	 * cluster.
 	 */
 	@Override
 	public void close() {

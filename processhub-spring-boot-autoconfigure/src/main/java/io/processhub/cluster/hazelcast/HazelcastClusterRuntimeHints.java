@@ -16,8 +16,8 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import io.processhub.wire.WireException;
 
 /**
- * The hints for what Hazelcast makes by the names of our classes: what it takes apart and
- * puts together on another member, and the merge policies of our maps.
+ * Registers runtime hints for the classes that Hazelcast instantiates by name: those that
+ * it deserializes on another member, and the merge policies of the hubs' maps.
  *
  * @since 0.1.0
  */
@@ -30,7 +30,8 @@ public final class HazelcastClusterRuntimeHints implements RuntimeHintsRegistrar
 			hints.reflection().registerType(type, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
 		}
 		hints.reflection().registerType(PartitionStateManagerImpl.class, MemberCategory.ACCESS_DECLARED_FIELDS);
-		// An exception of an operation goes back to the member that asked for it
+		// The exception of a failed operation is serialized and returned to the calling
+		// member
 		hints.reflection().registerJavaSerialization(WireException.class);
 	}
 

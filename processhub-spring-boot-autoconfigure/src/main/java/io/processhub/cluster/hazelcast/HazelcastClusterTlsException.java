@@ -9,7 +9,8 @@ import com.hazelcast.instance.BuildInfoProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when TLS cannot be added to the Hazelcast on the class path.
+ * Thrown when TLS cannot be enabled for the version or edition of Hazelcast on the class
+ * path.
  *
  * @since 0.1.0
  */
@@ -40,8 +41,7 @@ public final class HazelcastClusterTlsException extends RuntimeException {
 	}
 
 	/**
-	 * Return what to do.
-	 * @return a sentence
+	 * Return a sentence that describes how the user can fix the problem.
 	 */
 	public String getAction() {
 		return this.action;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessHubException;
 
 /**
- * Thrown when a member cannot join its cluster because that has another minor version of
- * Hazelcast.
+ * Thrown when a member cannot join its cluster because the cluster runs a different minor
+ * version of Hazelcast.
  *
  * @since 0.1.0
  */
@@ -24,11 +24,11 @@ public class HazelcastClusterVersionException extends ProcessHubException {
 	/**
 	 * Create a new {@code HazelcastClusterVersionException}.
 	 * @param clusterName the name of the cluster
-	 * @param address the host and port of the member that refused, or {@code null} if it
-	 * is not known
-	 * @param memberVersion the version of the member that was refused, such as 5.7.0
+	 * @param address the host and port of the member that rejected the join, or
+	 * {@code null} if it is not known
+	 * @param memberVersion the version of the rejected member, such as 5.7.0
 	 * @param clusterVersion the version of the cluster, such as 5.5
-	 * @param cause what Hazelcast has thrown
+	 * @param cause the exception that Hazelcast has thrown
 	 */
 	public HazelcastClusterVersionException(String clusterName, @Nullable String address, String memberVersion,
 			String clusterVersion, Throwable cause) {
@@ -40,8 +40,7 @@ public class HazelcastClusterVersionException extends ProcessHubException {
 	}
 
 	/**
-	 * Return the version of the cluster.
-	 * @return the version without a patch, such as 5.5
+	 * Return the major and minor version of the cluster, such as 5.5.
 	 */
 	public String getClusterVersion() {
 		return this.clusterVersion;

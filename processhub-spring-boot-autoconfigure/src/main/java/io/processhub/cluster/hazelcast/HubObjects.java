@@ -21,7 +21,7 @@ import io.processhub.cluster.ClusterSettings.Threads;
 import io.processhub.cluster.Lane;
 
 /**
- * The distributed objects of a hub, and how they are configured.
+ * The names and configurations of the Hazelcast distributed objects that a hub uses.
  */
 final class HubObjects {
 
@@ -57,8 +57,9 @@ final class HubObjects {
 	}
 
 	/**
-	 * Return the configuration of the map that news are laid out in. What the smaller
-	 * side of a split has laid out is of no use to the other.
+	 * Return the configuration of the replicated map that carries broadcasts. After a
+	 * network partition, the entries of the smaller side are discarded, because they are
+	 * irrelevant to the other side.
 	 */
 	static ReplicatedMapConfig newsConfig(String hub) {
 		ReplicatedMapConfig config = new ReplicatedMapConfig(news(hub)).setAsyncFillup(true)
@@ -87,9 +88,8 @@ final class HubObjects {
 	}
 
 	/**
-	 * Add the configuration of a hub to a live member, unless the application, or
-	 * {@link HazelcastClusterConfig}, already has one that fits by its name.
-	 * @param config the configuration of the live member
+	 * Add the configuration of a hub to a running member, unless the application or
+	 * {@link HazelcastClusterConfig} has already provided one with a matching name.
 	 */
 	static void configure(Config config, String hub) {
 		if (hub.indexOf(PARTITION_KEY) >= 0) {
@@ -113,9 +113,10 @@ final class HubObjects {
 	}
 
 	/**
-	 * Hazelcast takes what follows an '@' in a name for a partition key, and looks for a
-	 * configuration by what is before it. So no pattern fits; what it would say is added
-	 * under the name that is looked for, which all objects of the hub have in common.
+	 * Configure a hub whose id contains an '@'. Hazelcast treats the rest of such a name
+	 * as a partition key, and looks up the configuration by the part before the '@', so
+	 * no wildcard pattern matches. This method adds the configuration that would have
+	 * matched under that base name, which all objects of the hub share.
 	 */
 	private static void configureByBaseName(Config config, String hub) {
 		String base = StringPartitioningStrategy.getBaseName(directory(hub));
@@ -135,9 +136,8 @@ final class HubObjects {
 	}
 
 	/**
-	 * Add the configuration of the map that news are laid out in to a live member, unless
-	 * it has one that fits by its name.
-	 * @param config the configuration of the live member
+	 * Add the configuration of the broadcast map to a running member, unless it already
+	 * has one with a matching name.
 	 */
 	static void configureNews(Config config, String hub) {
 		if (config.findReplicatedMapConfig(news(hub)).getName().equals(DEFAULT)) {

@@ -22,8 +22,8 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.wire.WireException;
 
 /**
- * Takes the batches that come in for a hub. Replies that come at once go back with the
- * batch's own answer.
+ * Receives the incoming batches of a hub. Replies that are ready immediately are returned
+ * as the result of the batch.
  */
 final class Inbox {
 
@@ -42,19 +42,19 @@ final class Inbox {
 	private final ThreadLocal<@Nullable Boolean> takingReplies = new ThreadLocal<>();
 
 	/**
-	 * The batches that have not been answered.
+	 * The batches that are being handled and have not returned their result yet.
 	 */
 	private final Set<Delivery> deliveries = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * How often a thread looks for a reply before it sleeps: the less, the longer
-	 * handlers took lately.
+	 * How many times a thread spins for a reply before it parks. The limit doubles when
+	 * spinning succeeds, and is halved when it does not.
 	 */
 	private volatile int looks = MAX_LOOKS;
 
 	/**
 	 * Create an inbox.
-	 * @param members whether there is such a member
+	 * @param members tests whether a sender is a member of the cluster
 	 */
 	Inbox(Predicate<String> members) {
 		this.members = members;
@@ -89,9 +89,9 @@ final class Inbox {
 	}
 
 	/**
-	 * Keep a reply for a batch that has not been answered.
+	 * Add a reply to the result of a batch that is still being handled, if possible.
 	 * @param member the member that the reply is for
-	 * @return whether the reply was kept; if not, it must be sent
+	 * @return whether the reply was added; if not, the caller must send it
 	 */
 	boolean keep(String member, byte[] reply) {
 		for (Delivery delivery : this.deliveries) {
@@ -103,7 +103,7 @@ final class Inbox {
 	}
 
 	/**
-	 * Take the replies that came back with a batch.
+	 * Handle the replies that were returned as the result of a batch.
 	 * @param member the member that sent them
 	 */
 	void takeReplies(String member, byte[] replies) {
@@ -120,8 +120,8 @@ final class Inbox {
 	}
 
 	/**
-	 * Return whether the calling thread is one of Hazelcast's that brought replies: it
-	 * must not send.
+	 * Return whether the calling thread is a Hazelcast thread that is delivering replies.
+	 * Such a thread must not send.
 	 */
 	boolean isTakingReplies() {
 		return this.takingReplies.get() != null;

@@ -32,8 +32,9 @@ import io.processhub.cluster.Membership;
 import io.processhub.cluster.Registration;
 
 /**
- * The members of the cluster that an instance is in, by their UUIDs. When a split heals,
- * members of the smaller side come back with new ones, the local member too.
+ * The {@link Membership} of a Hazelcast instance, which uses the UUIDs of the members as
+ * their names. When a network partition heals, the members of the smaller side rejoin
+ * with new UUIDs, so the name of the local member can change.
  */
 final class InstanceMembership implements Membership {
 
@@ -42,22 +43,22 @@ final class InstanceMembership implements Membership {
 	private final Cluster cluster;
 
 	/**
-	 * The name of the local member, which every message asks for.
+	 * The name of the local member, cached because it is needed for every message.
 	 */
 	private volatile Name local;
 
 	/**
-	 * The names of all members, which most messages ask for.
+	 * The names of all members, cached because they are needed for most messages.
 	 */
 	private volatile Names all = new Names(Set.of(), List.of());
 
 	/**
-	 * The members that the hub does not run on.
+	 * The members that have reported that they do not run the hub.
 	 */
 	private final Set<String> lacking = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * How often the hub has been heard from on each member.
+	 * For each member, a counter that increases whenever its hub contacts this one.
 	 */
 	private final ConcurrentMap<String, AtomicLong> signs = new ConcurrentHashMap<>();
 
@@ -88,7 +89,8 @@ final class InstanceMembership implements Membership {
 	public List<String> members() {
 		Set<Member> members = this.cluster.getMembers();
 		Names names = this.all;
-		// Hazelcast makes a new set when a member comes or goes
+		// Comparing identities is enough, because Hazelcast creates a new set whenever a
+		// member joins or leaves
 		if (names.members() != members) {
 			names = new Names(members, members.stream().map((member) -> member.getUuid().toString()).toList());
 			this.all = names;
@@ -104,9 +106,9 @@ final class InstanceMembership implements Membership {
 	}
 
 	/**
-	 * Note that the hub runs on a member, for something has come from it.
-	 * @param name the name that the sender gives
-	 * @return whether there is such a member
+	 * Record that a member runs the hub, because something was received from it.
+	 * @param name the name that the sender claims to have
+	 * @return whether the cluster has such a member
 	 */
 	boolean heard(String name) {
 		AtomicLong signs = this.signs.get(name);
@@ -124,8 +126,7 @@ final class InstanceMembership implements Membership {
 	}
 
 	/**
-	 * Return how often the hub has been heard from on a member.
-	 * @return the number
+	 * Return how often the hub on the given member has contacted this one.
 	 */
 	long signs(String member) {
 		AtomicLong signs = this.signs.get(member);
@@ -133,9 +134,10 @@ final class InstanceMembership implements Membership {
 	}
 
 	/**
-	 * Note that a member has answered that the hub does not run there, unless it has been
-	 * heard from since the question: then it has started meanwhile.
-	 * @param signs how often it had been heard from at the time of the question
+	 * Record that a member has replied that it does not run the hub. The reply is ignored
+	 * if the member has contacted this hub since the request was sent, because its hub
+	 * has then started in the meantime.
+	 * @param signs the activity count of the member when the request was sent
 	 */
 	void missing(String member, long signs) {
 		if (signs(member) != signs || !this.lacking.add(member)) {
@@ -156,7 +158,7 @@ final class InstanceMembership implements Membership {
 	}
 
 	/**
-	 * Return an address as users read it.
+	 * Format an address as {@code host:port}.
 	 */
 	static String text(Address address) {
 		return address.getHost() + ":" + address.getPort();
@@ -167,7 +169,7 @@ final class InstanceMembership implements Membership {
 	}
 
 	/**
-	 * Return the member with a name, or {@code null} if it is not there.
+	 * Return the member with the given name, or {@code null} if it is not in the cluster.
 	 */
 	@Nullable Member member(String name) {
 		for (Member each : this.cluster.getMembers()) {
@@ -200,7 +202,7 @@ final class InstanceMembership implements Membership {
 
 	private Duration time(HazelcastProperty property) {
 		long millis = new HazelcastProperties(this.instance.getConfig()).getMillis(property);
-		// As Hazelcast has it for its heartbeats
+		// Hazelcast applies the same default to a heartbeat interval that is not positive
 		return (millis > 0) ? Duration.ofMillis(millis) : Duration.ofSeconds(1);
 	}
 
@@ -232,13 +234,13 @@ final class InstanceMembership implements Membership {
 				this.instance.getLifecycleService().removeLifecycleListener(lifecycle);
 			}
 			catch (HazelcastInstanceNotActiveException ex) {
-				// The listeners went with the instance
+				// The instance has shut down, which has removed the listeners
 			}
 		};
 	}
 
 	/**
-	 * A UUID and how it is written, which takes time to make.
+	 * A UUID with its string form, which is cached because it is expensive to create.
 	 */
 	private record Name(UUID uuid, String text) {
 
@@ -249,7 +251,7 @@ final class InstanceMembership implements Membership {
 	}
 
 	/**
-	 * Members and their names.
+	 * A set of members with their cached names.
 	 */
 	private record Names(Set<Member> members, List<String> texts) {
 

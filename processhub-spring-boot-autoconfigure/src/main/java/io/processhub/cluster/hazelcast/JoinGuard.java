@@ -46,7 +46,8 @@ final class JoinGuard {
 	private static final Log logger = LogFactory.getLog(JoinGuard.class);
 
 	/**
-	 * Long enough that an ordinary join sends no probe.
+	 * The delay before the first probe, which is long enough that an ordinary join sends
+	 * none.
 	 */
 	private static final Duration INITIAL_DELAY = Duration.ofSeconds(2);
 
@@ -140,7 +141,8 @@ final class JoinGuard {
 	}
 
 	/**
-	 * Gives each member of a configuration a listener of its own.
+	 * Registers a separate listener for each member that is started from the same
+	 * configuration.
 	 */
 	private record Installer(OpenPortDiscovery discovery) implements HazelcastInstanceAware, LifecycleListener {
 
@@ -152,7 +154,8 @@ final class JoinGuard {
 			}
 		}
 
-		// Only listeners receive the instance before it joins
+		// This class is a listener only because listeners receive the instance before it
+		// joins
 		@Override
 		public void stateChanged(LifecycleEvent event) {
 		}
@@ -182,7 +185,8 @@ final class JoinGuard {
 				this.current = null;
 			}
 			boolean starting = event.getState() == LifecycleEvent.LifecycleState.STARTING;
-			// The TLS handshake has a timeout, after which the address is skipped
+			// With TLS no guard is needed, because the address is skipped when the TLS
+			// handshake times out
 			if ((starting || event.getState() == LifecycleEvent.LifecycleState.MERGING)
 					&& !TlsMember.connectsWithTls(this.instance)) {
 				start(starting);

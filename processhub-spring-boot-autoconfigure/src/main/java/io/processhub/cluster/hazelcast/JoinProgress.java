@@ -31,7 +31,8 @@ final class JoinProgress implements HazelcastInstanceAware, LifecycleListener {
 		this.instance = instance;
 	}
 
-	// Only listeners receive the instance before it joins
+	// This class is a listener only because listeners receive the instance before it
+	// joins
 	@Override
 	public void stateChanged(LifecycleEvent event) {
 	}
@@ -44,7 +45,8 @@ final class JoinProgress implements HazelcastInstanceAware, LifecycleListener {
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
-			// The member is shutting down, or this version of Hazelcast is different
+			// The member is shutting down, or this version of Hazelcast has different
+			// internals
 		}
 		return "its Hazelcast member to start";
 	}

@@ -20,13 +20,13 @@ import com.hazelcast.logging.LogListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes that a cluster of another version of Hazelcast has not let this member in.
- * Hazelcast only logs it: all that the caller gets to know is that the member has failed
- * to start.
+ * Detects from Hazelcast's log that the cluster has rejected this member because of its
+ * Hazelcast version. Hazelcast only logs the reason, and throws a generic exception that
+ * the member has failed to start.
  */
 final class JoinRefusal implements HazelcastInstanceAware, LifecycleListener, LogListener {
 
-	// The words are those of the member that refuses
+	// The wording depends on the Hazelcast version of the rejecting member
 	private static final Pattern VERSIONS = Pattern
 		.compile("version (\\S+) is (?:not compatible|incompatible) with (?:the requested )?cluster version ([\\d.]+)");
 
@@ -38,16 +38,17 @@ final class JoinRefusal implements HazelcastInstanceAware, LifecycleListener, Lo
 
 	/**
 	 * Create a new {@code JoinRefusal}.
-	 * @param listener told on a thread of Hazelcast's, before the member ends
+	 * @param listener called on a Hazelcast thread when the join is rejected, before the
+	 * member shuts down
 	 */
 	JoinRefusal(Runnable listener) {
 		this.listener = listener;
 	}
 
 	/**
-	 * Return what a failure to start comes of.
-	 * @param failure what Hazelcast has thrown
-	 * @return an exception that says it, or the same one if it is not about versions
+	 * Translate a startup failure of Hazelcast.
+	 * @return a version exception if the join was rejected because of the version,
+	 * otherwise the given exception
 	 */
 	RuntimeException explain(IllegalStateException failure) {
 		Versions found = this.versions;
@@ -55,7 +56,7 @@ final class JoinRefusal implements HazelcastInstanceAware, LifecycleListener, Lo
 				found.member(), found.cluster(), failure) : failure;
 	}
 
-	// Before the member joins
+	// Hazelcast calls this method before the member joins
 	@Override
 	public void setHazelcastInstance(HazelcastInstance hazelcastInstance) {
 		this.instance = hazelcastInstance;
@@ -70,7 +71,8 @@ final class JoinRefusal implements HazelcastInstanceAware, LifecycleListener, Lo
 		}
 	}
 
-	// More than one thread is told, and the first to go on forgets where the cluster is
+	// Synchronized because several threads log the rejection, and the first one to return
+	// clears the address of the master
 	@Override
 	public synchronized void log(LogEvent logEvent) {
 		Matcher matcher = VERSIONS.matcher(String.valueOf(logEvent.getLogRecord().getMessage()));

@@ -30,9 +30,9 @@ import org.springframework.util.StringUtils;
 import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException.Reason;
 
 /**
- * Asks the API of Kubernetes for the pods of the cluster, as the settings of Hazelcast's
- * own discovery say. The files of the service account are read each time, for Kubernetes
- * renews them.
+ * Looks up the pods of the cluster through the Kubernetes API, using the settings of
+ * Hazelcast's own Kubernetes discovery. The service account files are read for each
+ * lookup, because Kubernetes rotates them.
  */
 final class KubernetesAccess {
 
@@ -41,7 +41,7 @@ final class KubernetesAccess {
 	private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
 	/**
-	 * How often the API may say at the start that it has too much to do.
+	 * How often a request at startup is retried after HTTP 429 (Too Many Requests).
 	 */
 	private static final int MAX_PAUSES = 10;
 
@@ -54,8 +54,8 @@ final class KubernetesAccess {
 	/**
 	 * Create a new {@code KubernetesAccess}.
 	 * @param properties the properties of Hazelcast's discovery
-	 * @param serviceAccount where a pod has the files of its service account
-	 * @param pause waits before the API is asked again because it had too much to do
+	 * @param serviceAccount the directory with the service account files of the pod
+	 * @param pause waits for the given time before a throttled request is retried
 	 */
 	KubernetesAccess(Map<String, String> properties, Path serviceAccount, Consumer<Duration> pause) {
 		this.properties = properties;
@@ -64,19 +64,18 @@ final class KubernetesAccess {
 	}
 
 	/**
-	 * Create the access of this pod.
-	 * @param discovery the settings, which may still be changed
+	 * Create an instance that uses the service account of this pod.
+	 * @param discovery the settings, which may still be modified afterwards
 	 */
 	KubernetesAccess(KubernetesConfig discovery) {
 		this(discovery.getProperties(), SERVICE_ACCOUNT, KubernetesAccess::sleep);
 	}
 
 	/**
-	 * Check that the API tells who the members are, if the application has turned on
-	 * Hazelcast's own discovery. That takes a refusal for an empty answer, so that each
-	 * node would be alone and run everything.
-	 * @param config the configuration of the member
-	 * @throws HazelcastClusterKubernetesException if it does not
+	 * Check that the pods can be looked up, if the application has enabled Hazelcast's
+	 * own Kubernetes discovery. That discovery treats a denied request as an empty
+	 * result, so each node would form its own cluster and run all processes.
+	 * @throws HazelcastClusterKubernetesException if the lookup fails
 	 */
 	static void check(Config config) {
 		AdvancedNetworkConfig network = config.getAdvancedNetworkConfig();
@@ -96,9 +95,9 @@ final class KubernetesAccess {
 	}
 
 	/**
-	 * Ask before the start of a member, and again if the API is away or busy.
-	 * @return the pods
-	 * @throws HazelcastClusterKubernetesException if the API does not tell
+	 * Look up the pods before a member starts, with retries if the API is unavailable or
+	 * throttles the request.
+	 * @throws HazelcastClusterKubernetesException if the lookup fails
 	 */
 	List<KubernetesApi.Pod> check() {
 		String retries = value("kubernetes-api-retries");
@@ -113,9 +112,8 @@ final class KubernetesAccess {
 	}
 
 	/**
-	 * Ask without a second attempt.
-	 * @return the pods
-	 * @throws HazelcastClusterKubernetesException if the API does not tell
+	 * Look up the pods without retries.
+	 * @throws HazelcastClusterKubernetesException if the lookup fails
 	 */
 	List<KubernetesApi.Pod> askOnce() {
 		return ask(0, 0);
@@ -140,7 +138,8 @@ final class KubernetesAccess {
 	}
 
 	/**
-	 * Return a label selector of two settings, which list names and their values.
+	 * Build a label selector from two settings, which list the label names and the label
+	 * values.
 	 */
 	private String selector(String prefix) {
 		String[] names = StringUtils.commaDelimitedListToStringArray(value(prefix + "-name"));
@@ -177,7 +176,8 @@ final class KubernetesAccess {
 	}
 
 	/**
-	 * Return a setting of Hazelcast's, which can also be a system property or a variable.
+	 * Return a setting of Hazelcast's discovery, which a system property or an
+	 * environment variable can override.
 	 */
 	private @Nullable String value(String property) {
 		String name = "hazelcast.kubernetes." + property;

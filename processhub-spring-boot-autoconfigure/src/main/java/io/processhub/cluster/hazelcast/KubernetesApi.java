@@ -26,13 +26,13 @@ import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException.Reaso
 import io.processhub.cluster.hazelcast.KubernetesHttp.Answer;
 
 /**
- * The part of the API of Kubernetes that tells the pods of a namespace.
+ * A client for the Kubernetes API calls that list the pods of a namespace.
  *
- * @param http asks the API
+ * @param http the HTTP client
  * @param namespace the namespace
- * @param retries how often to ask again when it does not answer
- * @param pauses how often to ask again when it has too much to do
- * @param pause waits before it is asked again because it had too much to do
+ * @param retries the number of retries after an I/O error or a server error
+ * @param pauses the number of retries after HTTP 429 (Too Many Requests)
+ * @param pause waits for the given time before a throttled request is retried
  */
 record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pauses, Consumer<Duration> pause) {
 
@@ -51,10 +51,10 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 	private static final int SERVER_ERROR = 500;
 
 	/**
-	 * Return the pods behind a service.
+	 * Return the pods of a service.
 	 * @param service the name of the service
-	 * @throws HazelcastClusterKubernetesException if the API does not tell, or says that
-	 * there is no such service
+	 * @throws HazelcastClusterKubernetesException if the lookup fails, or the service
+	 * does not exist
 	 */
 	List<Pod> ofService(String service) {
 		Answer slices = get(slices() + "?labelSelector=kubernetes.io/service-name=" + service);
@@ -71,8 +71,7 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 	}
 
 	/**
-	 * Return the pods behind the services that have some labels.
-	 * @param labels a label selector
+	 * Return the pods of the services that match a label selector.
 	 */
 	List<Pod> ofServices(String labels) {
 		Answer slices = get(slices() + query(labels));
@@ -81,15 +80,15 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 	}
 
 	/**
-	 * Return the pods that have some labels.
-	 * @param labels a label selector, which is empty for all pods
+	 * Return the pods that match a label selector. An empty selector matches all pods.
 	 */
 	List<Pod> pods(String labels) {
 		return read(get(core("pods") + query(labels)), KubernetesJson::ofPods);
 	}
 
 	/**
-	 * Return whether to ask for endpoints: the API or the role may be older than slices.
+	 * Return whether to fall back to the Endpoints API, because the Kubernetes version or
+	 * the role of the service account may predate EndpointSlices.
 	 */
 	private static boolean isRefused(Answer slices) {
 		return slices.status() == FORBIDDEN || slices.status() == NOT_FOUND;
@@ -158,10 +157,10 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 	}
 
 	/**
-	 * Where a pod is.
+	 * The location of a pod.
 	 *
-	 * @param host one of its addresses, or a name
-	 * @param zone the zone of its machine, or {@code null} if that is not told
+	 * @param host an IP address or a host name
+	 * @param zone the zone of its machine, or {@code null} if the API does not report it
 	 */
 	record Pod(String host, @Nullable String zone) {
 

@@ -14,9 +14,9 @@ import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Kubernetes;
 
 /**
- * Sets up how members find each other in Kubernetes. Hazelcast's own discovery stays off:
- * it waits for each pod that does not answer, one after the other, and finds nobody while
- * the API is away.
+ * Configures the discovery of members in Kubernetes. Hazelcast's own Kubernetes discovery
+ * stays disabled, because it waits for each unresponsive pod in turn, and finds no
+ * members while the API is unavailable.
  */
 final class KubernetesDiscovery {
 
@@ -26,10 +26,9 @@ final class KubernetesDiscovery {
 	}
 
 	/**
-	 * Return a discovery that looks for pods at the port of this one.
-	 * @param config the configuration of the member, which gets the settings for the API
-	 * where an application can add to them
-	 * @param settings the settings
+	 * Create a discovery that expects other pods to use the same port as this one.
+	 * @param config the configuration of the member. The API settings are stored in its
+	 * Kubernetes section, where an application can customize them
 	 */
 	static OpenPortDiscovery create(Config config, ClusterSettings settings) {
 		Kubernetes kubernetes = settings.kubernetes();
@@ -49,8 +48,9 @@ final class KubernetesDiscovery {
 	}
 
 	/**
-	 * Turn Hazelcast's discovery off again if a customizer has turned it on with its
-	 * settings. These count all the same, and a member refuses to start with both.
+	 * Disable Hazelcast's Kubernetes discovery again if a customizer has enabled it along
+	 * with its settings. Those settings still apply, and a member would not start with
+	 * both discoveries.
 	 */
 	static void keepAlone(Config config) {
 		if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::asksKubernetes)) {

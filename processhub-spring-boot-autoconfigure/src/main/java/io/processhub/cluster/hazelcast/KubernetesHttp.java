@@ -25,31 +25,32 @@ import javax.net.ssl.TrustManagerFactory;
 import org.springframework.util.StreamUtils;
 
 /**
- * Asks the API of Kubernetes as a pod does. Hazelcast's own client does not tell when the
- * API wants to be asked again.
+ * Sends HTTP requests to the Kubernetes API with the credentials of a pod. Hazelcast's
+ * own client is not used, because it does not expose the {@code Retry-After} header.
  *
- * @param url where it is
+ * @param url the base URL of the API
  * @param token the token of the service account
- * @param certificate the certificates of the API, in PEM
+ * @param certificate the trusted certificates of the API, in PEM format
  */
 record KubernetesHttp(String url, String token, String certificate) {
 
 	private static final int TIMEOUT_MILLIS = 10_000;
 
 	/**
-	 * The longest pause that the API may ask for.
+	 * The upper limit for a {@code Retry-After} delay.
 	 */
 	private static final long MAX_PAUSE_SECONDS = 30;
 
 	/**
-	 * Ask a question.
-	 * @param path what comes after the URL
-	 * @return what the API says, whatever its status
-	 * @throws UncheckedIOException if it does not answer
+	 * Send a GET request.
+	 * @param path the path and query to append to the base URL
+	 * @return the response, regardless of its status
+	 * @throws UncheckedIOException if no response is received
 	 */
 	Answer get(String path) {
 		try {
-			// Unlike an HttpClient, this has no threads, and limits the wait for the body
+			// Unlike HttpClient, HttpURLConnection starts no threads, and its read
+			// timeout also covers the body
 			HttpURLConnection connection = (HttpURLConnection) URI.create(this.url + path).toURL().openConnection();
 			try {
 				return ask(connection);
@@ -104,11 +105,11 @@ record KubernetesHttp(String url, String token, String certificate) {
 	}
 
 	/**
-	 * What the API says.
+	 * A response of the API.
 	 *
 	 * @param status the HTTP status
-	 * @param body the JSON, or what is wrong
-	 * @param retryAfter when to ask again, if it has too much to do
+	 * @param body the JSON result or the error description
+	 * @param retryAfter the delay before a throttled request may be retried
 	 */
 	record Answer(int status, String body, Duration retryAfter) {
 

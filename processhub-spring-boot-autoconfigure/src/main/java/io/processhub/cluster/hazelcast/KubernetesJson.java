@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import com.hazelcast.internal.json.JsonValue;
 
 /**
- * Reads the addresses of pods from what the API of Kubernetes answers, be they ready or
- * not.
+ * Extracts the addresses of pods from responses of the Kubernetes API, including pods
+ * that are not ready.
  */
 final class KubernetesJson {
 
@@ -50,8 +50,8 @@ final class KubernetesJson {
 	}
 
 	/**
-	 * Return the values at a path, through all lists on the way. The API leaves out what
-	 * is empty, or calls it {@code null}.
+	 * Return the values at a path, flattening all arrays along it. The API omits empty
+	 * values or sets them to {@code null}, so both are skipped.
 	 */
 	private static Stream<JsonValue> find(JsonValue object, String... path) {
 		Stream<JsonValue> values = Stream.of(object);

@@ -15,9 +15,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pods on which members are looked for, as the API of Kubernetes tells them. While it
- * does not, they are the ones that it told last: members must find each other after a
- * split also when the API is away, busy or refuses the token. Thread-safe.
+ * Provides the pods to search for members, as reported by the Kubernetes API. If a lookup
+ * fails, the last known pods are used, because members must be able to find each other
+ * after a network partition even if the API is unavailable, throttles requests or rejects
+ * the token. Thread-safe.
  */
 final class KubernetesPods implements MemberHosts.NameService {
 
@@ -51,13 +52,13 @@ final class KubernetesPods implements MemberHosts.NameService {
 		try {
 			this.known = this.access.askOnce();
 			if (this.failing) {
-				logger.info("The Kubernetes API tells the pods of the cluster again");
+				logger.info("The Kubernetes API returns the pods of the cluster again");
 			}
 			this.failing = false;
 		}
 		catch (HazelcastClusterKubernetesException ex) {
 			if (!this.failing) {
-				logger.warn(ex.getMessage() + " Meanwhile, nodes are looked for in the pods that it told last");
+				logger.warn(ex.getMessage() + " Meanwhile, the last known pods are searched for nodes");
 			}
 			this.failing = true;
 		}

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.cluster.ClusterSettings;
 
 /**
- * The cluster of an application whose nodes are all on this machine, if nobody has named
- * one. It is named after the application, so that others stay out of it.
+ * Joins the cluster of an application whose nodes all run on this machine, if no cluster
+ * name is configured. The cluster is named after the application, so that other
+ * applications do not join it.
  * <p>
- * Nodes of {@code c2f0cb6} that replaced those of the release before have stayed in the
- * cluster of these, which has one name for all applications. What replaces them in turn
- * stays there, too.
+ * An earlier release used one default name for all applications, and nodes of
+ * {@code c2f0cb6} kept that name when they replaced its nodes in a rolling deployment. A
+ * new node therefore also uses the shared name if it finds a node of the same application
+ * in that cluster.
  */
 final class LocalCluster {
 
@@ -36,7 +38,8 @@ final class LocalCluster {
 	private final String application;
 
 	/**
-	 * The configuration of the member, for all but the name of the cluster and the port.
+	 * The configuration of the member, in which this class sets the cluster name and the
+	 * port.
 	 */
 	private final Config config;
 
@@ -49,8 +52,7 @@ final class LocalCluster {
 	/**
 	 * Create a new {@code LocalCluster}.
 	 * @param application the name of the application
-	 * @param settings the settings, with the name that the cluster has otherwise
-	 * @param config the configuration of the member
+	 * @param settings the settings, which contain the default cluster name
 	 */
 	LocalCluster(String application, ClusterSettings settings, Config config) {
 		this.sharedName = settings.name();
@@ -63,9 +65,8 @@ final class LocalCluster {
 	}
 
 	/**
-	 * Start the member.
-	 * @param members starts members
-	 * @return the member
+	 * Choose the cluster name and the port, and start the member.
+	 * @param members the function that starts a member from a configuration
 	 */
 	HazelcastInstance join(Function<Config, HazelcastInstance> members) {
 		String name = name();

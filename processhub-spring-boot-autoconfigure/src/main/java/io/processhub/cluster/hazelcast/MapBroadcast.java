@@ -36,20 +36,23 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.wire.WireException;
 
 /**
- * Lays out news in a replicated map. Each member has a few keys, which it uses in turn,
- * and an entry is there for some seconds only: so the map stays small, whatever it is
- * used for. The keys fall to different members, which each bring the entry to all others.
+ * A {@link Broadcast} that is backed by a replicated map. Each member cycles through a
+ * fixed number of keys, and entries expire after a few seconds, so the map stays small
+ * under any load. The keys are owned by different members, and each owner replicates its
+ * entries to all other members.
  * <p>
- * An entry is put by a thread of our own, for that blocks until the member that it falls
- * to has it. What has come meanwhile goes into the next one. So a member that hangs holds
- * up news until it is removed from the cluster; what is late comes with the next digests.
+ * A dedicated thread writes the entries, because a put blocks until the owner of the key
+ * has stored it. Messages that are published in the meantime are batched into the next
+ * entry. An unresponsive member therefore delays broadcasts until it is removed from the
+ * cluster. Receivers catch up on delayed updates through the next anti-entropy digests.
  */
 final class MapBroadcast implements Broadcast, AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(MapBroadcast.class);
 
 	/**
-	 * How many entries a member has at most. Each is a megabyte, or one large message.
+	 * The maximum number of entries per member. An entry holds up to a megabyte, or one
+	 * larger message.
 	 */
 	private static final int KEYS = 64;
 
@@ -99,8 +102,7 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 	}
 
 	/**
-	 * Return the map, which is made when it is used for the first time, since not all
-	 * hubs use one.
+	 * Return the map, which is created lazily because not all hubs use it.
 	 */
 	private ReplicatedMap<String, byte[]> map() {
 		ReplicatedMap<String, byte[]> current = this.map;
@@ -125,7 +127,8 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 	}
 
 	/**
-	 * Work off changes, on one thread at a time.
+	 * Start a task that drains the queue, unless the queue is empty or such a task is
+	 * already running.
 	 */
 	private void work(PendingChanges pending, Executor executor, Runnable task) {
 		if (pending.begin()) {
@@ -185,20 +188,21 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 				map.removeEntryListener(registration);
 			}
 			catch (HazelcastInstanceNotActiveException ex) {
-				// The listener went with the instance
+				// The instance has shut down, which has removed the listener
 			}
 		};
 	}
 
 	/**
-	 * Take an entry from a thread of Hazelcast, which must not be held up.
+	 * Queue a received entry. This method runs on a Hazelcast thread, which must not be
+	 * blocked.
 	 */
 	private void arrived(@Nullable Object entry) {
 		if (!(entry instanceof byte[] bytes)) {
 			return;
 		}
 		if (!this.arriving.add(bytes)) {
-			this.warnings.warn(() -> "Dropped updates for hub '" + this.hub + "': too many wait");
+			this.warnings.warn(() -> "Dropped updates for hub '" + this.hub + "': too many wait to be handled");
 			return;
 		}
 		work(this.arriving, this.callbackExecutor, this::deliver);
@@ -215,7 +219,8 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 			Batch batch = Batch.fromBytes(entry);
 			String sender = batch.sender();
 			NewsReceiver handler = this.receiver;
-			// What comes from another side of the cluster says nothing about this one
+			// Ignore senders that are not members, because an update from the other side
+			// of a network partition does not apply to this side
 			if (handler != null && batch.hub().equals(this.hub) && !sender.equals(this.membership.local())
 					&& this.membership.members().contains(sender)) {
 				batch.messages().forEach((news) -> handler.receive(sender, news));
@@ -238,7 +243,7 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 	}
 
 	/**
-	 * What waits to be worked off, and whether somebody is at it.
+	 * A bounded queue that also tracks whether a task is draining it.
 	 */
 	private static final class PendingChanges {
 
@@ -258,7 +263,8 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 		}
 
 		/**
-		 * Return whether the caller is to see to it that the changes are worked off.
+		 * Claim the queue for draining, and return whether the caller must start a task
+		 * for that.
 		 */
 		synchronized boolean begin() {
 			boolean begun = !this.worked && !this.waiting.isEmpty();
@@ -271,7 +277,8 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 		}
 
 		/**
-		 * Take as much as fits together, or leave off if there is nothing.
+		 * Remove as many items as fit into one entry. If the queue is empty, release the
+		 * claim on it.
 		 */
 		synchronized List<byte[]> take() {
 			List<byte[]> taken = new ArrayList<>();

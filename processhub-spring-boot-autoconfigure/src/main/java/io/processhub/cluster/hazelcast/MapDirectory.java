@@ -32,8 +32,8 @@ import io.processhub.directory.SlotReply;
 import io.processhub.directory.Slots;
 
 /**
- * The directory in a map of slots: one entry processor for each command, all of them in
- * flight together.
+ * A {@link Directory} that is backed by a Hazelcast map with one entry per slot. Each
+ * command is submitted as an entry processor, and all commands of a call run in parallel.
  */
 final class MapDirectory implements Directory {
 
@@ -111,9 +111,10 @@ final class MapDirectory implements Directory {
 	}
 
 	/**
-	 * Return whether this member holds what it is to hold: right after it has joined the
-	 * cluster counts as safe, because nothing has begun to move yet. What it holds need
-	 * not be slots: in a large cluster some members have none.
+	 * Return whether this member has received its share of the partitions. Right after a
+	 * member has joined, Hazelcast reports the cluster as safe because no migration has
+	 * started yet. Any partition counts, not only one that contains a slot, because some
+	 * members of a large cluster own no slots.
 	 */
 	private boolean hasShare() {
 		Set<Partition> partitions = this.partitionService.getPartitions();
@@ -159,8 +160,9 @@ final class MapDirectory implements Directory {
 	}
 
 	/**
-	 * The commands of one call. Their replies arrive on threads of Hazelcast, which must
-	 * not be held up; so the last one to arrive hands over to the executor.
+	 * Collects the replies to the commands of one call. The replies arrive on Hazelcast
+	 * threads, which must not be blocked, so the last reply hands the remaining work over
+	 * to the executor.
 	 */
 	private final class Execution implements Runnable {
 

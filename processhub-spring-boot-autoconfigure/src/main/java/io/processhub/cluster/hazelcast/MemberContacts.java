@@ -22,13 +22,15 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Asks members how to reach them without Hazelcast. One that does not know the question
- * takes it for messages to a hub that it does not have.
+ * Exchanges the details for direct connections through Hazelcast. The request is an empty
+ * batch for a special hub id. A member of an older version treats it as a batch for a hub
+ * that it does not run, and returns no details.
  */
 final class MemberContacts implements Contacts {
 
 	/**
-	 * What the question has before the hub id, so that no hub is called like it.
+	 * The prefix of the hub id in a request, which cannot collide with the id of a real
+	 * hub.
 	 */
 	private static final String PREFIX = " contact ";
 
@@ -48,9 +50,8 @@ final class MemberContacts implements Contacts {
 	}
 
 	/**
-	 * Let other members know how to reach the hub here, if they ask.
-	 * @param contact what they are told
-	 * @return the registration
+	 * Make the connection details of this hub available to other members, until the
+	 * returned registration is closed.
 	 */
 	Registration publish(Contact contact) {
 		byte[] bytes = new WireWriter(64).writeInt(contact.port()).writeBytes(contact.secret()).toByteArray();
@@ -98,9 +99,9 @@ final class MemberContacts implements Contacts {
 	}
 
 	/**
-	 * What a member answers.
+	 * The prepared reply to requests for the connection details.
 	 *
-	 * @param bytes the bytes
+	 * @param bytes the serialized reply
 	 */
 	record Answer(byte[] bytes) {
 

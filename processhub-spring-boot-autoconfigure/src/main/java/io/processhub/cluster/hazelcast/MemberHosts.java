@@ -21,9 +21,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts on which members are looked for. One whose name cannot be resolved just now
- * is looked for where it was last: while the network is cut the name service may be out
- * of reach as well, and its failures are remembered for a while. Thread-safe.
+ * The hosts to search for members. If a host name cannot be resolved, its last known
+ * addresses are used, because DNS may be unreachable during a network partition as well,
+ * and failed lookups are cached for some time. Thread-safe.
  */
 final class MemberHosts {
 
@@ -45,11 +45,11 @@ final class MemberHosts {
 
 	/**
 	 * Create a list of hosts.
-	 * @param hosts names or addresses, with a port or without; none if all members are on
-	 * the host of this one
-	 * @param port the first port of a host without one
-	 * @param portCount how many ports such a host has
-	 * @param names tells the addresses of a name
+	 * @param hosts host names or addresses with an optional port, or an empty list if all
+	 * members run on the local host
+	 * @param port the first port to search on a host that is listed without a port
+	 * @param portCount the number of ports to search on such a host
+	 * @param names the resolver for host names
 	 */
 	MemberHosts(List<String> hosts, int port, int portCount, NameService names) {
 		this.hosts = hosts;
@@ -59,9 +59,9 @@ final class MemberHosts {
 	}
 
 	/**
-	 * Return where members may be. May block for as long as the name service takes.
-	 * @param own the address of this member, where the others are if no host is named
-	 * @return the addresses, each port of a host with the others of it
+	 * Return the addresses at which members may listen. May block during name resolution.
+	 * @param own the address of this member, which is searched if no hosts are configured
+	 * @return the addresses, grouped by host
 	 */
 	Set<Address> candidates(String own) {
 		Set<Address> candidates = new LinkedHashSet<>();
@@ -106,15 +106,15 @@ final class MemberHosts {
 	}
 
 	/**
-	 * Return the names that have been looked up, but had no address yet.
+	 * Return the host names that have been looked up, but have never been resolved.
 	 */
 	Set<String> unknown() {
 		return Set.copyOf(this.unknown);
 	}
 
 	/**
-	 * Return the addresses of a host, which are those of the kind that this member has
-	 * itself if there are any.
+	 * Resolve a host name, preferring the addresses of the same family (IPv4 or IPv6) as
+	 * the address of this member.
 	 */
 	private List<InetAddress> addresses(String name, boolean ipv6) {
 		try {
@@ -138,29 +138,28 @@ final class MemberHosts {
 	}
 
 	/**
-	 * Tells the addresses of a name.
+	 * Resolves host names to addresses.
 	 */
 	@FunctionalInterface
 	interface NameService {
 
 		/**
 		 * Return all addresses of a host.
-		 * @param name its name, or an address
-		 * @throws UnknownHostException if the name is not known
+		 * @param name a host name or an IP address
+		 * @throws UnknownHostException if the name cannot be resolved
 		 */
 		InetAddress[] resolve(String name) throws UnknownHostException;
 
 		/**
-		 * Check before the start of a member that addresses will be told.
+		 * Check that lookups work, before a member starts.
 		 */
 		default void check() {
 		}
 
 		/**
-		 * Return the zone of a host.
-		 * @param address its address
-		 * @return the zone, or {@code null} if it is not known
-		 * @throws UnknownHostException if a name is not known
+		 * Return the zone of the host with the given address, or {@code null} if it is
+		 * not known.
+		 * @throws UnknownHostException if a host name cannot be resolved
 		 */
 		default @Nullable String zoneOf(InetAddress address) throws UnknownHostException {
 			return null;

@@ -25,8 +25,8 @@ import com.hazelcast.internal.util.AddressUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks before the start of a member whether there is an address and a port for it:
- * Hazelcast would log a stack trace if there is none.
+ * Checks before a member starts that its address exists and that a port is free.
+ * Hazelcast would log a stack trace otherwise.
  */
 final class MemberPort {
 
@@ -35,7 +35,6 @@ final class MemberPort {
 
 	/**
 	 * Check the address and the ports of a configuration.
-	 * @param config the configuration
 	 * @throws IllegalStateException if this machine does not have the address
 	 * @throws UncheckedIOException with a {@link BindException} if all ports are in use
 	 */
@@ -90,7 +89,7 @@ final class MemberPort {
 			return false;
 		}
 		catch (IOException ex) {
-			// Hazelcast may know better
+			// The result is inconclusive, so let Hazelcast try the port
 			return true;
 		}
 	}

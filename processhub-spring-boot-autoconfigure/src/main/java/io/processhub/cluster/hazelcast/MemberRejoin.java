@@ -35,10 +35,10 @@ final class MemberRejoin {
 	}
 
 	/**
-	 * Start a rejoin in the background. A member that the application has configured is
-	 * left alone, because a rejoin affects the application's own data. So is a member
-	 * that misses heartbeats of Hazelcast, whose failure detection is about to act.
-	 * @param instance the member
+	 * Start a rejoin in the background. No rejoin is started for a member that the
+	 * application has configured, because it would affect the application's own data. Nor
+	 * is one started while Hazelcast's heartbeats are overdue, because its failure
+	 * detection is then about to act.
 	 * @param maxSilence the timeout of the failure detection
 	 * @return whether the member is leaving under its current UUID, or has left and not
 	 * joined again yet
@@ -60,7 +60,8 @@ final class MemberRejoin {
 			}
 			if (userContext.putIfAbsent(IN_PROGRESS, current) == null) {
 				Thread thread = new Thread(() -> rejoin(cluster, userContext), "processhub-rejoin");
-				// Hazelcast's I/O threads are restarted from here, and inherit the flag
+				// Hazelcast's I/O threads are restarted from this thread, and inherit its
+				// daemon flag
 				thread.setDaemon(false);
 				thread.start();
 			}

@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Has Hazelcast keep the backups of a partition in other zones than its owner.
+ * Makes Hazelcast place the backups of a partition in other zones than its owner.
  * <p>
- * Hazelcast's own {@code ZONE_AWARE} cannot be switched on in a running cluster: members
- * with other partition groups are not let in, and a member without a zone stops all
- * migrations. So the configuration stays {@code PER_MEMBER}, and the part of the member
- * that forms the groups is replaced before it joins. Only that of the oldest member
- * counts.
+ * Hazelcast's own {@code ZONE_AWARE} grouping cannot be enabled in a running cluster:
+ * members with different partition group settings cannot join, and a member without a
+ * zone stops all migrations. The configuration therefore stays {@code PER_MEMBER}, and
+ * this class replaces the group factory of the member before it joins. Only the factory
+ * of the oldest member takes effect.
  */
 final class MemberZones implements MemberGroupFactory, HazelcastInstanceAware, LifecycleListener {
 
@@ -45,14 +45,15 @@ final class MemberZones implements MemberGroupFactory, HazelcastInstanceAware, L
 	static final String ZONE = "processhub.zone";
 
 	/**
-	 * What Hazelcast's discovery says if it may not ask.
+	 * The zone that Hazelcast's discovery reports if it lacks the permission to look it
+	 * up.
 	 */
 	private static final String UNKNOWN = "unknown";
 
 	/**
-	 * Return the zone of a member: the one that is configured, or else the one that its
-	 * discovery has found out.
-	 * @return the zone, or {@code null} if it has none
+	 * Return the configured zone of a member, or else the zone that its discovery has
+	 * reported.
+	 * @return the zone, or {@code null} if the member has none
 	 */
 	static @Nullable String of(Member member) {
 		String configured = member.getAttribute(ZONE);
@@ -70,17 +71,18 @@ final class MemberZones implements MemberGroupFactory, HazelcastInstanceAware, L
 			String zone = of(member);
 			groups.computeIfAbsent((zone != null) ? zone : member, (key) -> new DefaultMemberGroup()).addMember(member);
 		}
-		// One group would have no backups at all
+		// With a single group there would be no backups at all, so use one group per
+		// member in that case
 		return (groups.size() > 1 && groups.size() < members.size()) ? groups.values()
 				: new SingleMemberGroupFactory().createMemberGroups(members);
 	}
 
-	// Before the member joins
+	// Hazelcast calls this method before the member joins
 	@Override
 	public void setHazelcastInstance(HazelcastInstance instance) {
 		PartitionGroupConfig groups = instance.getConfig().getPartitionGroupConfig();
 		if (groups.isEnabled() && groups.getGroupType() != MemberGroupType.PER_MEMBER) {
-			// The application has chosen others
+			// The application has configured its own partition groups
 			return;
 		}
 		try {
@@ -94,7 +96,8 @@ final class MemberZones implements MemberGroupFactory, HazelcastInstanceAware, L
 		}
 	}
 
-	// Only listeners are given the instance that early
+	// This class is a listener only because listeners receive the instance before it
+	// joins
 	@Override
 	public void stateChanged(LifecycleEvent event) {
 	}

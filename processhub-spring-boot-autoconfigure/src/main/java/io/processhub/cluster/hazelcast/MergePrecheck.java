@@ -49,7 +49,8 @@ final class MergePrecheck {
 	private static final Log logger = LogFactory.getLog(MergePrecheck.class);
 
 	/**
-	 * A connection attempt that takes longer continues, and serves the next check.
+	 * How long a check waits for a connection. A slower attempt continues in the
+	 * background, and the next check can use it.
 	 */
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -89,7 +90,7 @@ final class MergePrecheck {
 		Set<Address> unreachable = new HashSet<>();
 		replies.forEach((address, reply) -> reply.ifPresent((other) -> {
 			Set<Address> missing = new HashSet<>();
-			// A smaller cluster merges into this one, and makes the check itself
+			// A smaller cluster merges into this one, so it performs this check itself
 			if (other.getDataMemberCount() >= local.getDataMemberCount()) {
 				missing.addAll(other.getMemberAddresses());
 				missing.removeAll(local.getMemberAddresses());

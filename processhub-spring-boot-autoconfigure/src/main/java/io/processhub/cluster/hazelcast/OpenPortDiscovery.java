@@ -33,9 +33,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for members on a list of hosts and ports, as Hazelcast's own TCP/IP join does,
- * but names only those where somebody listens. Hazelcast waits five seconds for each that
- * does not answer, one after the other, which a healed split would have to wait for.
+ * Searches a list of hosts and ports for members, like Hazelcast's own TCP/IP join, but
+ * reports only the addresses that have an open port. Hazelcast would wait five seconds
+ * for each unresponsive address in turn, which would delay the merge after a network
+ * partition.
  */
 final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 
@@ -44,8 +45,8 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
 	/**
-	 * A port that is open but no member's may be that of another cluster, which logs
-	 * every connection. So it is not tried again for a while.
+	 * How long a port is assumed to stay open without being probed again. An open port
+	 * may belong to another cluster, which logs every connection.
 	 */
 	private static final Duration OPEN_FOR = Duration.ofSeconds(60);
 
@@ -63,12 +64,12 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 
 	/**
 	 * Create a new {@code OpenPortDiscovery}.
-	 * @param hosts names or addresses, with a port or without; none if all members are on
-	 * the host of this one
-	 * @param port the first port of a host without one
-	 * @param portCount how many ports such a host has
-	 * @param property where the user said so, who expects members there, or {@code null}
-	 * if nobody did
+	 * @param hosts host names or addresses with an optional port, or an empty list if all
+	 * members run on the local host
+	 * @param port the first port to search on a host that is listed without a port
+	 * @param portCount the number of ports to search on such a host
+	 * @param property the configuration property in which the user has listed the hosts,
+	 * for warnings, or {@code null} if no hosts are configured
 	 */
 	OpenPortDiscovery(List<String> hosts, int port, int portCount, @Nullable String property) {
 		this(new MemberHosts(hosts, port, portCount, InetAddress::getAllByName), property);
@@ -80,8 +81,9 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	/**
-	 * Let the discovery of a live member know which addresses are members already.
-	 * @param instance the live member
+	 * Attach a running member to its discovery, so that the discovery can skip the
+	 * addresses of current members. Also installs the merge precheck and the mastership
+	 * watchdog.
 	 */
 	static void attach(HazelcastInstance instance) {
 		Config config = instance.getConfig();
@@ -97,22 +99,23 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	/**
-	 * Leave out members whose labels say that they are of another cluster.
-	 * @param cluster the name of the cluster whose members are looked for
+	 * Restrict the search to the given cluster, by skipping ports whose {@link PortLabel}
+	 * names another one.
 	 */
 	void lookFor(String cluster) {
 		this.cluster = cluster;
 	}
 
 	/**
-	 * Check before the start of a member that it will be told where others are.
+	 * Check that the hosts can be looked up, before a member starts.
 	 */
 	void check() {
 		this.hosts.names().check();
 	}
 
 	/**
-	 * Return the addresses at which a member has last found an open port.
+	 * Return the addresses at which the given member found an open port in its last
+	 * search.
 	 */
 	Set<Address> openAddresses(Address local) {
 		Strategy strategy = this.strategies.get(local);
@@ -152,9 +155,8 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	/**
-	 * Return the discoveries of a configuration.
-	 * @param config the configuration
-	 * @return one, or none if the application has members found in another way
+	 * Return the discoveries of this type in a configuration.
+	 * @return one discovery, or none if the application uses another discovery mechanism
 	 */
 	static List<OpenPortDiscovery> of(Config config) {
 		return config.getAdvancedNetworkConfig()
@@ -169,8 +171,9 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	/**
-	 * Say who is there and has not let this member in, or that a name is not known.
-	 * Hazelcast says less, and not which property that may be due to.
+	 * Warn if this member is alone although a configured address has an open port, or if
+	 * a configured host name cannot be resolved. Hazelcast's own log is less specific,
+	 * and does not name the properties that may be the cause.
 	 */
 	private void warnIfAlone(Address local, Cluster cluster, String clusterName) {
 		Strategy strategy = this.strategies.get(local);

@@ -19,7 +19,7 @@ import java.util.Set;
 import com.hazelcast.cluster.Address;
 
 /**
- * Finds out on which of some addresses somebody listens, all at once.
+ * Probes several addresses in parallel to find those that accept TCP connections.
  */
 final class OpenPorts {
 
@@ -71,7 +71,7 @@ final class OpenPorts {
 			}
 		}
 		catch (IOException ex) {
-			// Nobody is there
+			// The address is unreachable, or its port is closed
 		}
 	}
 
@@ -82,7 +82,7 @@ final class OpenPorts {
 			}
 		}
 		catch (IOException ex) {
-			// Nobody is there
+			// The address is unreachable, or its port is closed
 		}
 	}
 

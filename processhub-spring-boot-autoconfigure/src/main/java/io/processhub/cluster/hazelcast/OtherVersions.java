@@ -16,9 +16,10 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Warns of a second cluster that this one can never merge with. There is one if the
- * network was cut while nodes of another version started, which Hazelcast mentions as if
- * it were nothing, and on and on.
+ * Warns about a second cluster that this one can never merge with, because it runs
+ * another Hazelcast version. Such a cluster forms if nodes of another version start
+ * during a network partition. Hazelcast logs that repeatedly, but only as an
+ * informational message.
  */
 final class OtherVersions implements LogListener {
 

@@ -21,24 +21,25 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.memory.MemoryBudget;
 
 /**
- * What waits to be sent to one member. The first message goes out at once; those that
- * come while it is on its way go together in the next batch, so a busy outbox batches and
- * a quiet one does not wait.
+ * The queue of messages to one member. The first message is sent immediately. Messages
+ * that are queued while it is in flight are sent together in the next batch, so a busy
+ * outbox batches and an idle one adds no latency.
  * <p>
- * A batch that does not come back soon may be held up by a handler. Then the next batch
- * goes out beside it, but without messages that share a key with a batch on its way: they
- * could overtake it.
+ * A batch that does not complete quickly may be blocked by a handler. The next batch is
+ * then sent concurrently, but without the messages that share a key with a batch in
+ * flight, because they could overtake it.
  * <p>
  * A batch that was lost blocks its keys for ten seconds. A <em>probing</em> outbox sends
- * an empty batch after one second, and abandons the earlier batch if the probe returns
- * first. Probing suits only messages whose handlers do not block for so long.
+ * an empty batch after one second, and abandons the earlier batch if the probe completes
+ * first. Probing is suitable only for messages whose handlers never block that long.
  */
 final class Outbox {
 
 	private static final long IMPATIENCE = TimeUnit.MILLISECONDS.toNanos(5);
 
 	/**
-	 * When a connection breaks, the answer to a batch may be lost for good.
+	 * The time after which a batch is considered lost. If a connection breaks, the result
+	 * of a batch may never arrive.
 	 */
 	private static final long LOSS = TimeUnit.SECONDS.toNanos(10);
 
@@ -86,9 +87,9 @@ final class Outbox {
 	}
 
 	/**
-	 * Send a message, now or with the next batch.
-	 * @param key messages with the same key keep their order
-	 * @return whether the message was taken; if not, too much is waiting already
+	 * Send a message, immediately or with the next batch.
+	 * @param key the ordering key: messages with the same key keep their order
+	 * @return {@code false} if the message was rejected because the queue is full
 	 */
 	boolean send(int key, byte[] message) {
 		Shipment shipment = null;
@@ -115,7 +116,7 @@ final class Outbox {
 	}
 
 	/**
-	 * Return whether all that was taken has been sent.
+	 * Return whether no messages are queued or in flight.
 	 */
 	boolean isIdle() {
 		return backlog() == 0;
@@ -150,8 +151,8 @@ final class Outbox {
 	}
 
 	/**
-	 * Send from a thread of our own: batches come back on threads of Hazelcast that must
-	 * not send.
+	 * Send the next batch from the timer thread, because batches complete on Hazelcast
+	 * threads that must not send.
 	 */
 	private void shipLater(@Nullable Shipment next) {
 		if (next != null) {
@@ -255,17 +256,17 @@ final class Outbox {
 			this.armed = true;
 		}
 		catch (RejectedExecutionException ex) {
-			// The messaging is closing, so what waits is dropped
+			// The messaging is closing, so drop the queued messages
 			this.queue.clear();
 			resize(0);
 		}
 	}
 
 	/**
-	 * How much may wait.
+	 * The capacity of the queue.
 	 *
-	 * @param messages the number of messages
-	 * @param bytes the number of bytes
+	 * @param messages the maximum number of messages
+	 * @param bytes the maximum number of bytes
 	 * @param memory the budget of the node, which a probing outbox may exceed
 	 */
 	record Limits(int messages, long bytes, MemoryBudget memory) {
@@ -284,8 +285,8 @@ final class Outbox {
 
 		/**
 		 * Send a batch.
-		 * @param returned to be called when the batch has come back, or failed
-		 * @return whether the batch is on its way; if not, {@code returned} is not called
+		 * @param returned the callback to run when the batch has completed or failed
+		 * @return whether the batch is in flight; if not, {@code returned} is not called
 		 */
 		boolean ship(List<Message> messages, Runnable returned);
 

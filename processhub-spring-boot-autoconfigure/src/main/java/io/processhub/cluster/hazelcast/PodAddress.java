@@ -20,9 +20,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the address that other pods know this one by. A pod may have one of each kind,
- * and further networks. Kubernetes writes its addresses into the hosts file, first the
- * primary one, which is of the kind that services have by default.
+ * Finds the address under which other pods know this pod. A pod may have both an IPv4 and
+ * an IPv6 address, and may be attached to additional networks. Kubernetes lists the
+ * addresses in the hosts file, starting with the primary one, which has the IP family
+ * that services use by default.
  */
 final class PodAddress {
 
@@ -34,10 +35,8 @@ final class PodAddress {
 	}
 
 	/**
-	 * Let a member listen at the address of this pod. If there is none that others could
-	 * reach, Hazelcast chooses one that is not loopback.
-	 * @param config the configuration of the member
-	 * @param endpoint where it listens
+	 * Bind a member to the address of this pod. If the pod has no address that other pods
+	 * can reach, Hazelcast chooses a non-loopback address itself.
 	 */
 	static void bind(Config config, EndpointConfig endpoint) {
 		try {
@@ -54,8 +53,9 @@ final class PodAddress {
 	/**
 	 * Find the address of a pod.
 	 * @param hosts the hosts file
-	 * @param local the name of the pod, with an address that Java prefers
-	 * @return the first that others can reach, or {@code null} if there is none
+	 * @param local the host name of the pod, with the address that Java prefers
+	 * @return the first address that other pods can reach, or {@code null} if there is
+	 * none
 	 */
 	static @Nullable InetAddress find(Path hosts, InetAddress local) throws IOException {
 		List<InetAddress> addresses = new ArrayList<>();

@@ -24,18 +24,20 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which cluster the member at a port of this machine is of, so that members of
- * others need not ask it: Hazelcast takes seconds for that, and warns on both sides. It
- * also distinguishes a suspended member from another program that is silent. It is a
- * temporary file, which counts as long as its lock is held. Where there is none,
- * Hazelcast finds out.
+ * A temporary file that records the cluster of the member that listens on a local port.
+ * Members of other clusters can then skip that port without a join attempt, which takes
+ * Hazelcast seconds and logs warnings on both sides. The label also distinguishes a
+ * suspended member from another program that does not respond. A label is valid only
+ * while its file lock is held. For a port without a label, Hazelcast determines the
+ * cluster by a join attempt.
  */
 final class PortLabel implements AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(PortLabel.class);
 
 	/**
-	 * Behind the text, for what is locked cannot be read on all systems.
+	 * The position of the locked byte. It lies beyond the content, because some operating
+	 * systems do not allow a locked region to be read.
 	 */
 	private static final long LOCK = 1L << 20;
 
@@ -53,11 +55,10 @@ final class PortLabel implements AutoCloseable {
 	}
 
 	/**
-	 * Label the first port that is free, before a member listens there.
+	 * Label the first free port, before a member listens on it.
 	 * @param first the first port to try
-	 * @param count how many to try
-	 * @param owner whose member it is
-	 * @return the label, or {@code null} if there can be none
+	 * @param count the number of ports to try
+	 * @return the label, or {@code null} if no port could be labelled
 	 */
 	static @Nullable PortLabel claim(int first, int count, Owner owner) {
 		try {
@@ -102,15 +103,14 @@ final class PortLabel implements AutoCloseable {
 			}
 		}
 		catch (OverlappingFileLockException ex) {
-			// A member in this JVM has it
+			// Another member in this JVM holds the lock
 		}
 		channel.close();
 		return null;
 	}
 
 	/**
-	 * Return whose member listens at a port.
-	 * @return the owner, or {@code null} if it is not known
+	 * Return the owner of a port, or {@code null} if the port has no valid label.
 	 */
 	static @Nullable Owner read(int port) {
 		try (FileChannel channel = FileChannel.open(file(port), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
@@ -157,14 +157,14 @@ final class PortLabel implements AutoCloseable {
 			Files.deleteIfExists(file(this.port));
 		}
 		catch (IOException ex) {
-			logger.debug("The label of port " + this.port + " stays, but does not count any more", ex);
+			logger.debug("Could not delete the label file of port " + this.port + ", which is no longer valid", ex);
 		}
 	}
 
 	/**
-	 * Whose member listens at a port.
+	 * Identifies the cluster and the application of the member that listens on a port.
 	 *
-	 * @param cluster the name of its cluster
+	 * @param cluster the name of the cluster
 	 * @param application the name of the application, or empty if the cluster has a
 	 * configured name
 	 */

@@ -85,8 +85,9 @@ final class PromotionGuard implements MigrationInterceptor {
 	}
 
 	/**
-	 * Find the operation that is calling this interceptor. That of another member runs on
-	 * a generic operation thread, whereas the master runs its own on the invoking thread.
+	 * Remove the call timeout of the operation that is calling this interceptor. An
+	 * operation from another member runs on a generic operation thread, whereas the
+	 * master runs its own on the invoking thread, so both places are searched.
 	 */
 	private void removeCallTimeout() {
 		for (OperationRunner runner : this.operations.getOperationExecutor().getGenericOperationRunners()) {

@@ -17,8 +17,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Carries a slot in the map. It is changed in place, and serialized only when it moves to
- * another member.
+ * The map value that holds a slot. The slot is modified in place, and is serialized only
+ * when it is copied to another member.
  */
 final class SlotHolder implements DataSerializable {
 

@@ -12,8 +12,9 @@ import com.hazelcast.spi.merge.SplitBrainMergePolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the two sides' slots together when a split has healed. Hazelcast takes an
- * unchanged instance for an unchanged value, so the result is always a new one.
+ * Merges the slots of both sides after a network partition has healed. The result is
+ * always a new instance, because Hazelcast treats the same instance as an unchanged
+ * value.
  */
 final class SlotMergePolicy implements SplitBrainMergePolicy<SlotHolder, MergingValue<SlotHolder>, SlotHolder> {
 

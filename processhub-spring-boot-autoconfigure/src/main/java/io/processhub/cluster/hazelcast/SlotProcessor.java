@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.directory.SlotCommand;
 
 /**
- * Carries a command to its slot. The owner rejects a change whose sender has come from
- * another side of the cluster; what it carries out the backups carry out too.
+ * An entry processor that executes a command on a slot. The owner of the slot rejects a
+ * change that its sender prepared on the other side of a network partition. Changes that
+ * the owner applies are also applied to the backups.
  */
 class SlotProcessor implements EntryProcessor<Integer, SlotHolder, byte[]>, DataSerializable, HazelcastInstanceAware {
 
 	/**
-	 * The answer to a change that was rejected.
+	 * The reply to a change that was rejected.
 	 */
 	private static final byte[] REJECTED = {};
 
@@ -45,8 +46,7 @@ class SlotProcessor implements EntryProcessor<Integer, SlotHolder, byte[]>, Data
 	}
 
 	/**
-	 * Return whether an answer says that the change was rejected.
-	 * @return whether nothing was done
+	 * Return whether a reply means that the change was rejected and not applied.
 	 */
 	static boolean isRejection(byte[] answer) {
 		return answer.length == 0;
@@ -102,7 +102,8 @@ class SlotProcessor implements EntryProcessor<Integer, SlotHolder, byte[]>, Data
 	}
 
 	/**
-	 * Carries out on a backup what the owner has judged.
+	 * Applies to a backup a change that the owner has accepted, without repeating the
+	 * membership check.
 	 */
 	static final class Backup extends SlotProcessor {
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.directory.Slot;
 
 /**
- * Carries a command that changes nothing to its slot, and not to the backups.
+ * An entry processor that executes a read-only command on a slot. It is not sent to the
+ * backups.
  */
 final class SlotQuestion extends SlotProcessor implements ReadOnly {
 
@@ -28,7 +29,7 @@ final class SlotQuestion extends SlotProcessor implements ReadOnly {
 	@Override
 	public byte[] process(Entry<Integer, SlotHolder> entry) {
 		if (!command().isQuestion()) {
-			throw new IllegalArgumentException("Not a question");
+			throw new IllegalArgumentException("Not a read-only command");
 		}
 		SlotHolder holder = entry.getValue();
 		Slot slot = (holder != null) ? holder.slot() : new Slot();

@@ -20,8 +20,8 @@ import com.hazelcast.internal.networking.InboundHandler;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * Decrypts, as the first handler after the socket. Between calls, its buffers are ready
- * to be written to.
+ * Decrypts incoming data, as the first handler after the socket. Between calls, its
+ * buffers are in write mode.
  */
 final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 
@@ -30,8 +30,8 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 	private boolean begun;
 
 	/**
-	 * What has been decrypted and did not fit into the buffer of the next handler, which
-	 * may have room for three bytes. Ready to be read.
+	 * Decrypted bytes that did not fit into the buffer of the next handler, which may be
+	 * as small as three bytes. This buffer is kept in read mode.
 	 */
 	private ByteBuffer overflow = ByteBuffer.allocate(0);
 
@@ -90,7 +90,7 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 				return HandlerStatus.CLEAN;
 			}
 			if (handshake == HandshakeStatus.NEED_WRAP && result.bytesConsumed() == 0) {
-				// Until the outbound handler wakes this one
+				// Wait until the outbound handler wakes up this pipeline
 				return HandlerStatus.BLOCKED;
 			}
 		}
@@ -108,13 +108,14 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 		result = engine.unwrap(this.src, this.overflow);
 		this.overflow.flip();
 		if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-			throw new SSLException("A record of more than " + size + " bytes");
+			throw new SSLException("A TLS record is larger than " + size + " bytes");
 		}
 		return result;
 	}
 
 	/**
-	 * Read on: a socket that is closed with unread bytes is reset, and the alert lost.
+	 * Discard the input but keep reading. Closing a socket with unread bytes would reset
+	 * the connection, and the TLS alert would be lost.
 	 */
 	private HandlerStatus discard() {
 		this.src.position(this.src.limit());

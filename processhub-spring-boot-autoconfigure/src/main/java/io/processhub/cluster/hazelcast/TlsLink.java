@@ -27,17 +27,17 @@ import io.processhub.cluster.Registration;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * TLS on one connection of Hazelcast: what {@link TlsInbound} and {@link TlsOutbound}
- * share, which run on different threads.
+ * The TLS state of one Hazelcast connection. It is shared by {@link TlsInbound} and
+ * {@link TlsOutbound}, which run on different threads.
  * <p>
- * No {@code close_notify} is sent. Hazelcast has no place for it and needs none: packets
- * have lengths, and a connection that ends counts as lost.
+ * No {@code close_notify} is sent. Hazelcast has no hook for it, and truncation is
+ * harmless: packets carry their length, and any closed connection is treated as lost.
  */
 final class TlsLink {
 
 	/**
-	 * How long a connection stays open for its alert, which a socket that does not linger
-	 * would throw away.
+	 * How long a failed connection stays open so that its TLS alert can be sent. A socket
+	 * without linger would discard the alert when it is closed.
 	 */
 	private static final Duration ALERT_TIME = Duration.ofMillis(500);
 
@@ -56,8 +56,8 @@ final class TlsLink {
 	private final AtomicReference<Phase> phase;
 
 	/**
-	 * Completes with whether data has come in time. Hazelcast would leave a silent
-	 * connection open.
+	 * Completes with whether data has arrived before the handshake timeout. Hazelcast
+	 * itself would leave a silent connection open.
 	 */
 	private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
 
@@ -86,8 +86,8 @@ final class TlsLink {
 	}
 
 	/**
-	 * Return the size of a buffer with room for any record, however small the buffers of
-	 * the socket are.
+	 * Return a buffer size that fits any TLS record, even if the socket buffers are
+	 * configured to be smaller.
 	 */
 	int bufferSize(ChannelOption<Integer> socketBuffer) {
 		return Math.max(this.channel.options().getOption(socketBuffer),
@@ -95,8 +95,8 @@ final class TlsLink {
 	}
 
 	/**
-	 * Decide by its first byte whether the peer speaks TLS. The engine would wait for
-	 * five, but a member without TLS sends three and waits, too.
+	 * Detect from the first byte whether the peer uses TLS. The engine would wait for
+	 * five bytes, but a member without TLS sends only three and then waits for a reply.
 	 */
 	void begin(byte first) {
 		if (first >= FIRST_RECORD_TYPE && first <= LAST_RECORD_TYPE) {
@@ -118,8 +118,9 @@ final class TlsLink {
 	}
 
 	/**
-	 * Note that data has come. Only that tells a client of TLS 1.3 that it is let in: its
-	 * handshake ends before the server has seen its certificate.
+	 * Record that application data has arrived. For a TLS 1.3 client this is the only
+	 * proof that it was authenticated, because its handshake ends before the server has
+	 * validated its certificate.
 	 */
 	void admit() {
 		if (!this.admitted.isDone()) {
@@ -128,7 +129,7 @@ final class TlsLink {
 	}
 
 	/**
-	 * End the connection, after an alert has told the peer why.
+	 * Close the connection after sending an alert with the reason to the peer.
 	 */
 	void fail(SSLException failure) {
 		String reason = NodeTls.reason(failure);
@@ -172,14 +173,15 @@ final class TlsLink {
 	}
 
 	/**
-	 * Note that the socket has failed.
+	 * Handle an I/O error of the socket.
 	 */
 	void broken(Throwable error) {
 		if (this.admitted.isDone()) {
 			return;
 		}
 		String reason = "the connection ended during the handshake: " + NodeTls.reason(error);
-		// Whoever only looks whether the port is open hangs up, too
+		// Do not report inbound connections, because a port probe also disconnects during
+		// the handshake
 		if (this.channel.isClientMode()) {
 			noteFailure(reason);
 		}
@@ -187,8 +189,9 @@ final class TlsLink {
 	}
 
 	/**
-	 * Let a member that joins go on without the peer. Since bytes have come, Hazelcast
-	 * would not count the attempt as failed, and try for five minutes.
+	 * Mark the connection attempt as failed, so that a joining member continues without
+	 * this peer. Hazelcast would not count it as failed because bytes were received, and
+	 * would retry for five minutes.
 	 */
 	private void giveUpAddress() {
 		if (this.channel.isClientMode() && this.channel.attributeMap().get(Address.class) instanceof Address address) {
@@ -200,7 +203,7 @@ final class TlsLink {
 		this.phase.set(Phase.FAILED);
 		if (!this.channel.isClosed()
 				&& this.channel.attributeMap().get(ServerConnection.class) instanceof ServerConnection connection) {
-			// Other exceptions are logged with a stack trace
+			// Hazelcast logs any other type of exception with a stack trace
 			connection.close(reason, new EOFException(reason));
 			// The socket stays open until both selectors have woken up
 			this.channel.outboundPipeline().wakeup();
@@ -209,8 +212,8 @@ final class TlsLink {
 	}
 
 	/**
-	 * Move as many bytes as fit.
-	 * @return whether some are left
+	 * Copy as many bytes as fit into the target buffer.
+	 * @return {@code DIRTY} if bytes remain in the source, otherwise {@code CLEAN}
 	 */
 	static HandlerStatus move(ByteBuffer from, ByteBuffer to) {
 		int count = Math.min(from.remaining(), to.remaining());
@@ -220,7 +223,7 @@ final class TlsLink {
 	}
 
 	/**
-	 * What goes over the connection.
+	 * The protocol state of the connection.
 	 */
 	enum Phase {
 

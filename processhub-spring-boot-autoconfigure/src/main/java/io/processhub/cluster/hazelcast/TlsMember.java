@@ -25,7 +25,7 @@ import org.springframework.util.ClassUtils;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * Starts a member with TLS, or not at all.
+ * Starts a member with TLS, and fails the start if TLS cannot be enabled.
  */
 final class TlsMember {
 
@@ -102,8 +102,9 @@ final class TlsMember {
 	}
 
 	/**
-	 * Ends the start of a member that ignores the context, before it takes or makes a
-	 * connection: that is when listeners are given their instance.
+	 * Aborts the start of a member that has ignored the TLS context. The check runs when
+	 * listeners receive the instance, which is before the member accepts or opens any
+	 * connection.
 	 */
 	private record Guard(TlsNodeContext context, NodeTls tls) implements HazelcastInstanceAware, LifecycleListener {
 

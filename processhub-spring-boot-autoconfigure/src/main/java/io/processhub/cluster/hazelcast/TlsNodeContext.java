@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * Puts TLS between the sockets of a member and Hazelcast's own handlers. This rests on
- * internals of Hazelcast, so it makes sure that they still have that effect.
+ * Inserts the TLS handlers between the sockets of a member and Hazelcast's own handlers.
+ * This relies on Hazelcast internals, so the context verifies that TLS is really active
+ * before the member joins.
  */
 final class TlsNodeContext extends DefaultNodeContext {
 
@@ -47,23 +48,24 @@ final class TlsNodeContext extends DefaultNodeContext {
 	}
 
 	/**
-	 * Return whether Hazelcast has asked for the handlers.
+	 * Return whether Hazelcast has requested the channel initializer that adds the TLS
+	 * handlers.
 	 */
 	boolean isUsed() {
 		return this.used;
 	}
 
 	/**
-	 * Return whether the port of the member has answered with TLS.
+	 * Return whether a TLS handshake with the member's own port has succeeded.
 	 */
 	boolean isVerified() {
 		return this.verified;
 	}
 
 	/**
-	 * Return whether connections of a port are encrypted. Open-source clients have no
-	 * TLS.
-	 * @param port the kind of port, or {@code null} if there is one for all
+	 * Return whether the connections of a port are encrypted. Client ports are not,
+	 * because open-source Hazelcast clients do not support TLS.
+	 * @param port the kind of port, or {@code null} if one port serves all protocols
 	 */
 	static boolean encrypts(@Nullable EndpointQualifier port) {
 		return port == null || port.getType() == ProtocolType.MEMBER || port.getType() == ProtocolType.WAN;
@@ -116,7 +118,7 @@ final class TlsNodeContext extends DefaultNodeContext {
 		InetAddress host = port.getInetAddress().isAnyLocalAddress() ? InetAddress.getLoopbackAddress()
 				: port.getInetAddress();
 		IOException failure = null;
-		// A pause of the JVM can make one fail
+		// Retry, because a GC pause can make a single probe time out
 		for (int attempt = 0; attempt < PROBES; attempt++) {
 			try {
 				this.tls.probe(new InetSocketAddress(host, port.getLocalPort()));

@@ -20,8 +20,8 @@ import com.hazelcast.internal.networking.OutboundHandler;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * Encrypts, as the last handler before the socket. Between calls, its buffers are ready
- * to be read.
+ * Encrypts outgoing data, as the last handler before the socket. Between calls, its
+ * buffers are in read mode.
  */
 final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 
@@ -63,7 +63,7 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 		while (true) {
 			HandshakeStatus handshake = engine.getHandshakeStatus();
 			if (handshake == HandshakeStatus.NEED_TASK || handshake == HandshakeStatus.NEED_UNWRAP) {
-				// Until the inbound handler wakes this one
+				// Wait until the inbound handler wakes up this pipeline
 				return HandlerStatus.BLOCKED;
 			}
 			boolean handshaking = handshake == HandshakeStatus.NEED_WRAP;
@@ -75,12 +75,13 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 				return HandlerStatus.DIRTY;
 			}
 			if (result.getStatus() == Status.CLOSED) {
-				// That was the alert for what the inbound handler has just found, which
-				// closes the connection
+				// The engine has written the alert for a failure that the inbound handler
+				// has just detected. That handler closes the connection.
 				return HandlerStatus.BLOCKED;
 			}
-			// A key update may have come in since the status was read, and its answer has
-			// gone out in place of data
+			// A key update may have arrived since the status was read. The engine has
+			// then written the reply to it instead of data, and the inbound handler can
+			// continue.
 			if (result.bytesConsumed() == 0) {
 				this.channel.inboundPipeline().wakeup();
 			}
