@@ -32,7 +32,8 @@ final class AllowedClasses {
 			"kotlin.collections.builders.SerializedMap");
 
 	/**
-	 * Declaring one of these says nothing about the classes that an application expects.
+	 * Exception types that are too general to allow their subclasses when a method
+	 * declares them.
 	 */
 	private static final Set<Class<?>> GENERAL_EXCEPTIONS = Set.of(Throwable.class, Exception.class,
 			RuntimeException.class, Error.class);

@@ -29,9 +29,9 @@ import org.springframework.util.function.SingletonSupplier;
 import io.processhub.value.Singletons;
 
 /**
- * The parts of a class by which its objects travel: the components of a record, or the
- * fields of another class. Names tie the parts of a sender to those of a receiver, so
- * parts may be added, removed and reordered.
+ * The serialized parts of a class: the components of a record, or the fields of any other
+ * class. The parts of sender and receiver are matched by name, so parts may be added,
+ * removed and reordered.
  */
 abstract sealed class ClassParts {
 
@@ -54,7 +54,8 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * Return whether a class is not one of the JDK, whose fields nobody may read.
+	 * Return whether a class belongs to the application or a library. The fields of JDK
+	 * classes are not accessible by reflection.
 	 */
 	static boolean isOfApplication(Class<?> type) {
 		return type.getClassLoader() != null && type.getClassLoader() != ClassLoader.getPlatformClassLoader();
@@ -69,10 +70,10 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * Return the position of a part. A field that shadows another one comes before it.
-	 * @param name the name of the part
+	 * Return the index of the first part with the given name that has not been received
+	 * yet. A field that shadows another one has the lower index.
 	 * @param come which parts have been received so far
-	 * @return its index, or -1 if there is no such part left
+	 * @return the index, or -1 if no such part is left
 	 */
 	int indexOf(String name, boolean[] come) {
 		for (int i = this.indexes.getOrDefault(name, come.length); i < come.length; i++) {
@@ -84,18 +85,17 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * Make an object.
-	 * @param values the values of the parts; {@code null} stands for what has not come,
-	 * too
-	 * @param come tells from its index whether a part has come
+	 * Create an object from the values of its parts.
+	 * @param values the values of the parts, with {@code null} for those that were not
+	 * received
+	 * @param come tests by index whether a part was received
 	 */
 	abstract Object make(@Nullable Object[] values, IntPredicate come);
 
 	/**
-	 * Return the value of a part as it fits here.
-	 * @param index the index of the part
-	 * @param value reads the value that has come
-	 * @return the value to make the object with
+	 * Read the value of a part, and convert it to the type that the part has on this
+	 * node.
+	 * @param value supplies the received value
 	 */
 	@Nullable Object fit(int index, Supplier<@Nullable Object> value) {
 		Part part = this.parts.get(index);
@@ -126,12 +126,12 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * A part of a class.
+	 * A record component or a field.
 	 *
-	 * @param name its name
-	 * @param type its type, with the types of its elements
-	 * @param field the field, if it is not a component
-	 * @param accessor reads a component
+	 * @param name the name of the part
+	 * @param type the generic type of the part
+	 * @param field the field, or {@code null} for a record component
+	 * @param accessor the accessor of a record component, or {@code null} for a field
 	 */
 	record Part(String name, Type type, @Nullable Field field, @Nullable Method accessor) {
 
@@ -189,13 +189,13 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * A class of which Hazelcast makes objects by their fields. Fields that have not come
-	 * keep the values that the constructor without arguments gives them, if there is one.
+	 * The parts of a class that is not a record. Fields that were not received keep the
+	 * values that the no-argument constructor assigns, if there is one.
 	 */
 	private static final class OfFields extends ClassParts {
 
 		/**
-		 * The only object of the class, if it is an {@code object} of Kotlin's.
+		 * The singleton instance, if the class is a Kotlin {@code object}.
 		 */
 		private final @Nullable Object only;
 

@@ -11,15 +11,15 @@ import io.processhub.value.PeerVersions;
 import io.processhub.value.ProcessHandles;
 
 /**
- * The collaborators of the writers and readers of a codec. All views of a codec share the
- * caches.
+ * The collaborators of the writers and readers of a codec. Codecs that are derived from
+ * each other share the caches.
  *
- * @param serialization the serialization of Hazelcast
- * @param classes the classes of values, and their parts
- * @param types the forms of classes
+ * @param serialization the serialization service of Hazelcast
+ * @param classes caches the classes of values, and their parts
+ * @param types decides how each class is written
  * @param compact decides whether Compact serialization preserves an object
  * @param enumSets caches the serialized forms of enum sets
- * @param warnings logs values that do not arrive exactly
+ * @param warnings logs values that do not arrive unchanged
  * @param allowed the classes that Java deserialization may create
  * @param peers reports whether the hub has older nodes
  * @param handles converts clients and references, or {@code null} outside a hub

@@ -20,10 +20,11 @@ import io.processhub.value.SortedContainers;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Writes arrays, collections and maps, each element by its run-time class.
+ * Writes arrays, collections and maps. Each element is written according to its run-time
+ * class.
  *
- * @param values writes the elements
- * @param out takes the bytes
+ * @param values the writer for the elements
+ * @param out the output
  * @param context the collaborators of the codec
  * @param brief whether the shortest encoding is needed
  */
@@ -72,8 +73,8 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 	}
 
 	/**
-	 * Write a list, set or map whose class cannot be created elsewhere as the closest
-	 * class of the JDK.
+	 * Write a list, set or map as the closest JDK class, because the receiver cannot
+	 * instantiate its actual class.
 	 */
 	void writeSubstitute(Object value) {
 		Field added = PlainCollections.findAddedField(value);
@@ -89,8 +90,8 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 	}
 
 	/**
-	 * Return whether a class is a list, set or map of a library, for which the elements
-	 * are enough if its fields cannot be written.
+	 * Return whether a class is a list, set or map of a library, which can be replaced by
+	 * a JDK collection if its fields cannot be written.
 	 */
 	boolean isSubstitutable(Class<?> type) {
 		return ValueTypes.isListSetOrMap(type) && !this.context.allowed().isListed(type.getName());
@@ -115,7 +116,7 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 	}
 
 	private void writeContent(Object value) {
-		// A snapshot, because a concurrent collection can change its size
+		// Iterate over a snapshot, because a concurrent collection can change its size
 		if (value instanceof Map<?, ?> map) {
 			writeEntries(map.entrySet().toArray());
 		}

@@ -36,7 +36,7 @@ import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
 final class CompactProof {
 
 	/**
-	 * The depth that a receiver can read without overflowing its stack.
+	 * The maximum nesting depth that a receiver can read without overflowing its stack.
 	 */
 	private static final int MAX_DEPTH = 1000;
 
@@ -59,7 +59,7 @@ final class CompactProof {
 	}
 
 	/**
-	 * Return whether an object would be read back as it is.
+	 * Return whether an object would be deserialized unchanged.
 	 * @param visit records the objects that are inspected
 	 */
 	boolean holds(Object value, VisitedObjects visit) {
@@ -169,7 +169,8 @@ final class CompactProof {
 		Class<?> common = null;
 		for (Object element : elements) {
 			if (element != null) {
-				// Compact writes one schema for all elements
+				// All elements must have the same class, because Compact writes one
+				// schema for them
 				if ((common != null && element.getClass() != common) || !check.test(element, visit, depth)) {
 					return false;
 				}

@@ -22,14 +22,15 @@ import com.hazelcast.nio.serialization.FieldKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes objects of what came in Compact serialization without configuration. Hazelcast
- * itself refuses a class as a whole when one of its parts is of a type that Compact does
- * not know, and takes a part whose type has changed for one that is missing.
+ * Creates objects from data that was written by zero-configuration Compact serialization.
+ * Hazelcast's own reader is not used, because it rejects a whole class if one field has a
+ * type that Compact does not support, and treats a field whose type has changed as
+ * missing.
  */
 final class CompactValues {
 
 	/**
-	 * How Hazelcast names the two fields that a map is written as.
+	 * The suffixes of the two fields into which Hazelcast splits a map.
 	 */
 	private static final String KEYS = "!keys";
 
@@ -43,9 +44,8 @@ final class CompactValues {
 
 	/**
 	 * Create a new {@code CompactValues}.
-	 * @param classes the classes of values
-	 * @param configured the types that have a serializer of their own
-	 * @param initializer completes what was made
+	 * @param configured the types that have a custom serializer
+	 * @param initializer post-processes each created object
 	 */
 	CompactValues(KnownClasses classes, ConfiguredTypes configured, UnaryOperator<Object> initializer) {
 		this.classes = classes;
@@ -54,9 +54,9 @@ final class CompactValues {
 	}
 
 	/**
-	 * Return whether objects are made of a type here.
-	 * @param value an object as Hazelcast reads it without its class
-	 * @return {@code false} if it has a serializer of its own
+	 * Return whether this class is responsible for reading a value.
+	 * @param value the value as a generic record
+	 * @return {@code false} if its type has a custom serializer
 	 */
 	boolean isFor(InternalGenericRecord value) {
 		return !this.configured.contains(typeName(value));
@@ -132,8 +132,8 @@ final class CompactValues {
 	}
 
 	/**
-	 * Compact knows neither collections nor enums nor characters: undo what they were
-	 * written as.
+	 * Convert a value back to its declared type. Compact writes collections as arrays,
+	 * enums as strings, and characters as shorts.
 	 */
 	private static @Nullable Object adapt(@Nullable Object value, Type type) {
 		Class<?> raw = TypeFit.raw(type);

@@ -17,10 +17,11 @@ import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The types that the application has serializers for, on an instance of its own.
+ * The types for which the application has configured serializers on its Hazelcast
+ * instance.
  *
- * @param names the names of the classes, and those by which Compact serialization knows
- * them
+ * @param names the class names, and the type names that Compact serialization uses for
+ * these classes
  */
 record ConfiguredTypes(Set<String> names) {
 

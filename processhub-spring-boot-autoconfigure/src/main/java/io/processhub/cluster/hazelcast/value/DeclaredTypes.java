@@ -20,7 +20,8 @@ import org.springframework.core.ResolvableType;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Finds the declared types whose values would all be refused.
+ * Checks declared types in advance, and rejects a type if the codec would refuse all its
+ * values.
  */
 final class DeclaredTypes {
 

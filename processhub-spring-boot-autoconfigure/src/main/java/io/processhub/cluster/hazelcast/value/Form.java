@@ -44,13 +44,14 @@ enum Form {
 	CONTAINER,
 
 	/**
-	 * A sorted set or map whose class cannot be created elsewhere. It is written as a
+	 * A sorted set or map whose class the receiver cannot instantiate. It is written as a
 	 * {@code TreeSet} or {@code TreeMap} with the same comparator.
 	 */
 	SORTED_VIEW,
 
 	/**
-	 * An unsorted list, set or map of a library whose class cannot be created elsewhere.
+	 * An unsorted list, set or map of a library whose class the receiver cannot
+	 * instantiate.
 	 */
 	LIBRARY_COLLECTION,
 

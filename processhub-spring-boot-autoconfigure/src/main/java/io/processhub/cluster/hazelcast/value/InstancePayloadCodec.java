@@ -21,8 +21,8 @@ import io.processhub.value.PeerVersions;
 import io.processhub.value.ProcessHandles;
 
 /**
- * The codec of a Hazelcast instance. A value is read back with its class, content and
- * ordering, or is refused when it is written.
+ * The codec of a Hazelcast instance. A value is either deserialized with its original
+ * class, content and ordering, or refused when it is serialized.
  *
  * @since 0.1.0
  */

@@ -32,8 +32,8 @@ import com.hazelcast.spi.impl.SerializationServiceSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The serialization of an instance. Hazelcast has no public way to it, so this class
- * alone knows the internal one.
+ * Wraps the serialization service of a Hazelcast instance. Hazelcast has no public API
+ * for that service, so this class encapsulates the access to the internal one.
  */
 final class InstanceSerialization {
 
@@ -50,7 +50,8 @@ final class InstanceSerialization {
 	private final InternalSerializationService serialization;
 
 	/**
-	 * The same, but it does not wait for a member that hangs.
+	 * A service with the same configuration that does not wait for an unresponsive member
+	 * to receive a schema.
 	 */
 	private final InternalSerializationService impatient;
 
@@ -78,9 +79,7 @@ final class InstanceSerialization {
 	}
 
 	/**
-	 * Return the serialization that an instance would have.
-	 * @param config the configuration of the instance
-	 * @return serialization that works without an instance
+	 * Create the serialization for a configuration, without starting an instance.
 	 */
 	static InstanceSerialization of(Config config) {
 		return new InstanceSerialization(service(config, new LocalSchemas()), config, null);
@@ -95,16 +94,15 @@ final class InstanceSerialization {
 
 	private static @Nullable SharedSchemas schemas(HazelcastInstance instance) {
 		SerializationConfig config = instance.getConfig().getSerializationConfig();
-		// A second service would initialize serializers of the application again
+		// With custom serializers no second service is created, because it would
+		// initialize them again
 		boolean plain = config.getSerializerConfigs().isEmpty() && config.getGlobalSerializerConfig() == null;
 		return (plain && instance instanceof HazelcastInstanceProxy proxy)
 				? new SharedSchemas(proxy.getOriginal().node.getSchemaService()::putAsync) : null;
 	}
 
 	/**
-	 * Return whether the application has said how a class is serialized.
-	 * @param type the class
-	 * @return whether there is a serializer for it
+	 * Return whether the application has configured a serializer for a class.
 	 */
 	boolean isConfigured(Class<?> type) {
 		return this.configured.contains(type.getName());
@@ -153,8 +151,7 @@ final class InstanceSerialization {
 	}
 
 	/**
-	 * Make an object of what Hazelcast wrote.
-	 * @param classes the classes of values
+	 * Deserialize bytes that are in Hazelcast's format.
 	 */
 	Object toObject(byte[] bytes, KnownClasses classes) {
 		Data data = new HeapData(bytes);
@@ -199,7 +196,7 @@ final class InstanceSerialization {
 	}
 
 	/**
-	 * What Compact serialization knows of classes, where there is nobody to tell.
+	 * An in-memory store of Compact schemas, for use without a cluster.
 	 */
 	private static final class LocalSchemas implements SchemaService {
 

@@ -56,9 +56,10 @@ final class JavaSerialization {
 	}
 
 	/**
-	 * Replace the serialized forms of trees, which lack the types of numbers, by the
-	 * trees themselves. A stream only reveals which object it has replaced by writing the
-	 * same back reference for both.
+	 * Replace the serialized forms of JSON trees, which lose the types of numbers, with
+	 * the original trees. The stream does not expose which object it has replaced, so
+	 * each tree is written again and matched by its back reference, which equals that of
+	 * its placeholder.
 	 */
 	private static Result withOriginalTrees(Result result, Output output, ByteArrayOutputStream bytes)
 			throws IOException {
@@ -145,7 +146,8 @@ final class JavaSerialization {
 		@Override
 		protected Object replaceObject(Object value) {
 			Class<?> type = value.getClass();
-			// A nested proxy may be the client of a process
+			// A nested proxy gets a placeholder, because it may be the client of a
+			// process
 			if (value == this.root || (this.allowed.isSerializable(type) && !Proxy.isProxyClass(type))) {
 				return value;
 			}
@@ -188,7 +190,8 @@ final class JavaSerialization {
 		protected Class<?> resolveClass(ObjectStreamClass description) throws IOException {
 			String name = description.getName();
 			Class<?> type = name.equals(Placeholder.class.getName()) ? Placeholder.class : this.classes.named(name);
-			// The superclasses of an exception follow it in the stream
+			// Also accept the superclasses of an allowed exception, which follow it in
+			// the stream
 			if (!this.allowed.isAllowed(type) && this.exceptions.stream().noneMatch(type::isAssignableFrom)) {
 				throw new InvalidClassException("Resolving class " + name + " is not allowed");
 			}

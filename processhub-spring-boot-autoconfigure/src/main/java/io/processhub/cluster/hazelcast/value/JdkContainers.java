@@ -26,8 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The collections and maps of the JDK whose class matters to those who have them, since
- * they are sorted, queues, or safe for several threads.
+ * The JDK collections and maps whose exact class must be preserved, because they are
+ * sorted, are queues, or are thread-safe.
  */
 final class JdkContainers {
 
@@ -59,9 +59,7 @@ final class JdkContainers {
 	}
 
 	/**
-	 * Return what a collection or map is sorted by.
-	 * @param container the collection or map
-	 * @return its comparator, or {@code null} if it has none
+	 * Return the comparator of a collection or map, or {@code null} if it has none.
 	 */
 	static @Nullable Comparator<?> comparator(Object container) {
 		if (container instanceof SortedSet<?> set) {
@@ -74,9 +72,9 @@ final class JdkContainers {
 	}
 
 	/**
-	 * Make an empty collection or map.
+	 * Create an empty collection or map.
 	 * @param type the name of its class
-	 * @param comparator what it is sorted by, or {@code null}
+	 * @param comparator its comparator, or {@code null}
 	 */
 	@SuppressWarnings("unchecked")
 	static Object make(String type, @Nullable Object comparator) {

@@ -25,9 +25,10 @@ import tools.jackson.databind.node.POJONode;
 import io.processhub.wire.WireException;
 
 /**
- * Jackson's {@code JsonNode}. A tree is written as JSON if parsing restores the classes
- * of all its nodes, and otherwise as a flat list of its nodes in preorder. In that list,
- * a container is a bracket as a {@code Character}, followed by its size.
+ * Serializes Jackson's {@code JsonNode}. A tree is written as JSON if parsing restores
+ * the classes of all its nodes, and otherwise as a flat list of its nodes in preorder. In
+ * that list, a container is represented by its opening bracket as a {@code Character},
+ * followed by its size.
  */
 final class JsonTrees {
 
@@ -46,7 +47,7 @@ final class JsonTrees {
 	}
 
 	/**
-	 * Return whether an object is the text by which a tree replaces itself in Java
+	 * Return whether an object is the proxy with which a tree replaces itself in Java
 	 * serialization.
 	 */
 	static boolean isSerializedForm(Object value) {

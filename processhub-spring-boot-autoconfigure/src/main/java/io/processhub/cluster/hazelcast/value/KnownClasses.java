@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * The classes of the values that have come or gone, looked up once.
+ * Caches the classes and the parts of the values that have been sent or received.
  */
 final class KnownClasses {
 
@@ -33,8 +33,7 @@ final class KnownClasses {
 	}
 
 	/**
-	 * Return a class. To look it up does not initialize it, so none of its code runs.
-	 * @param name the name of the class
+	 * Load a class by name. The class is not initialized, so none of its code runs.
 	 */
 	Class<?> named(String name) {
 		Class<?> known = this.byName.get(name);

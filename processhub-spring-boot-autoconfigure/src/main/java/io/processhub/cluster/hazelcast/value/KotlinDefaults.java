@@ -14,9 +14,10 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes objects of Kotlin classes whose constructors have default values. The compiler
- * adds a constructor for them that takes, after the parameters, a bit for each that is to
- * get its default, 32 in a number, and a marker.
+ * Instantiates Kotlin classes whose constructors have default values. For such a class,
+ * the compiler generates an additional constructor. It takes the declared parameters,
+ * then {@code int} bit masks that select the parameters that get their defaults, and
+ * finally a marker.
  */
 final class KotlinDefaults {
 
@@ -32,8 +33,8 @@ final class KotlinDefaults {
 	}
 
 	/**
-	 * Find the constructor of a class whose parameters are its first fields, as with data
-	 * classes.
+	 * Find the generated constructor, provided that its parameters match the first fields
+	 * of the class, as they do in data classes.
 	 * @param parts the fields of the class
 	 * @return the constructor, or {@code null} if there is none
 	 */
@@ -68,8 +69,8 @@ final class KotlinDefaults {
 	}
 
 	/**
-	 * Return how many fields the constructor sets, if it is needed because one of them
-	 * has not come, or else 0.
+	 * Return the number of fields that the generated constructor sets, or 0 if the
+	 * constructor is not needed because all these fields were received.
 	 */
 	int needed(IntPredicate come) {
 		for (int i = 0; i < this.count; i++) {

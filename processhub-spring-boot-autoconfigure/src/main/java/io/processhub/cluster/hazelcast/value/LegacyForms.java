@@ -13,11 +13,12 @@ import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Writes a value that has no exact form while the hub has nodes below protocol 6, as
- * those nodes write it. A rolling upgrade therefore fails no call that worked before.
+ * Writes a value in the lossy format of earlier releases, if the hub has nodes below
+ * protocol 6 and the value has no exact format that they can read. A call that worked
+ * before therefore does not fail during a rolling upgrade.
  *
- * @param values writes the parts
- * @param out takes the bytes
+ * @param values the writer for the parts
+ * @param out the output
  * @param context the collaborators of the codec
  */
 record LegacyForms(ValueWriter values, ValueOutput out, CodecContext context) {

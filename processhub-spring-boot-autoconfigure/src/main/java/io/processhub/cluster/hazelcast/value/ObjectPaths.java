@@ -69,8 +69,8 @@ final class ObjectPaths {
 	}
 
 	/**
-	 * Return the path of the innermost part that meets a condition which every part
-	 * around it meets as well.
+	 * Descend from the root through parts that match a condition, and return the path of
+	 * the innermost one.
 	 */
 	static String findInnermost(Object root, Predicate<Object> condition) {
 		Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());

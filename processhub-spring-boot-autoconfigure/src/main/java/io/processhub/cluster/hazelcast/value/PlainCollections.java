@@ -50,8 +50,8 @@ final class PlainCollections {
 	}
 
 	/**
-	 * Return whether a class is a part of another collection, such as the keys of a map,
-	 * or one of Kotlin's implementations.
+	 * Return whether a class is a view of another collection, such as the key set of a
+	 * map, or one of Kotlin's collection implementations.
 	 */
 	static boolean isView(Class<?> type) {
 		String name = type.getName();
@@ -78,7 +78,8 @@ final class PlainCollections {
 			.findFirst()
 			.orElse(Object.class);
 		if (base == Object.class || Modifier.isAbstract(base.getModifiers())) {
-			// The fields of such a class hold its elements
+			// Without a concrete JDK superclass, the fields of the class hold its
+			// elements
 			return null;
 		}
 		return ClassTraits.ownFields(collection.getClass())

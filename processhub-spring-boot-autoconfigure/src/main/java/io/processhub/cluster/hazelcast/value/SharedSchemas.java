@@ -19,15 +19,15 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Compact serialization write a class only once all members have its schema.
- * Hazelcast itself waits for that, so one member that hangs would hold up the calls
- * between all others. This is for writing only.
+ * A schema service that fails quickly if the Compact schema of a class has not reached
+ * all members yet. Hazelcast's own service waits for that, so one unresponsive member
+ * would block the calls between all others. This service supports only writing.
  */
 final class SharedSchemas implements SchemaService {
 
 	/**
-	 * How long the first writer of a class waits, so that a healthy cluster has the short
-	 * form from the beginning.
+	 * How long the first writer of a class waits for the schema to be replicated, so that
+	 * a healthy cluster uses the Compact encoding from the first message.
 	 */
 	private static final long PATIENCE_MILLIS = 100;
 

@@ -45,7 +45,7 @@ final class TextValues {
 			return text.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(Double.parseDouble(text));
 		}
 		if (!JsonTrees.isNode(type)) {
-			throw new WireException(type.getName() + " does not travel as text");
+			throw new WireException(type.getName() + " is not serialized as text");
 		}
 		return JsonTrees.parse(text);
 	}

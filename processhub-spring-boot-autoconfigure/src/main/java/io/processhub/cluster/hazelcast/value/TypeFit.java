@@ -24,9 +24,9 @@ import org.springframework.core.CollectionFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Fits values that another node sent to the types that this one has for them. What is of
- * another type is refused, elements included, rather than found out when somebody uses
- * it.
+ * Converts the values that another node has sent to the types that are declared on this
+ * node. A value or element of the wrong type is rejected immediately, instead of causing
+ * a {@code ClassCastException} when it is used.
  */
 final class TypeFit {
 
@@ -34,9 +34,9 @@ final class TypeFit {
 	}
 
 	/**
-	 * Fit a value to a type.
-	 * @return the value, or a collection of the type with the same elements; for a
-	 * primitive type that has no value, 0
+	 * Convert a value to a type.
+	 * @return the value itself, or a collection of the required type with the same
+	 * elements. For a primitive type, {@code null} becomes the default value
 	 */
 	static @Nullable Object fit(@Nullable Object value, Type type) {
 		Class<?> raw = raw(type);
@@ -108,7 +108,7 @@ final class TypeFit {
 	}
 
 	/**
-	 * Fit an element, which may be a collection itself.
+	 * Convert an element, which may itself be a collection.
 	 */
 	private static @Nullable Object element(@Nullable Object element, Type type, int index, int count) {
 		if (element == null || fits(element, type, index, count)) {
@@ -124,10 +124,9 @@ final class TypeFit {
 	}
 
 	/**
-	 * Return the type of the elements of a collection.
-	 * @param type the type of the collection
-	 * @param index which of its type arguments is meant
-	 * @param count how many it must have
+	 * Return the raw class of a type argument, such as the element type of a collection.
+	 * @param index the index of the type argument
+	 * @param count the number of type arguments that the type must have
 	 * @return the class, or {@code null} if it is not known
 	 */
 	static @Nullable Class<?> argument(Type type, int index, int count) {
@@ -160,7 +159,7 @@ final class TypeFit {
 	}
 
 	/**
-	 * Thrown when a value is of another type; says what has come.
+	 * Thrown when a value has the wrong type. The message describes the received value.
 	 */
 	static final class MismatchException extends RuntimeException {
 

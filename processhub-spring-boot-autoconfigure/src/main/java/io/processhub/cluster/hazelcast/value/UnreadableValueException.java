@@ -8,8 +8,8 @@ package io.processhub.cluster.hazelcast.value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when what another node sent does not fit to the classes of this one. Its text is
- * for whoever has changed the class.
+ * Thrown when a value from another node does not match the classes of this node. The
+ * message is addressed to the developer who has changed the class.
  */
 final class UnreadableValueException extends RuntimeException {
 

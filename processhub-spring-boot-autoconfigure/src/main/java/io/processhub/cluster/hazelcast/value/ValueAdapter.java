@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Represents a JDK type that has neither readable fields nor an allowed serialized form
- * by a simpler value. The names of the constants are part of the format.
+ * Converts a JDK type to a simpler value and back, if the type has neither readable
+ * fields nor an allowed serialized form. The names of the constants are part of the wire
+ * format.
  */
 enum ValueAdapter {
 

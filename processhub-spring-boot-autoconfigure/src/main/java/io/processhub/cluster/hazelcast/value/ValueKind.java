@@ -9,14 +9,15 @@ import io.processhub.value.ContainerWrapper;
 import io.processhub.wire.WireException;
 
 /**
- * The forms in which values travel. Their order is the format.
+ * The tags that identify how a value is encoded. Their ordinals are part of the wire
+ * format.
  */
 enum ValueKind {
 
 	NULL,
 
 	/**
-	 * What Hazelcast's serialization makes of it.
+	 * Bytes that Hazelcast's serialization has produced.
 	 */
 	OBJECT,
 
@@ -45,12 +46,12 @@ enum ValueKind {
 	ARRAY,
 
 	/**
-	 * A collection of another class of the JDK, such as a sorted one.
+	 * A JDK collection whose class is preserved, such as a sorted one.
 	 */
 	JDK_COLLECTION,
 
 	/**
-	 * A map of another class of the JDK.
+	 * A JDK map whose class is preserved.
 	 */
 	JDK_MAP,
 

@@ -14,8 +14,8 @@ import io.processhub.memory.SizeLimitException;
 import io.processhub.wire.WireWriter;
 
 /**
- * The bytes of one value while it is written, with the objects that enclose the current
- * part. Not thread-safe.
+ * The output buffer for one value. It also tracks the objects that enclose the current
+ * part, to detect cycles and excessive nesting. Not thread-safe.
  */
 final class ValueOutput {
 
@@ -53,8 +53,8 @@ final class ValueOutput {
 	}
 
 	/**
-	 * Begin a value.
-	 * @param value the value, for the refusal
+	 * Write the tag that starts a value.
+	 * @param value the value, whose class is named if older nodes cannot read this kind
 	 */
 	WireWriter begin(ValueKind kind, Object value) {
 		if (this.olderNodes && kind.needsProtocol6()) {

@@ -23,13 +23,13 @@ import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 
 /**
- * Reads the values that a {@link ValueWriter} wrote, whatever the classes are like that
- * the sender has for them.
+ * Reads the values that a {@link ValueWriter} wrote, even if the sender has other
+ * versions of their classes.
  */
 final class ValueReader {
 
 	/**
-	 * How deeply values may be nested.
+	 * The maximum nesting depth of a value.
 	 */
 	static final int MAX_DEPTH = 32;
 
@@ -46,8 +46,8 @@ final class ValueReader {
 	}
 
 	@Nullable Object read(byte[] bytes) {
-		// Hazelcast's serializers believe every length, so nothing garbled must get to
-		// them
+		// Hazelcast's serializers trust every length field, so corrupt data must not
+		// reach them
 		WireReader reader = WireReader.withChecksum(bytes);
 		Object value = read(reader, 0);
 		if (reader.remaining() > 0) {
@@ -153,7 +153,8 @@ final class ValueReader {
 	}
 
 	/**
-	 * Pass over a value that this node has no place for, and perhaps no class.
+	 * Skip the value of a field that this node does not have. The class of the value is
+	 * not loaded, because it may be missing as well.
 	 */
 	private void skip(WireReader reader, int depth) {
 		ValueKind kind = begin(reader, depth);

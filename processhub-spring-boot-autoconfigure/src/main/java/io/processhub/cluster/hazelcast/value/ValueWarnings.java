@@ -80,7 +80,7 @@ final class ValueWarnings {
 	}
 
 	/**
-	 * Warn about a view that is sent in its present order.
+	 * Warn about a view that is sent in its current order, but without its comparator.
 	 */
 	void withoutComparator(Object view, ValueRefusedException refusal) {
 		if (this.comparators.add(refusal.getTypeName())) {

@@ -149,7 +149,7 @@ final class ValueWriter {
 	}
 
 	private void writeByHazelcast(Object value) {
-		// Checked first, because Hazelcast makes two copies
+		// Check the size first, because Hazelcast makes two copies of the value
 		this.out.checkSize((value instanceof String text) ? text.length()
 				: value.getClass().isArray() ? Array.getLength(value) : 0);
 		this.out.writeData(this.context.serialization().toBytes(value));
@@ -318,7 +318,8 @@ final class ValueWriter {
 			if (this.context.types().of(embedded.getClass()).form() == Form.PARTS && embedded instanceof Serializable
 					&& ClassTraits.hasReadResolve(embedded.getClass())
 					&& ClassTraits.ownFields(embedded.getClass()).findAny().isPresent()) {
-				// The serialized form of another object, which would not be resolved
+				// This is the serialization proxy of another object, and the receiver
+				// would not call its readResolve method
 				throw Refusals.notAllowed(embedded.getClass());
 			}
 			write(embedded);
@@ -334,7 +335,8 @@ final class ValueWriter {
 		if (paths != null) {
 			return paths.get(0);
 		}
-		// A class of the JDK hides the object, as a view hides the comparator of its map
+		// The object is hidden inside a JDK class, like the comparator behind a view of a
+		// sorted map
 		String holder = ObjectPaths.findInnermost(owner, (part) -> embeds(part, embedded));
 		return StringUtils.trimLeadingCharacter((embedded instanceof Comparator) ? holder + ".comparator" : holder,
 				'.');

@@ -45,8 +45,8 @@ final class VisitedObjects {
 	}
 
 	/**
-	 * Add to a lower bound for the size of an object in Compact, which is written without
-	 * any limit.
+	 * Add to a lower bound for the Compact size of an object, and fail if it exceeds the
+	 * limit. Compact serialization has no size limit of its own.
 	 */
 	void addContent(long bytes) {
 		this.contentSize += bytes;

@@ -24,9 +24,9 @@ import io.processhub.value.ValueRefusedException;
  * Writes the containers whose behavior comes from another object: wrappers, views, and
  * the sorted components that the constructor of a record creates.
  *
- * @param values writes the inner containers
- * @param out takes the bytes
- * @param collections writes plain collections
+ * @param values the writer for the inner containers
+ * @param out the output
+ * @param collections the writer for plain collections
  * @param warnings logs the comparators that are left out
  */
 record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter collections, ValueWarnings warnings) {
@@ -53,8 +53,8 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 	}
 
 	/**
-	 * Write a view exactly, or in its present order if that cannot change and the
-	 * comparator is refused.
+	 * Write a view exactly. If its comparator is refused and its order cannot change,
+	 * write it as a plain collection in its current order instead.
 	 */
 	void writeView(Object view, Runnable exactly) {
 		int start = this.out.writer().size();
@@ -83,7 +83,8 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 		try {
 			if (content != null && ContainerViews.hasFixedOrder(content)
 					&& SortedContainers.isSorted(TypeFit.raw(parts.parts().get(index).type()))) {
-				// The field offers the comparator, so the present order is not enough
+				// The declared type exposes the comparator, so preserving only the order
+				// is not enough
 				this.collections.writeSubstitute(content);
 			}
 			else {
