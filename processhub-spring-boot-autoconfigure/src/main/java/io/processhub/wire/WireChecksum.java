@@ -11,8 +11,8 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * The checksum at the end of a message. It is compared before anything is read, because
- * the serialization of the values in a message believes every length that it meets.
+ * The checksum at the end of a message. It is verified before anything is read, because
+ * the deserializers of the embedded values trust every length field.
  */
 final class WireChecksum {
 

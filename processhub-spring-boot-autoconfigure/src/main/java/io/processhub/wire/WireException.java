@@ -6,7 +6,7 @@
 package io.processhub.wire;
 
 /**
- * Thrown when bytes from the network are not what they should be.
+ * Thrown when bytes from the network are malformed or corrupted.
  *
  * @since 0.1.0
  */
@@ -14,10 +14,6 @@ public class WireException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	/**
-	 * Create a new {@code WireException}.
-	 * @param message what is wrong with the bytes
-	 */
 	public WireException(String message) {
 		super(message);
 	}

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the values of a message that a {@link WireWriter} wrote. Every length is checked
- * against what is there, so that no bytes can make it read past the end or allocate more
- * than a small multiple of the message. Not thread-safe.
+ * against the remaining bytes, so that malformed input cannot make the reader read past
+ * the end, or allocate more than a small multiple of the message size. Not thread-safe.
  *
  * @since 0.1.0
  */
@@ -30,10 +30,6 @@ public final class WireReader {
 
 	private int position;
 
-	/**
-	 * Create a reader.
-	 * @param message the bytes of the message
-	 */
 	public WireReader(byte[] message) {
 		this(message, message.length);
 	}
@@ -44,29 +40,27 @@ public final class WireReader {
 	}
 
 	/**
-	 * Create a reader of a message that ends with a checksum.
-	 * @param message the bytes of the message
-	 * @return the reader
+	 * Verify the checksum at the end of a message, and create a reader for the bytes
+	 * before it.
+	 * @throws WireException if the checksum does not match
 	 */
 	public static WireReader withChecksum(byte[] message) {
 		int end = message.length - Integer.BYTES;
 		if (end < 0 || WireChecksum.read(message, end) != WireChecksum.of(message, end)) {
-			throw new WireException("Message of " + message.length + " bytes was changed on its way");
+			throw new WireException("Message of " + message.length + " bytes has an invalid checksum");
 		}
 		return new WireReader(message, end);
 	}
 
 	/**
-	 * Return the number of bytes that are left.
-	 * @return the number of bytes
+	 * Return the number of unread bytes.
 	 */
 	public int remaining() {
 		return this.end - this.position;
 	}
 
 	/**
-	 * Read one byte.
-	 * @return the byte, 0 to 255
+	 * Read an unsigned byte, from 0 to 255.
 	 */
 	public int readByte() {
 		if (this.position >= this.end) {
@@ -75,21 +69,16 @@ public final class WireReader {
 		return this.buffer[this.position++] & 0xFF;
 	}
 
-	/**
-	 * Read a truth value.
-	 * @return the value
-	 */
 	public boolean readBoolean() {
 		int value = readByte();
 		if (value > 1) {
-			throw new WireException("Not a truth value: " + value);
+			throw new WireException("Not a boolean: " + value);
 		}
 		return value == 1;
 	}
 
 	/**
-	 * Read an integer.
-	 * @return the value
+	 * Read a variable-length {@code int}.
 	 */
 	public int readInt() {
 		int value = 0;
@@ -104,8 +93,7 @@ public final class WireReader {
 	}
 
 	/**
-	 * Read a long integer.
-	 * @return the value
+	 * Read a variable-length {@code long}.
 	 */
 	public long readLong() {
 		long value = 0;
@@ -120,8 +108,8 @@ public final class WireReader {
 	}
 
 	/**
-	 * Read a number of things that follow, each at least one byte long.
-	 * @return the number
+	 * Read the number of elements that follow. Each element takes at least one byte, so
+	 * the number is checked against the remaining bytes.
 	 */
 	public int readCount() {
 		int count = readInt();
@@ -131,10 +119,6 @@ public final class WireReader {
 		return count;
 	}
 
-	/**
-	 * Read a string.
-	 * @return the string
-	 */
 	public String readString() {
 		int length = readCount();
 		String value = new String(this.buffer, this.position, length, StandardCharsets.UTF_8);
@@ -142,17 +126,12 @@ public final class WireReader {
 		return value;
 	}
 
-	/**
-	 * Read a string that may be missing.
-	 * @return the string or {@code null}
-	 */
 	public @Nullable String readOptionalString() {
 		return readBoolean() ? readString() : null;
 	}
 
 	/**
-	 * Read bytes.
-	 * @return a new array
+	 * Read length-prefixed bytes into a new array.
 	 */
 	public byte[] readBytes() {
 		int length = readCount();
@@ -161,17 +140,12 @@ public final class WireReader {
 		return value;
 	}
 
-	/**
-	 * Read bytes that may be missing.
-	 * @return a new array or {@code null}
-	 */
 	public byte @Nullable [] readOptionalBytes() {
 		return readBoolean() ? readBytes() : null;
 	}
 
 	/**
-	 * Read string pairs.
-	 * @return the pairs
+	 * Read a map with string keys and values.
 	 */
 	public Map<String, String> readStrings() {
 		int count = readCount();
@@ -186,10 +160,7 @@ public final class WireReader {
 	}
 
 	/**
-	 * Read the elements of a list.
-	 * @param <T> the type of the elements
-	 * @param element reads one of them
-	 * @return the elements
+	 * Read a list, using the given function for each element.
 	 */
 	public <T> List<T> readAll(Function<WireReader, T> element) {
 		int count = readCount();
@@ -201,10 +172,8 @@ public final class WireReader {
 	}
 
 	/**
-	 * Read one of the values of an enum.
-	 * @param <E> the type of the enum
-	 * @param values the values in their order
-	 * @return the value
+	 * Read an enum constant by its ordinal.
+	 * @param values all constants of the enum, in declaration order
 	 */
 	public <E extends Enum<E>> E readEnum(E[] values) {
 		int ordinal = readByte();

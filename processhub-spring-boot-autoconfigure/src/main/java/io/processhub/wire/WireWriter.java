@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the values of a message into a growing byte array. Numbers are written with a
- * variable length. Not thread-safe.
+ * Writes the values of a message into a growing byte array. Numbers use a variable-length
+ * encoding. Not thread-safe.
  *
  * @since 0.1.0
  */
@@ -26,8 +26,7 @@ public final class WireWriter {
 	private int position;
 
 	/**
-	 * Create a writer.
-	 * @param expectedSize the expected size in bytes
+	 * Create a writer with an initial capacity in bytes.
 	 */
 	public WireWriter(int expectedSize) {
 		this.buffer = new byte[Math.max(16, expectedSize)];
@@ -35,15 +34,14 @@ public final class WireWriter {
 
 	/**
 	 * Return the number of bytes written.
-	 * @return the size in bytes
 	 */
 	public int size() {
 		return this.position;
 	}
 
 	/**
-	 * Take back what was written last.
-	 * @param size the size to go back to, in bytes
+	 * Discard the bytes that were written last.
+	 * @param size the number of bytes to keep
 	 */
 	public void truncate(int size) {
 		if (size < 0 || size > this.position) {
@@ -53,16 +51,15 @@ public final class WireWriter {
 	}
 
 	/**
-	 * Return what was written.
-	 * @return a new array
+	 * Return the written bytes. If the internal buffer is exactly full, it is returned
+	 * without a copy.
 	 */
 	public byte[] toByteArray() {
 		return (this.position == this.buffer.length) ? this.buffer : Arrays.copyOf(this.buffer, this.position);
 	}
 
 	/**
-	 * Return what was written, followed by a checksum over it.
-	 * @return a new array
+	 * Return a new array with the written bytes, followed by their checksum.
 	 */
 	public byte[] toByteArrayWithChecksum() {
 		byte[] message = Arrays.copyOf(this.buffer, this.position + Integer.BYTES);
@@ -71,9 +68,7 @@ public final class WireWriter {
 	}
 
 	/**
-	 * Write one byte.
-	 * @param value the byte, as its lowest eight bits
-	 * @return this writer
+	 * Write the lowest eight bits of the given value.
 	 */
 	public WireWriter writeByte(int value) {
 		ensure(1);
@@ -81,19 +76,13 @@ public final class WireWriter {
 		return this;
 	}
 
-	/**
-	 * Write a truth value.
-	 * @param value the value
-	 * @return this writer
-	 */
 	public WireWriter writeBoolean(boolean value) {
 		return writeByte(value ? 1 : 0);
 	}
 
 	/**
-	 * Write an integer, short if it is small and not negative.
-	 * @param value the value
-	 * @return this writer
+	 * Write an {@code int} in one to five bytes. Small non-negative values are the
+	 * shortest.
 	 */
 	public WireWriter writeInt(int value) {
 		ensure(5);
@@ -107,9 +96,8 @@ public final class WireWriter {
 	}
 
 	/**
-	 * Write a long integer, short if it is small and not negative.
-	 * @param value the value
-	 * @return this writer
+	 * Write a {@code long} in one to ten bytes. Small non-negative values are the
+	 * shortest.
 	 */
 	public WireWriter writeLong(long value) {
 		ensure(10);
@@ -123,28 +111,19 @@ public final class WireWriter {
 	}
 
 	/**
-	 * Write a string.
-	 * @param value the string
-	 * @return this writer
+	 * Write a string as length-prefixed UTF-8.
 	 */
 	public WireWriter writeString(String value) {
 		return writeBytes(value.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/**
-	 * Write a string that may be missing.
-	 * @param value the string or {@code null}
-	 * @return this writer
-	 */
 	public WireWriter writeOptionalString(@Nullable String value) {
 		writeBoolean(value != null);
 		return (value != null) ? writeString(value) : this;
 	}
 
 	/**
-	 * Write bytes with their length.
-	 * @param value the bytes
-	 * @return this writer
+	 * Write bytes, prefixed with their length.
 	 */
 	public WireWriter writeBytes(byte[] value) {
 		writeInt(value.length);
@@ -154,20 +133,13 @@ public final class WireWriter {
 		return this;
 	}
 
-	/**
-	 * Write bytes that may be missing.
-	 * @param value the bytes or {@code null}
-	 * @return this writer
-	 */
 	public WireWriter writeOptionalBytes(byte @Nullable [] value) {
 		writeBoolean(value != null);
 		return (value != null) ? writeBytes(value) : this;
 	}
 
 	/**
-	 * Write string pairs.
-	 * @param value the pairs
-	 * @return this writer
+	 * Write a map with string keys and values.
 	 */
 	public WireWriter writeStrings(Map<String, String> value) {
 		writeInt(value.size());
@@ -176,11 +148,7 @@ public final class WireWriter {
 	}
 
 	/**
-	 * Write the elements of a collection.
-	 * @param <T> the type of the elements
-	 * @param elements the elements
-	 * @param element writes one of them
-	 * @return this writer
+	 * Write the size of a collection, and then each element with the given function.
 	 */
 	public <T> WireWriter writeAll(Collection<T> elements, BiConsumer<WireWriter, T> element) {
 		writeInt(elements.size());

@@ -4,7 +4,7 @@
  */
 
 /**
- * The form in which nodes of a hub exchange messages.
+ * The binary format in which the nodes of a hub exchange messages.
  */
 @NullMarked
 package io.processhub.wire;
