@@ -8,15 +8,16 @@ package io.processhub.time;
 import java.time.Duration;
 
 /**
- * Keeps durations within what a clock can count, which has 64 bits for nanoseconds. So
- * {@code ChronoUnit.FOREVER.getDuration()} is as good as no limit.
+ * Limits durations to a range that does not overflow a 64-bit nanosecond clock. A value
+ * such as {@code ChronoUnit.FOREVER.getDuration()} can then be used to mean no limit.
  *
  * @since 0.1.0
  */
 public final class Durations {
 
 	/**
-	 * A century, so that a few of them can be added.
+	 * A century, which is small enough for a few such durations to be added without
+	 * overflow.
 	 */
 	private static final Duration MAX = Duration.ofDays(36_500);
 
@@ -24,9 +25,7 @@ public final class Durations {
 	}
 
 	/**
-	 * Return a duration that a clock can count.
-	 * @param duration the duration
-	 * @return the same, or a century if it is longer
+	 * Return the given duration, clamped to plus or minus a century.
 	 */
 	public static Duration bounded(Duration duration) {
 		if (duration.isNegative()) {

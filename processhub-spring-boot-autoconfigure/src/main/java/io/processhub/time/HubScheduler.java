@@ -12,31 +12,31 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only source of time for the engine: what it is now, and what is to happen later.
+ * The clock and scheduler of the engine. The engine uses no other source of time, so that
+ * tests can simulate it.
  *
  * @since 0.1.0
  */
 public interface HubScheduler {
 
 	/**
-	 * Return the current reading of a monotonic clock, of use only against other
-	 * readings.
-	 * @return the reading in nanoseconds
+	 * Return the current value of a monotonic clock. Only the difference between two
+	 * values is meaningful.
+	 * @return the time in nanoseconds
 	 */
 	long nanoTime();
 
 	/**
-	 * Return a short form of the current reading, for things of which there are many.
-	 * @return the reading in microseconds, which begins anew after an hour
+	 * Return a compact 32-bit timestamp, for objects that exist in large numbers.
+	 * @return the monotonic time in microseconds, which wraps around after about an hour
 	 */
 	default int stamp() {
 		return (int) (nanoTime() / 1000);
 	}
 
 	/**
-	 * Return how much time has passed since a stamp was taken, which must be less than an
-	 * hour ago.
-	 * @param stamp the stamp
+	 * Return the time that has passed since a timestamp was taken.
+	 * @param stamp a result of {@link #stamp()} that is less than an hour old
 	 * @return the time in nanoseconds
 	 */
 	default long nanosSince(int stamp) {
@@ -44,44 +44,45 @@ public interface HubScheduler {
 	}
 
 	/**
-	 * Return the time of the wall clock, which nodes share, if not exactly, and which may
-	 * be set.
-	 * @return the milliseconds since 1970 in UTC
+	 * Return the wall-clock time. It is roughly the same on all nodes, but can jump when
+	 * the clock is adjusted.
+	 * @return the milliseconds since the epoch
 	 */
 	default long currentTimeMillis() {
 		return System.currentTimeMillis();
 	}
 
 	/**
-	 * Return the next time of a cron expression.
+	 * Return the next time that matches a cron expression.
 	 * @param cron the expression, with six fields
-	 * @param zone the time zone that it is meant in
-	 * @param after what the next time is after
+	 * @param zone the time zone in which the expression is evaluated
+	 * @param after the exclusive lower bound for the result
 	 * @return the time, or {@code null} if there is none
 	 * @throws IllegalArgumentException if the expression is not valid
-	 * @throws UnsupportedOperationException if this scheduler knows no cron expressions
+	 * @throws UnsupportedOperationException if this scheduler does not support cron
+	 * expressions
 	 */
 	default @Nullable Instant next(String cron, ZoneId zone, Instant after) {
-		throw new UnsupportedOperationException("This scheduler knows no cron expressions");
+		throw new UnsupportedOperationException("This scheduler does not support cron expressions");
 	}
 
 	/**
-	 * Run a short task later, on a thread of the scheduler. What may block or run user
-	 * code is to be handed on to an executor.
+	 * Run a short task after a delay, on a thread of the scheduler. Work that may block
+	 * or run user code must be handed over to an executor.
 	 * @param delay the time from now
-	 * @param task the task
-	 * @return a handle to cancel it
+	 * @param task the task to run
+	 * @return a handle to cancel the task
 	 */
 	Cancellable schedule(Duration delay, Runnable task);
 
 	/**
-	 * Something that is to happen later.
+	 * A handle to a scheduled task.
 	 */
 	@FunctionalInterface
 	interface Cancellable {
 
 		/**
-		 * Let it not happen, if it has not happened yet.
+		 * Cancel the task if it has not run yet.
 		 */
 		void cancel();
 

@@ -4,7 +4,7 @@
  */
 
 /**
- * The source of time.
+ * The clock and scheduler of the engine.
  */
 @NullMarked
 package io.processhub.time;
