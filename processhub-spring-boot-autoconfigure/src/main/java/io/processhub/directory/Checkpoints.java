@@ -14,18 +14,18 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The last copies of the states of the processes of a slot, which their next instances
- * begin with if their nodes are lost. They are no part of the records, so that no
- * registry hears of them.
+ * The latest checkpoints of the processes in a slot. If the node of a process is lost,
+ * the next instance starts with its checkpoint. Checkpoints are kept apart from the
+ * records so that they are not replicated to the registries.
  */
 final class Checkpoints {
 
 	private final Map<String, Checkpoint> checkpoints = new HashMap<>();
 
 	/**
-	 * Keep a copy, unless a later one of the same assignment is there: a command may be
-	 * carried out long after it was sent.
-	 * @return whether it is kept
+	 * Store a checkpoint, unless a later one of the same epoch is present. That can
+	 * happen because a command may be executed long after it was sent.
+	 * @return whether the checkpoint was stored
 	 */
 	boolean keep(String id, long epoch, long number, byte @Nullable [] state) {
 		Checkpoint current = this.checkpoints.get(id);
@@ -42,7 +42,7 @@ final class Checkpoints {
 	}
 
 	/**
-	 * Replace the copy of a process, if there is one, with a state that was handed over.
+	 * Replace the checkpoint of a process, if it has one, with a handover state.
 	 */
 	void replace(String id, long epoch, byte[] state) {
 		this.checkpoints.computeIfPresent(id, (key, current) -> new Checkpoint(epoch, Long.MIN_VALUE, state));
@@ -53,7 +53,8 @@ final class Checkpoints {
 	}
 
 	/**
-	 * Take the copy of a process from the same slot of another side of the cluster.
+	 * Copy the checkpoint of a process from the same slot on the other side of a network
+	 * partition.
 	 */
 	void take(String id, Checkpoints other) {
 		Checkpoint theirs = other.checkpoints.get(id);
@@ -63,8 +64,8 @@ final class Checkpoints {
 	}
 
 	/**
-	 * Take the copy that an instance has written on another side of the cluster, unless
-	 * the same instance has written a later one on this side.
+	 * Copy the checkpoint that the instance with the given epoch has written on the other
+	 * side of a network partition, unless it has written a later one on this side.
 	 */
 	void takeIfLater(String id, long epoch, Checkpoints other) {
 		Checkpoint theirs = other.checkpoints.get(id);
@@ -89,10 +90,10 @@ final class Checkpoints {
 	}
 
 	/**
-	 * A copy of a state.
+	 * A backup of the state of an instance.
 	 *
 	 * @param epoch the epoch of the instance
-	 * @param number grows from one copy of an instance to the next
+	 * @param number a sequence number that grows with each checkpoint of the instance
 	 * @param state the serialized state, or {@code null} if there is none
 	 */
 	private record Checkpoint(long epoch, long number, byte @Nullable [] state) {

@@ -11,15 +11,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The labels that a process asks of its node. Each is written as {@code name=value}, or
- * as a name alone, which any value but {@code false} fulfils.
+ * The labels that a process requires of its node. A label is written as
+ * {@code name=value}, or as a name alone, which matches any value except {@code false}.
  *
  * @since 0.1.0
  */
 public final class Labels {
 
 	/**
-	 * How a label is written, for messages.
+	 * Describes the syntax of a label, for use in error messages.
 	 */
 	public static final String FORM = "Write 'name' or 'name=value', each with up to 63 letters, digits, '-', '_', '.' or '/'";
 
@@ -35,10 +35,9 @@ public final class Labels {
 	}
 
 	/**
-	 * Return whether a node has all labels that are asked for.
-	 * @param wanted what is asked for
-	 * @param present the labels of the node, by name
-	 * @return whether it has
+	 * Return whether a node has all required labels.
+	 * @param wanted the required labels
+	 * @param present the label values of the node, by name
 	 */
 	public static boolean areAmong(Collection<String> wanted, Map<String, String> present) {
 		for (String label : wanted) {
@@ -53,9 +52,8 @@ public final class Labels {
 	}
 
 	/**
-	 * Return a node with some labels, in words.
-	 * @param labels the labels
-	 * @return a text such as "a node with the label 'gpu'"
+	 * Describe a node with the given labels for use in a message, for example "a node
+	 * with the label 'gpu'".
 	 */
 	public static String describe(Collection<String> labels) {
 		return labels.stream()

@@ -6,7 +6,7 @@
 package io.processhub.directory;
 
 /**
- * Blanks around an id, with which it looks like another one.
+ * Detects leading and trailing whitespace, which makes an id look like a different id.
  *
  * @since 0.1.0
  */
@@ -18,9 +18,8 @@ public final class OuterBlanks {
 	}
 
 	/**
-	 * Return whether a text begins or ends with a blank.
-	 * @param text the text
-	 * @return whether it has one, be it of another kind than that of the space bar
+	 * Return whether a string begins or ends with whitespace, including non-breaking and
+	 * zero-width spaces.
 	 */
 	public static boolean areAround(String text) {
 		return !text.isEmpty() && (isBlank(text.charAt(0)) || isBlank(text.charAt(text.length() - 1)));

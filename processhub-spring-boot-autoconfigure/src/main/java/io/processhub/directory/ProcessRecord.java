@@ -12,50 +12,49 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * What the directory says of one process, or of one further replica of it: what it is,
- * where it is assigned, and since which epoch.
+ * The directory entry of a process, or of an additional replica of it: its spec, the node
+ * that it is assigned to, and the epoch of that assignment.
  *
- * @param spec what the process is
- * @param node the id of the node that it is assigned to
- * @param incarnation the token of the request that the process was started by: tells it
- * from others of the same id
- * @param epoch the epoch of the assignment, the fencing token
- * @param revision the revision of the slot at which the record last changed: of two
- * records of one id, that with the higher revision is the newer
- * @param state whether the process is to run or was given up
+ * @param spec the spec of the process
+ * @param node the id of the node that the instance is assigned to
+ * @param incarnation the token of the request that started the process, which
+ * distinguishes it from other processes with the same id
+ * @param epoch the epoch of the assignment, which is the fencing token
+ * @param revision the revision of the slot at which the record last changed. Of two
+ * records with the same id, the one with the higher revision is newer
+ * @param state whether the instance should be running or has permanently failed
  * @param restarts how often the process was restarted after a crash
- * @param token tells the request that made the assignment, so that it can be repeated
- * @param handover the state that the next instance is to start with, while it waits to be
- * taken; or {@code null}
+ * @param token identifies the request that made the assignment, so that the request can
+ * be retried safely
+ * @param handover the state that the next instance starts with, until that instance has
+ * received it, or {@code null}
  * @since 0.1.0
  */
 public record ProcessRecord(StoredSpec spec, String node, long incarnation, long epoch, long revision,
 		ProcessState state, int restarts, long token, byte @Nullable [] handover) {
 
 	/**
-	 * Those that are stored. That a process waits follows from what nodes are there.
+	 * The states that a record can have. Whether a process is waiting for a node is not
+	 * stored, because it follows from the current members.
 	 */
 	static final ProcessState[] STATES = { ProcessState.RUNNING, ProcessState.FAILED };
 
 	/**
-	 * Return the id of the record.
-	 * @return the process id, or that of a replica
+	 * Return the id of the record, which is a process id or a {@link ReplicaId}.
 	 */
 	public String id() {
 		return this.spec.id();
 	}
 
 	/**
-	 * Return the process that the record is of.
-	 * @return the process id
+	 * Return the id of the process that the record belongs to.
 	 */
 	public String process() {
 		return ReplicaId.process(id());
 	}
 
 	/**
-	 * Return which instance of the process the record is of.
-	 * @return the number of the replica, 0 for the first
+	 * Return the replica number, which is 0 for the first instance.
 	 */
 	public int number() {
 		return ReplicaId.number(id());
@@ -67,7 +66,7 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 	}
 
 	/**
-	 * Return the record of another replica of the process.
+	 * Return the record for a new replica of this process.
 	 */
 	ProcessRecord replicated(String id, String node, long epoch, long token) {
 		return new ProcessRecord(this.spec.withId(id), node, this.incarnation, epoch, epoch, ProcessState.RUNNING, 0,
@@ -75,7 +74,8 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 	}
 
 	/**
-	 * Return the record of the first instance, when another one goes on in its place.
+	 * Return the record of the first instance after another replica has been promoted to
+	 * replace it.
 	 */
 	ProcessRecord succeeded(ProcessRecord heir, long epoch) {
 		return new ProcessRecord(this.spec, heir.node, this.incarnation, epoch, epoch, heir.state, heir.restarts,
@@ -83,7 +83,7 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 	}
 
 	/**
-	 * Return the record of this instance under another number.
+	 * Return the record of this instance under another replica number.
 	 */
 	ProcessRecord renumbered(String id, long revision) {
 		return new ProcessRecord(this.spec.withId(id), this.node, this.incarnation, this.epoch, revision, this.state,
@@ -105,49 +105,31 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 				this.token, this.handover);
 	}
 
-	/**
-	 * Return a copy with another revision.
-	 * @param revision the revision
-	 * @return the copy
-	 */
 	public ProcessRecord withRevision(long revision) {
 		return new ProcessRecord(this.spec, this.node, this.incarnation, this.epoch, revision, this.state,
 				this.restarts, this.token, this.handover);
 	}
 
 	/**
-	 * Return a copy as it is under another assignment to the same node.
-	 * @param epoch the epoch of the assignment
-	 * @param token the token of the assignment
-	 * @return the copy
+	 * Return a copy for another assignment to the same node, without handover state.
 	 */
 	public ProcessRecord withAssignment(long epoch, long token) {
 		return new ProcessRecord(this.spec, this.node, this.incarnation, epoch, Math.max(epoch, this.revision),
 				this.state, this.restarts, token, null);
 	}
 
-	/**
-	 * Return a copy with a state that waits.
-	 * @param handover the state, or {@code null} if there is none
-	 * @return the copy
-	 */
 	public ProcessRecord withHandover(byte @Nullable [] handover) {
 		return new ProcessRecord(this.spec, this.node, this.incarnation, this.epoch, this.revision, this.state,
 				this.restarts, this.token, handover);
 	}
 
 	/**
-	 * Return a copy without what only the directory keeps: the state that waits.
-	 * @return the copy
+	 * Return a copy without the handover state, which only the directory keeps.
 	 */
 	public ProcessRecord stripped() {
 		return (this.handover == null) ? this : withHandover(null);
 	}
 
-	/**
-	 * Write the record.
-	 * @param writer where to
-	 */
 	public void writeTo(WireWriter writer) {
 		this.spec.writeTo(writer);
 		writer.writeString(this.node);
@@ -160,11 +142,6 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 		writer.writeOptionalBytes(this.handover);
 	}
 
-	/**
-	 * Read a record.
-	 * @param reader where from
-	 * @return the record
-	 */
 	public static ProcessRecord readFrom(WireReader reader) {
 		StoredSpec spec = StoredSpec.readFrom(reader);
 		String node = WireFields.readName(reader);

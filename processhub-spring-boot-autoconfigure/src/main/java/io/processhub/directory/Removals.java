@@ -12,22 +12,19 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The processes that were removed from a slot of late, so that a copy which does not know
- * of the removal cannot bring them back. Bounded: the oldest are forgotten first.
+ * Tombstones for the processes that were recently removed from a slot. They prevent a
+ * stale copy of the slot from bringing a removed process back. The number of tombstones
+ * is bounded, and the oldest are evicted first.
  */
 final class Removals {
 
 	/**
-	 * How many removals a slot remembers.
+	 * The maximum number of tombstones in a slot.
 	 */
 	static final int CAPACITY = 512;
 
 	private final Set<Long> removed = new LinkedHashSet<>();
 
-	/**
-	 * Remember a removal.
-	 * @param incarnation tells the process from others of the same id
-	 */
 	void add(String id, long incarnation) {
 		add(Slots.digest(id, incarnation));
 	}
@@ -39,9 +36,8 @@ final class Removals {
 	}
 
 	/**
-	 * Return whether the very process that a record is of was removed, rather than
-	 * another of the same id.
-	 * @return whether it is known to be removed
+	 * Return whether the incarnation that a record belongs to is known to have been
+	 * removed. The removal of another process with the same id does not count.
 	 */
 	boolean contains(ProcessRecord record) {
 		return contains(record.process(), record.incarnation());
@@ -52,8 +48,7 @@ final class Removals {
 	}
 
 	/**
-	 * Take in what another copy remembers.
-	 * @param other the removals of the other copy
+	 * Add the tombstones of another copy of the slot.
 	 */
 	void addAll(Removals other) {
 		other.removed.forEach(this::add);

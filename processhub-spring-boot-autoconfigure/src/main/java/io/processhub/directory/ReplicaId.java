@@ -6,26 +6,26 @@
 package io.processhub.directory;
 
 /**
- * The ids under which the directory keeps the instances of a process: the first has the
- * id of the process, a further replica that id with a mark and its number behind it.
+ * The ids under which the directory keeps the instances of a process. The first instance
+ * uses the process id. An additional replica uses the process id followed by a separator
+ * and its replica number.
  *
  * @since 0.1.0
  */
 public final class ReplicaId {
 
 	/**
-	 * The character before the number of a replica, which the id of a process must not
-	 * have.
+	 * The separator before the replica number. A process id must not contain it.
 	 */
 	public static final char MARK = '\u0001';
 
 	/**
-	 * The highest number of a replica, and so the most instances that a process may have.
+	 * The highest replica number, which limits the number of instances of a process.
 	 */
 	public static final int MAX_NUMBER = 1000;
 
 	/**
-	 * How much longer the id of a replica is than that of its process.
+	 * The number of characters that a replica id adds to the process id.
 	 */
 	static final int SUFFIX_LENGTH = 2;
 
@@ -34,36 +34,29 @@ public final class ReplicaId {
 
 	/**
 	 * Return the id of a replica.
-	 * @param process the process id
-	 * @param number the number of the replica, 0 for the first
-	 * @return the id
+	 * @param number the replica number, 0 for the first instance
 	 */
 	public static String of(String process, int number) {
 		return (number == 0) ? process : process + MARK + (char) number;
 	}
 
 	/**
-	 * Return the number of a replica.
-	 * @param id the id of the process or of a replica
-	 * @return the number, 0 for the first
+	 * Return the replica number in an id, or 0 if it is a plain process id.
 	 */
 	public static int number(String id) {
 		return isFurther(id) ? id.charAt(id.length() - 1) : 0;
 	}
 
 	/**
-	 * Return the process of a replica.
-	 * @param id the id of the process or of a replica
-	 * @return the process id
+	 * Return the process id for a replica id. A plain process id is returned unchanged.
 	 */
 	public static String process(String id) {
 		return isFurther(id) ? id.substring(0, id.length() - SUFFIX_LENGTH) : id;
 	}
 
 	/**
-	 * Return whether an id is that of a replica other than the first.
-	 * @param id the id of the process or of a replica
-	 * @return whether it has a number
+	 * Return whether an id belongs to an additional replica rather than to the first
+	 * instance.
 	 */
 	public static boolean isFurther(String id) {
 		int mark = id.length() - SUFFIX_LENGTH;

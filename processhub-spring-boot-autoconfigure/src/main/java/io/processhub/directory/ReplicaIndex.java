@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Which further replicas there are of each process. One thread at a time may change it,
- * while others read.
+ * An index of the additional replicas of each process. Only one thread at a time may
+ * change it, but other threads may read concurrently.
  *
  * @since 0.1.0
  */
@@ -21,25 +21,22 @@ public final class ReplicaIndex {
 	private final Map<String, List<String>> ids = new ConcurrentHashMap<>(1);
 
 	/**
-	 * Return the further replicas of a process.
-	 * @param process the process id
-	 * @return their ids in the order of their numbers, empty for most processes
+	 * Return the ids of the additional replicas of a process, ordered by replica number.
+	 * The list is empty for most processes.
 	 */
 	public List<String> of(String process) {
 		return this.ids.isEmpty() ? List.of() : this.ids.getOrDefault(process, List.of());
 	}
 
 	/**
-	 * Return whether there is no further replica of any process.
-	 * @return whether it is empty
+	 * Return whether no process has an additional replica.
 	 */
 	public boolean isEmpty() {
 		return this.ids.isEmpty();
 	}
 
 	/**
-	 * Take in a record that is there now.
-	 * @param id the id of a process, which changes nothing, or of a replica
+	 * Add the id of a record. A plain process id is ignored.
 	 */
 	public void add(String id) {
 		if (ReplicaId.isFurther(id)) {
@@ -49,8 +46,7 @@ public final class ReplicaIndex {
 	}
 
 	/**
-	 * Forget a record that is not there any more.
-	 * @param id the id of a process, which changes nothing, or of a replica
+	 * Remove the id of a record. A plain process id is ignored.
 	 */
 	public void remove(String id) {
 		if (ReplicaId.isFurther(id)) {

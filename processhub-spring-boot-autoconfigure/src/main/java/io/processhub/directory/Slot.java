@@ -22,19 +22,20 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A slot of the directory: the records of the ids that fall into it, and the arbiter over
- * them.
+ * A slot of the directory. It holds the records of the ids that hash to it, and decides
+ * between competing changes to them.
  * <p>
- * Every change takes a higher revision of the slot, and every assignment that revision as
- * its epoch; so epochs of an id grow even when it is stopped and started again. Carrying
- * out a command is deterministic: the backups do it too. Not thread-safe; the cluster
- * library sees to it that one command runs at a time.
+ * Every change increases the revision of the slot, and every assignment uses the new
+ * revision as its epoch. The epochs of an id therefore grow even if the process is
+ * stopped and started again. Commands must execute deterministically, because the backups
+ * execute them too. This class is not thread-safe: the cluster library runs one command
+ * at a time.
  * <p>
- * Every change carries the highest revision that its sender knows of the slot. A slot
- * that is behind has lost records, because more members died at once than there are
- * backups. It continues far above that revision, and is unsure of all below it: a record
- * that is missing there was lost rather than removed, and may be restored from a
- * registry.
+ * Every change carries the highest revision of the slot that its sender knows. A slot
+ * with a lower revision has lost records, because more members died at once than there
+ * are backups. Such a slot continues far above the sender's revision, and counts as
+ * incomplete up to there: a missing record with a lower revision was lost rather than
+ * removed, and may be restored from a registry.
  *
  * @since 0.1.0
  */
@@ -45,8 +46,8 @@ public final class Slot {
 	private static final long MAX_LEAP = (1L << 24) - 1;
 
 	/**
-	 * How much further a slot that was lost, or that of another side, may have come than
-	 * a node knows.
+	 * An upper bound for how far a lost slot, or the slot on the other side of a network
+	 * partition, may have advanced beyond the revision that a node knows.
 	 */
 	static final long REACH = 1L << 32;
 
@@ -64,11 +65,6 @@ public final class Slot {
 
 	private long digest;
 
-	/**
-	 * Carry out a command.
-	 * @param command the command
-	 * @return the reply
-	 */
 	public SlotReply execute(SlotCommand command) {
 		if (command instanceof SlotCommand.Change change) {
 			return change(change);
@@ -102,7 +98,8 @@ public final class Slot {
 	}
 
 	/**
-	 * Return records, those of processes with those of their replicas.
+	 * Return the records with the given ids. A process id also selects the records of its
+	 * replicas.
 	 */
 	private List<ProcessRecord> read(Collection<String> ids) {
 		Map<String, ProcessRecord> found = new LinkedHashMap<>();
@@ -139,7 +136,8 @@ public final class Slot {
 
 	private SlotReply change(SlotCommand.Change change) {
 		if (change.floor() > this.revision) {
-			// Others may know more than the first who comes
+			// The slot has lost data. Skip far ahead, because other nodes may know higher
+			// revisions than this sender
 			this.revision = change.floor() + REACH;
 			this.unsure = this.revision;
 		}
@@ -194,7 +192,7 @@ public final class Slot {
 				return refused(current.stripped());
 			}
 			if (this.checkpoints.keep(copy.id(), copy.expectedEpoch(), copy.number(), copy.state())) {
-				// The state that waited is older
+				// The checkpoint supersedes the handover state
 				this.records.put(current.id(), current.stripped());
 			}
 			return new Outcome(true, current.epoch(), current.revision(), null, null);
@@ -223,7 +221,8 @@ public final class Slot {
 	}
 
 	/**
-	 * Return the state of a process that was given up, and is started again.
+	 * Return the last state of a permanently failed process that is being started again,
+	 * and move its checkpoint to the new epoch.
 	 */
 	private byte @Nullable [] leftState(ProcessRecord current, long epoch) {
 		byte[] state = (current.handover() != null) ? current.handover() : this.checkpoints.state(current.id());
@@ -234,9 +233,9 @@ public final class Slot {
 	}
 
 	/**
-	 * Take a revision for an assignment. How far it is from the last one is left to the
-	 * chance that is in the upper half of the token, so that two sides of a split cannot
-	 * give out the same epoch.
+	 * Advance the revision and return it as the epoch of a new assignment. The step is
+	 * derived from the node and the random upper bits of the token, so that two sides of
+	 * a network partition do not issue the same epoch.
 	 */
 	private long leap(String node, long token) {
 		this.revision += 1 + (((token >>> LEAP_SHIFT) * (node.hashCode() | 1L)) & MAX_LEAP);
@@ -295,8 +294,9 @@ public final class Slot {
 	}
 
 	/**
-	 * Note how an instance fares. When the first one of a process was given up, another
-	 * that is to run goes on in its place.
+	 * Store a record with a new status or restart count. If the first instance of a
+	 * process has permanently failed, a replica on another node that has not failed is
+	 * promoted in its place.
 	 */
 	private ProcessRecord amend(ProcessRecord amended) {
 		ProcessRecord heir = (amended.state() == ProcessState.FAILED) ? heir(amended) : null;
@@ -341,8 +341,8 @@ public final class Slot {
 	}
 
 	/**
-	 * Return whether there may be a record: its process was not removed, and if it is of
-	 * a further replica, its process is there.
+	 * Return whether a record may be added: its incarnation must not have been removed,
+	 * and an additional replica requires the record of its process.
 	 */
 	private boolean hasPlace(ProcessRecord record) {
 		if (this.removals.contains(record)) {
@@ -364,7 +364,8 @@ public final class Slot {
 		boolean blank = this.revision == 0;
 		this.revision = Math.max(this.revision, rejoin.reached() + REACH);
 		if (blank) {
-			// If it was lost, nobody could tell any more
+			// A blank slot may have lost its records. With the raised revision, a later
+			// change could no longer detect that
 			this.unsure = this.revision;
 		}
 		rejoin.removed().forEach((id, incarnation) -> bury(id, incarnation, this.records.get(id)));
@@ -377,7 +378,7 @@ public final class Slot {
 	}
 
 	/**
-	 * Return records in an order in which a replica comes after its process.
+	 * Sort records so that each replica follows the first instance of its process.
 	 */
 	private static List<ProcessRecord> firstsFirst(Collection<ProcessRecord> records) {
 		return records.stream().sorted(Comparator.comparingInt(ProcessRecord::number)).toList();
@@ -386,9 +387,8 @@ public final class Slot {
 	private ProcessRecord rejoin(ProcessRecord theirs, @Nullable ProcessRecord ours) {
 		boolean continued = ours != null && ours.incarnation() == theirs.incarnation()
 				&& ours.node().equals(theirs.node()) && ours.epoch() < theirs.epoch() && ours.handover() == null;
-		// A node knows best what it has made of its own, unless this side has already
-		// sent
-		// it the state of the instance that ran here
+		// The rejoining node's newer assignment to itself wins, unless this side has
+		// already handed over to that node the state of the instance that ran here
 		return continued ? put(theirs.withRevision(revisionAbove(theirs))) : merge(theirs, ours);
 	}
 
@@ -432,15 +432,16 @@ public final class Slot {
 	}
 
 	/**
-	 * Take in the same slot of another side, after a split of the cluster has healed. A
-	 * process that was removed on one side is removed. Of two records of an id ours
-	 * stays, as nothing has happened to its node, under an epoch that is higher than both
-	 * were. All that changed gets a new revision, so that every registry notices.
-	 * @param other the slot of the side that joins this one, which is left as it is
+	 * Merge the same slot of the other side after a network partition has healed. A
+	 * process that was removed on either side is removed. If both sides have a record for
+	 * an id, the record of this side wins, because its node was not affected. If the
+	 * other record has a higher epoch, the winner gets an epoch above both. Every changed
+	 * record gets a new revision, so that all registries notice the change.
+	 * @param other the slot of the side that joins this one, which is not modified
 	 */
 	public void merge(Slot other) {
 		this.revision = Math.max(this.revision, other.revision);
-		// One side that has lost nothing knows all that was before the split
+		// If either side has lost nothing, it has all records from before the partition
 		this.unsure = (this.unsure == 0 || other.unsure == 0) ? 0 : Math.max(this.unsure, other.unsure);
 		for (ProcessRecord ours : List.copyOf(this.records.values())) {
 			if (other.removals.contains(ours) && this.records.containsKey(ours.id())) {
@@ -463,8 +464,8 @@ public final class Slot {
 	}
 
 	/**
-	 * Return whether this side has another instance of the process on the node of a
-	 * further replica that it does not know.
+	 * Return whether a record is of an additional replica that this side does not know,
+	 * and its node already hosts another instance of the same process on this side.
 	 */
 	private boolean isTaken(ProcessRecord theirs) {
 		if (theirs.number() == 0 || this.records.containsKey(theirs.id())) {
@@ -485,17 +486,14 @@ public final class Slot {
 	}
 
 	/**
-	 * Take the next revision, above that of a record of another side as well.
+	 * Advance the revision so that it is also above that of a record from the other side,
+	 * and return it.
 	 */
 	private long revisionAbove(ProcessRecord theirs) {
 		this.revision = Math.max(this.revision, theirs.revision()) + 1;
 		return this.revision;
 	}
 
-	/**
-	 * Write the slot.
-	 * @param writer where to
-	 */
 	public void writeTo(WireWriter writer) {
 		writer.writeLong(this.revision).writeLong(this.unsure);
 		writer.writeAll(this.records.values(), (to, record) -> record.writeTo(to));
@@ -503,11 +501,6 @@ public final class Slot {
 		this.checkpoints.writeTo(writer);
 	}
 
-	/**
-	 * Read a slot.
-	 * @param reader where from
-	 * @return the slot
-	 */
 	public static Slot readFrom(WireReader reader) {
 		Slot slot = new Slot();
 		slot.revision = WireFields.readRevision(reader);

@@ -18,51 +18,45 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A command to one slot: changes of its records, or a question.
+ * A command to one slot, which either changes its records or queries them.
  *
  * @since 0.1.0
  */
 public sealed interface SlotCommand {
 
 	/**
-	 * Return whether the sender knows this directory. If the member that it was is not
-	 * there, it has come from another side of the cluster, whose epochs and revisions
-	 * mean nothing here, and the command must not be carried out.
-	 * @param members tells whether a member is there
+	 * Return whether the sender's view of the directory is valid in this cluster. If the
+	 * member id in the command is not a current member, the sender comes from the other
+	 * side of a network partition. Its epochs and revisions are then meaningless here,
+	 * and the command must not be executed.
+	 * @param members tests whether an id belongs to a current member
 	 */
 	default boolean isWitnessed(Predicate<String> members) {
 		return true;
 	}
 
-	/**
-	 * Return the command in its serialized form.
-	 * @return the bytes
-	 */
 	byte[] toBytes();
 
 	/**
-	 * Return whether the command changes nothing.
-	 * @return whether it is a question
+	 * Return whether the command is read-only.
 	 */
 	default boolean isQuestion() {
 		return !(this instanceof Change) && !(this instanceof Rejoin);
 	}
 
 	/**
-	 * Carry out operations, in their order.
+	 * Execute operations in the given order.
 	 *
-	 * @param floor the highest known revision of the slot, which was lost if its own is
-	 * lower
-	 * @param witness the name of the member that the sender was when it came to know the
-	 * directory, or empty if that is not to be doubted
+	 * @param floor the highest revision of the slot that the sender knows. A slot with a
+	 * lower revision has lost data
+	 * @param witness the member id that the sender had when it loaded the directory, or
+	 * an empty string to skip the membership check
 	 * @param operations the operations
 	 */
 	record Change(long floor, String witness, List<SlotOperation> operations) implements SlotCommand {
 
 		/**
-		 * Create a change whose sender is not to be doubted.
-		 * @param floor the highest known revision of the slot
-		 * @param operations the operations
+		 * Create a change that skips the membership check.
 		 */
 		public Change(long floor, List<SlotOperation> operations) {
 			this(floor, "", operations);
@@ -83,14 +77,15 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Bring along what runs on a node that has come from another side of the cluster, and
-	 * what it knows to have been removed there, as {@link Slot#merge} does, and go on
-	 * above all revisions of that side.
+	 * Merge the knowledge of a node that rejoins after a network partition, as
+	 * {@link Slot#merge} does: the processes that run on the node, and those that it
+	 * knows were removed on its side. The slot continues above all revisions of that
+	 * side.
 	 *
-	 * @param reached the highest revision of the slot that the node knows of that side
-	 * @param witness the name of the member that the node is now
-	 * @param records the processes that run there
-	 * @param removed the incarnations that were removed, by process id
+	 * @param reached the highest revision of the slot that the node has seen on its side
+	 * @param witness the current member id of the node
+	 * @param records the records of the processes that run on the node
+	 * @param removed the removed incarnations, by process id
 	 */
 	record Rejoin(long reached, String witness, List<ProcessRecord> records,
 			Map<String, Long> removed) implements SlotCommand {
@@ -106,15 +101,15 @@ public sealed interface SlotCommand {
 			writer.writeString(this.witness).writeAll(this.records, (to, record) -> record.writeTo(to));
 			writer.writeAll(this.removed.entrySet(),
 					(to, removal) -> to.writeString(removal.getKey()).writeLong(removal.getValue()));
-			// Without it, nodes of c2f0cb6 give new epochs that another side may give,
-			// too
+			// Without the trailing flag, nodes of release c2f0cb6 assign new epochs that
+			// the other side may assign as well
 			return writer.writeBoolean(true).toByteArray();
 		}
 
 	}
 
 	/**
-	 * Ask for revision and digest only.
+	 * Query only the revision and the digest of the slot.
 	 */
 	record Digest() implements SlotCommand {
 
@@ -126,7 +121,7 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Ask for all records.
+	 * Query all records.
 	 */
 	record ReadAll() implements SlotCommand {
 
@@ -138,7 +133,7 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Ask for the records of some processes.
+	 * Query the records of the given processes, including their replicas.
 	 *
 	 * @param ids the process ids
 	 */
@@ -154,12 +149,12 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Ask for the records of some processes, and for the state that new instances of some
-	 * of them start with. A node of the previous release treats this as a {@link Read}.
+	 * Query the records of the given processes, and for some of them the state that a new
+	 * instance starts with. A node of the previous release treats this as a {@link Read}.
 	 *
 	 * @param ids the process ids
 	 * @param starting the ids whose records get the last checkpoint as their handover
-	 * state, unless they have one
+	 * state, unless they already have handover state
 	 */
 	record ReadWithCheckpoints(Collection<String> ids, Collection<String> starting) implements SlotCommand {
 
@@ -174,9 +169,9 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Ask for the records that are to run but are assigned to none of some nodes.
+	 * Query the records that should be running but are not assigned to a live node.
 	 *
-	 * @param nodes the ids of the nodes that are there
+	 * @param nodes the ids of the live nodes
 	 */
 	record ReadOrphans(Set<String> nodes) implements SlotCommand {
 
@@ -190,8 +185,9 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Ask which incarnations of a process were removed. The reply has one outcome for
-	 * each, which is done if it was removed. Requires version 5 of the protocol.
+	 * Query which incarnations of a process were removed. The reply has one outcome for
+	 * each incarnation, which is successful if it was removed. Requires version 5 of the
+	 * protocol.
 	 *
 	 * @param id the process id
 	 * @param incarnations the incarnations
@@ -208,11 +204,6 @@ public sealed interface SlotCommand {
 
 	}
 
-	/**
-	 * Read a command.
-	 * @param bytes its serialized form
-	 * @return the command
-	 */
 	static SlotCommand fromBytes(byte[] bytes) {
 		WireReader reader = new WireReader(bytes);
 		int kind = reader.readByte();

@@ -15,31 +15,28 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * One change of the record of one process. Each succeeds or does nothing.
+ * An atomic change to the record of one process. An operation either succeeds or has no
+ * effect. The tokens of operations make them idempotent: a retry with the same token
+ * succeeds again.
  *
  * @since 0.1.0
  */
 public sealed interface SlotOperation {
 
 	/**
-	 * Return the id of the record.
-	 * @return the process id, or that of a replica
+	 * Return the id of the record, which is a process id or a {@link ReplicaId}.
 	 */
 	String id();
 
-	/**
-	 * Write the operation.
-	 * @param writer where to
-	 */
 	void writeTo(WireWriter writer);
 
 	/**
-	 * Make the record of a new process; succeeds unless there is one already that was not
-	 * given up.
+	 * Create the record of a new process. Succeeds if the id has no record, or that of a
+	 * permanently failed process.
 	 *
-	 * @param spec what the process is
-	 * @param node the node that it is assigned to
-	 * @param token the request, which succeeds again when it is repeated
+	 * @param spec the spec of the process
+	 * @param node the node that the process is assigned to
+	 * @param token identifies the request, and becomes the incarnation of the process
 	 */
 	record Claim(StoredSpec spec, String node, long token) implements SlotOperation {
 
@@ -58,28 +55,23 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Assign a process to a node with a new epoch; succeeds while the present epoch is
-	 * the expected one.
+	 * Assign a process to a node under a new epoch. Succeeds if the record has the
+	 * expected epoch and has not permanently failed.
 	 *
 	 * @param id the id of the process or of a replica
 	 * @param expectedEpoch the epoch of the assignment to replace
 	 * @param node the node to assign to
-	 * @param token the request, which succeeds again when it is repeated
-	 * @param handover the state for the next instance, or {@code null} to leave what
-	 * waits
-	 * @param instead the further replica whose place the first one takes on that node,
-	 * and which is dropped; or {@code null}
+	 * @param token identifies the request
+	 * @param handover the state for the next instance, or {@code null} to keep the
+	 * existing handover state
+	 * @param instead the id of the additional replica on that node that the first
+	 * instance replaces, and whose record is dropped, or {@code null}
 	 */
 	record Assign(String id, long expectedEpoch, String node, long token, byte @Nullable [] handover,
 			@Nullable String instead) implements SlotOperation {
 
 		/**
-		 * Assign to a node that has no replica of the process.
-		 * @param id the id of the process or of a replica
-		 * @param expectedEpoch the epoch of the assignment to replace
-		 * @param node the node to assign to
-		 * @param token the request
-		 * @param handover the state for the next instance, or {@code null}
+		 * Create an assignment to a node that has no replica of the process.
 		 */
 		public Assign(String id, long expectedEpoch, String node, long token, byte @Nullable [] handover) {
 			this(id, expectedEpoch, node, token, handover, null);
@@ -95,13 +87,13 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Make the record of a further replica; succeeds while its process is there, and the
-	 * replica is not.
+	 * Create the record of an additional replica. Succeeds if the process exists and has
+	 * not permanently failed, and the replica does not exist yet.
 	 *
 	 * @param id the id of the replica
-	 * @param incarnation tells the process from others of the same id
+	 * @param incarnation the incarnation that the process must have
 	 * @param node the node that the replica is assigned to
-	 * @param token the request, which succeeds again when it is repeated
+	 * @param token identifies the request
 	 */
 	record Replicate(String id, long incarnation, String node, long token) implements SlotOperation {
 
@@ -114,7 +106,8 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Remove the record of a process; succeeds if there is one, with the expected epoch.
+	 * Remove the record of a process and add a tombstone. Succeeds if the record exists
+	 * and has the expected epoch.
 	 *
 	 * @param id the process id
 	 * @param expectedEpoch the epoch of the assignment, or 0 for any
@@ -130,12 +123,12 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Drop the record of a process that did not come up on its node, or of a replica that
-	 * is not needed; succeeds if there is one, with the expected epoch. The request that
-	 * it was made for may have been carried out on another side of the cluster as well,
-	 * and stays valid there.
+	 * Drop the record of a process that failed to start on its node, or of a replica that
+	 * is not needed. Succeeds if the record exists and has the expected epoch. No
+	 * tombstone is added, because the same start request may also have been executed on
+	 * the other side of a network partition, where it remains valid.
 	 *
-	 * @param id the process id
+	 * @param id the id of the process or of a replica
 	 * @param expectedEpoch the epoch of the assignment
 	 */
 	record Abandon(String id, long expectedEpoch) implements SlotOperation {
@@ -149,11 +142,11 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Remove the record that a request has made; succeeds if there is one, of that
-	 * request.
+	 * Remove the record of a specific incarnation and add a tombstone. Succeeds if the
+	 * record exists and was created by the given request.
 	 *
 	 * @param id the process id
-	 * @param token the request
+	 * @param token the token of the request that started the process
 	 */
 	record Withdraw(String id, long token) implements SlotOperation {
 
@@ -166,13 +159,14 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Note how an instance fares; succeeds while the epoch is the expected one. If the
-	 * first instance of a process was given up, and another is to run, the two change
-	 * places: that one is the first now, under a new epoch.
+	 * Update the status and the restart count of an instance. Succeeds if the record has
+	 * the expected epoch. If the first instance has permanently failed and another
+	 * replica has not, the two swap their replica numbers, and the new first instance
+	 * gets a new epoch.
 	 *
 	 * @param id the id of the process or of a replica
 	 * @param expectedEpoch the epoch of the assignment
-	 * @param state whether the process is to run or was given up
+	 * @param state whether the instance should be running or has permanently failed
 	 * @param restarts how often the process was restarted after a crash
 	 */
 	record Amend(String id, long expectedEpoch, ProcessState state, int restarts) implements SlotOperation {
@@ -187,10 +181,10 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Replace the metadata of a process; succeeds if there is a record.
+	 * Replace the metadata of a process. Succeeds if the record exists.
 	 *
 	 * @param id the process id
-	 * @param metadata the string pairs
+	 * @param metadata the new metadata
 	 */
 	record Describe(String id, Map<String, String> metadata) implements SlotOperation {
 
@@ -203,8 +197,9 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Drop the state that waits for the next instance, for it was taken; succeeds while
-	 * the epoch is the expected one.
+	 * Drop the handover state, because the new instance has received it. Succeeds if the
+	 * record has the expected epoch, so the operation also serves to confirm that an
+	 * instance still owns its process.
 	 *
 	 * @param id the process id
 	 * @param expectedEpoch the epoch of the assignment
@@ -220,10 +215,11 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Put a record back that the slot may have lost; succeeds if the slot cannot know
-	 * better.
+	 * Restore a record that the slot may have lost. Succeeds unless the slot has a
+	 * tombstone or a record that is at least as new, or has a complete history for the
+	 * revision of the record.
 	 *
-	 * @param record the record as a registry has it
+	 * @param record the record from a registry
 	 */
 	record Restore(ProcessRecord record) implements SlotOperation {
 
@@ -241,11 +237,12 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Remember that a process was removed, which the slot may have lost, and remove its
-	 * record if it was put back; succeeds always, as the dead stay dead.
+	 * Add a tombstone that the slot may have lost, and remove the record of that
+	 * incarnation if it has been restored. Always succeeds, because a removal is
+	 * permanent.
 	 *
 	 * @param id the process id
-	 * @param incarnation tells the process from others of the same id
+	 * @param incarnation the removed incarnation
 	 */
 	record MarkRemoved(String id, long incarnation) implements SlotOperation {
 
@@ -258,14 +255,15 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Keep a copy of the state of a running instance, for the next one if its node is
-	 * lost, unless a later copy is there; succeeds if the instance still has the expected
-	 * epoch.
+	 * Store a checkpoint of a running instance, unless a later one is present. The next
+	 * instance starts with it if the node is lost. Succeeds if the record still has the
+	 * expected epoch.
 	 *
 	 * @param id the process id
 	 * @param expectedEpoch the epoch of the instance
-	 * @param number grows from one copy to the next
-	 * @param state the serialized state, or {@code null} if it has none any more
+	 * @param number a sequence number that grows with each checkpoint
+	 * @param state the serialized state, or {@code null} if the instance no longer has
+	 * state
 	 */
 	record Checkpoint(String id, long expectedEpoch, long number, byte @Nullable [] state) implements SlotOperation {
 
@@ -281,15 +279,16 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Replace what a process is, and assign it anew to the node that it is on; succeeds
-	 * while the present epoch is the expected one. Its further replicas are dropped.
+	 * Replace the spec of a process, reassign the process to its current node under a new
+	 * epoch, and drop its additional replicas. Succeeds if the record has the expected
+	 * epoch.
 	 *
-	 * @param spec what the process is from now on
+	 * @param spec the new spec
 	 * @param expectedEpoch the epoch of the assignment to replace
-	 * @param node the node
-	 * @param token the request, which succeeds again when it is repeated
-	 * @param handover the state for the next instance, or {@code null} to leave what
-	 * waits
+	 * @param node the node that the process runs on
+	 * @param token identifies the request
+	 * @param handover the state for the next instance, or {@code null} to keep the
+	 * existing handover state
 	 */
 	record Replace(StoredSpec spec, long expectedEpoch, String node, long token,
 			byte @Nullable [] handover) implements SlotOperation {
@@ -309,11 +308,6 @@ public sealed interface SlotOperation {
 
 	}
 
-	/**
-	 * Read an operation.
-	 * @param reader where from
-	 * @return the operation
-	 */
 	static SlotOperation readFrom(WireReader reader) {
 		int kind = reader.readByte();
 		return switch (kind) {

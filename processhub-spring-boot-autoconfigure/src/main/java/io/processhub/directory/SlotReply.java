@@ -13,22 +13,19 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The answer of a slot to a command.
+ * The reply of a slot to a command.
  *
  * @param revision the revision of the slot
- * @param unsure the revision up to which the slot may lack records, because it was lost
- * once; 0 if it was not
- * @param digest the digest over the slot's records
- * @param outcomes what came of each operation, in their order; empty for a question
- * @param records the records that were asked for
+ * @param unsure the revision up to which the slot may lack records because it has lost
+ * data, or 0 if it has never lost any
+ * @param digest the digest of the slot's records
+ * @param outcomes the outcome of each operation, in the order of the command; empty for a
+ * query of records
+ * @param records the queried records
  * @since 0.1.0
  */
 public record SlotReply(long revision, long unsure, long digest, List<Outcome> outcomes, List<ProcessRecord> records) {
 
-	/**
-	 * Return the reply in its serialized form.
-	 * @return the bytes
-	 */
 	public byte[] toBytes() {
 		WireWriter writer = new WireWriter(64 + 24 * this.outcomes.size() + 64 * this.records.size());
 		writer.writeLong(this.revision).writeLong(this.unsure).writeLong(this.digest);
@@ -37,11 +34,6 @@ public record SlotReply(long revision, long unsure, long digest, List<Outcome> o
 		return writer.toByteArray();
 	}
 
-	/**
-	 * Read a reply.
-	 * @param bytes its serialized form
-	 * @return the reply
-	 */
 	public static SlotReply fromBytes(byte[] bytes) {
 		WireReader reader = new WireReader(bytes);
 		return new SlotReply(WireFields.readRevision(reader), WireFields.readRevision(reader), reader.readLong(),
@@ -49,16 +41,17 @@ public record SlotReply(long revision, long unsure, long digest, List<Outcome> o
 	}
 
 	/**
-	 * What came of one operation.
+	 * The outcome of one operation.
 	 *
-	 * @param done whether it succeeded
-	 * @param epoch the epoch of the process after it
-	 * @param revision the revision of the process after it; 0 if it is not known
-	 * @param handover the state that waits for the instance that was assigned, or
+	 * @param done whether the operation succeeded
+	 * @param epoch the epoch of the record after the operation
+	 * @param revision the revision of the record after the operation, or 0 if it is
+	 * unknown
+	 * @param handover the state that the newly assigned instance starts with, or
 	 * {@code null} if there is none
-	 * @param present the record that stood against it, or the one that was removed, or
-	 * the record after a change of one that was there before; {@code null} if there is
-	 * none
+	 * @param present the conflicting record if the operation was refused, the removed
+	 * record after a removal, or the new version of a changed record; otherwise
+	 * {@code null}
 	 */
 	public record Outcome(boolean done, long epoch, long revision, byte @Nullable [] handover,
 			@Nullable ProcessRecord present) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * How ids fall into slots, and what the digest over a slot is made of. The same on every
- * node for ever.
+ * The hash functions that map ids to slots and compute the digest of a slot. They must
+ * give the same results on every node and in every release.
  *
  * @since 0.1.0
  */
@@ -27,15 +27,15 @@ public final class Slots {
 	}
 
 	/**
-	 * Return all slots.
-	 * @return the slots in their order
+	 * Return the numbers of all slots in ascending order.
 	 */
 	public static List<Integer> all() {
 		return ALL;
 	}
 
 	/**
-	 * Return the slot that holds an id: that of a process holds its replicas as well.
+	 * Return the slot that holds an id. The replicas of a process are in the same slot as
+	 * the process.
 	 * @param id the id of the process or of a replica
 	 * @return the slot, 0 to {@link #COUNT} - 1
 	 */
@@ -44,10 +44,8 @@ public final class Slots {
 	}
 
 	/**
-	 * Return what one record adds to the digest of its slot.
-	 * @param id the process id
-	 * @param revision the revision of its record
-	 * @return the addend
+	 * Return the digest of one record. The digest of a slot is the sum of the digests of
+	 * its records.
 	 */
 	public static long digest(String id, long revision) {
 		return mix((((long) id.hashCode()) << 32) ^ mix(revision));

@@ -18,8 +18,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A {@link io.processhub.ProcessSpec} as it is stored and sent: complete, with the
- * argument in its serialized form.
+ * A {@link io.processhub.ProcessSpec} in the form in which it is stored and sent, with
+ * all defaults resolved and the argument serialized.
  *
  * @param id the process id
  * @param type the process type
@@ -27,9 +27,9 @@ import io.processhub.wire.WireWriter;
  * @param restart the restart policy
  * @param shutdownTimeout how long the process may take to stop, in milliseconds
  * @param tag the tag, or {@code null} if there is none
- * @param metadata the string pairs
- * @param places where it may run: its {@link #nodes()} and its {@link #labels()}. They
- * are in one list, so that nodes which know no labels pass them on
+ * @param metadata the metadata
+ * @param places the placement constraints, {@link #nodes()} and {@link #labels()}. They
+ * share one list so that nodes of a release without labels preserve the labels
  * @since 0.1.0
  */
 public record StoredSpec(String id, String type, byte @Nullable [] argument, RestartPolicy restart,
@@ -41,13 +41,6 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 
 	/**
 	 * Create the spec of a process that may run on any node.
-	 * @param id the process id
-	 * @param type the process type
-	 * @param argument the serialized argument, or {@code null} if there is none
-	 * @param restart the restart policy
-	 * @param shutdownTimeout how long the process may take to stop, in milliseconds
-	 * @param tag the tag, or {@code null} if there is none
-	 * @param metadata the string pairs
 	 */
 	public StoredSpec(String id, String type, byte @Nullable [] argument, RestartPolicy restart, long shutdownTimeout,
 			@Nullable String tag, Map<String, String> metadata) {
@@ -55,10 +48,7 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 	}
 
 	/**
-	 * Return the places of a process.
-	 * @param nodes the names of its nodes
-	 * @param labels the labels that it asks for
-	 * @return both in one list
+	 * Combine node names and required labels into one list of placement constraints.
 	 */
 	public static List<String> places(List<String> nodes, Collection<String> labels) {
 		return labels.isEmpty() ? nodes
@@ -67,8 +57,8 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 	}
 
 	/**
-	 * Return the names of the nodes that the process may run on.
-	 * @return the names; none if the hub is to choose
+	 * Return the names of the nodes that the process may run on, or an empty list if the
+	 * hub chooses the node.
 	 */
 	public List<String> nodes() {
 		return this.places.isEmpty() ? this.places
@@ -76,8 +66,8 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 	}
 
 	/**
-	 * Return the {@link Labels} that the process asks for, besides those of its type.
-	 * @return the labels
+	 * Return the {@link Labels} that the process requires in addition to those of its
+	 * type.
 	 */
 	public List<String> labels() {
 		return this.places.isEmpty() ? this.places
@@ -89,38 +79,22 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 
 	/**
 	 * Return a copy for another replica of the process.
-	 * @param id the id of the process or of a replica
-	 * @return the changed copy
 	 */
 	public StoredSpec withId(String id) {
 		return new StoredSpec(id, this.type, this.argument, this.restart, this.shutdownTimeout, this.tag, this.metadata,
 				this.places);
 	}
 
-	/**
-	 * Return a copy with another argument.
-	 * @param argument the serialized argument, or {@code null} for none
-	 * @return the changed copy
-	 */
 	public StoredSpec withArgument(byte @Nullable [] argument) {
 		return new StoredSpec(this.id, this.type, argument, this.restart, this.shutdownTimeout, this.tag, this.metadata,
 				this.places);
 	}
 
-	/**
-	 * Return a copy with other metadata.
-	 * @param metadata the string pairs
-	 * @return the changed copy
-	 */
 	public StoredSpec withMetadata(Map<String, String> metadata) {
 		return new StoredSpec(this.id, this.type, this.argument, this.restart, this.shutdownTimeout, this.tag, metadata,
 				this.places);
 	}
 
-	/**
-	 * Write the spec.
-	 * @param writer where to
-	 */
 	public void writeTo(WireWriter writer) {
 		writer.writeString(this.id);
 		writer.writeString(this.type);
@@ -132,11 +106,6 @@ public record StoredSpec(String id, String type, byte @Nullable [] argument, Res
 		writer.writeAll(this.places, WireWriter::writeString);
 	}
 
-	/**
-	 * Read a spec.
-	 * @param reader where from
-	 * @return the spec
-	 */
 	public static StoredSpec readFrom(WireReader reader) {
 		return new StoredSpec(WireFields.readId(reader), WireFields.readName(reader), reader.readOptionalBytes(),
 				reader.readEnum(RESTARTS), readTimeout(reader), internOptional(reader.readOptionalString()),

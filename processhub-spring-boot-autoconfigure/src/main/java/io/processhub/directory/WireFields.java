@@ -10,15 +10,16 @@ import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 
 /**
- * The fields that records and messages have in common, with the values that they may
- * have. A revision out of its range would be the end of its slot: it can only grow.
+ * Reads and validates the fields that records and messages have in common. Validation
+ * matters most for revisions: they can only grow, so one that is out of range would make
+ * its slot unusable.
  *
  * @since 0.1.0
  */
 public final class WireFields {
 
 	/**
-	 * The highest revision there may be, far beyond what a slot can get to.
+	 * The highest valid revision, far beyond any that a slot can reach.
 	 */
 	static final long MAX_REVISION = 1L << 60;
 
@@ -26,9 +27,7 @@ public final class WireFields {
 	}
 
 	/**
-	 * Read the id of a record.
-	 * @param reader where from
-	 * @return the process id, or that of a replica
+	 * Read the id of a record, which is a process id or a {@link ReplicaId}.
 	 */
 	public static String readId(WireReader reader) {
 		String id = reader.readString();
@@ -40,15 +39,13 @@ public final class WireFields {
 	}
 
 	/**
-	 * Read the id of a process.
-	 * @param reader where from
-	 * @return the process id
+	 * Read a process id, and reject the id of an additional replica.
 	 */
 	public static String readProcess(WireReader reader) {
 		String id = reader.readString();
 		checkProcess(id);
 		if (ReplicaId.isFurther(id)) {
-			throw new WireException("A replica is no process");
+			throw new WireException("Expected a process id, but found a replica id");
 		}
 		return id;
 	}
@@ -60,9 +57,7 @@ public final class WireFields {
 	}
 
 	/**
-	 * Read the number of a replica.
-	 * @param reader where from
-	 * @return the number, 0 for the first
+	 * Read a replica number, which is 0 for the first instance.
 	 */
 	public static int readReplica(WireReader reader) {
 		int number = reader.readInt();
@@ -78,8 +73,6 @@ public final class WireFields {
 
 	/**
 	 * Read the id or the name of a node, or the name of a process type.
-	 * @param reader where from
-	 * @return the name
 	 */
 	public static String readName(WireReader reader) {
 		String name = reader.readString();
@@ -90,18 +83,14 @@ public final class WireFields {
 	}
 
 	/**
-	 * Read a revision, or an epoch, that may be missing.
-	 * @param reader where from
-	 * @return the revision; 0 if it is missing
+	 * Read an optional revision or epoch, for which 0 means that there is none.
 	 */
 	public static long readRevision(WireReader reader) {
 		return readRevision(reader, 0);
 	}
 
 	/**
-	 * Read an epoch.
-	 * @param reader where from
-	 * @return the epoch
+	 * Read an epoch, which must be positive.
 	 */
 	public static long readEpoch(WireReader reader) {
 		return readRevision(reader, 1);
@@ -116,9 +105,7 @@ public final class WireFields {
 	}
 
 	/**
-	 * Read a number of things.
-	 * @param reader where from
-	 * @return the number, not negative
+	 * Read a count, which must not be negative.
 	 */
 	public static int readNumber(WireReader reader) {
 		int number = reader.readInt();
