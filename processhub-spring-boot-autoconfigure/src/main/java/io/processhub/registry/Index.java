@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids that have something in common.
+ * A secondary index that maps a key, such as a node or a tag, to record ids.
  */
 final class Index {
 

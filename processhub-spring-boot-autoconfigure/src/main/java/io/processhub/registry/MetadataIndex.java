@@ -15,27 +15,25 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.directory.ProcessRecord;
 
 /**
- * The processes by their metadata. A key has an index from the first time that somebody
- * asks for it, so that others take no memory.
+ * Indexes processes by their metadata. The index for a key is created on its first
+ * lookup, so keys that are never queried use no memory.
  */
 final class MetadataIndex {
 
 	/**
-	 * All indexes, which hear of each change.
+	 * All indexes, including one that is being built. Each change updates them.
 	 */
 	private final Map<String, Index> byKey = new ConcurrentHashMap<>();
 
 	/**
-	 * Those that have all that was there before them.
+	 * The indexes that have been fully built, and can serve lookups.
 	 */
 	private final Map<String, Index> complete = new ConcurrentHashMap<>();
 
 	/**
-	 * Return the processes with a value.
-	 * @param key the key
-	 * @param value the value
-	 * @param current hands over all records, each while it cannot change
-	 * @return their ids
+	 * Return the ids of the processes whose metadata has the given value for a key.
+	 * @param current iterates over all records to build a new index, and must prevent
+	 * each record from changing while it is visited
 	 */
 	List<String> ids(String key, String value, Consumer<Consumer<ProcessRecord>> current) {
 		Index index = this.complete.get(key);

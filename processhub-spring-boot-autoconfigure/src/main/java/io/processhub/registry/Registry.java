@@ -29,11 +29,12 @@ import io.processhub.directory.ReplicaIndex;
 import io.processhub.directory.Slots;
 
 /**
- * What this node knows of the directory: all of it, in plain local memory.
+ * This node's cache of the whole directory, in local memory.
  * <p>
- * Changes may come in any order and more than once; of an id the one with the highest
- * revision counts. A removed id is remembered for a while, so that late news of it are
- * known to be old. Thread-safe; reads take no lock.
+ * Changes may arrive in any order and more than once. For each id, the change with the
+ * highest revision wins. A removed id keeps a tombstone for a while, so that late updates
+ * for it are recognized as stale. This class is thread-safe, and lookups of records take
+ * no lock.
  *
  * @since 0.1.0
  */
@@ -57,7 +58,7 @@ public final class Registry {
 
 	/**
 	 * Create an empty registry.
-	 * @param listener told of each change that was news
+	 * @param listener notified of each change that is applied
 	 */
 	public Registry(Listener listener) {
 		this.listener = listener;
@@ -67,18 +68,16 @@ public final class Registry {
 	}
 
 	/**
-	 * Return a record.
-	 * @param id the id of the process or of a replica
-	 * @return the record, or {@code null} if there is none
+	 * Return the record with a process id or a replica id, or {@code null} if there is
+	 * none.
 	 */
 	public @Nullable ProcessRecord get(String id) {
 		return this.slots[Slots.of(id)].records.get(id);
 	}
 
 	/**
-	 * Return the further replicas of a process.
-	 * @param process the process id
-	 * @return their records in the order of their numbers, empty for most processes
+	 * Return the records of the additional replicas of a process, ordered by replica
+	 * number. The list is empty for most processes.
 	 */
 	public List<ProcessRecord> replicas(String process) {
 		SlotReplica slot = this.slots[Slots.of(process)];
@@ -87,20 +86,19 @@ public final class Registry {
 	}
 
 	/**
-	 * Return whether any process has further replicas.
-	 * @return whether there are any
+	 * Return whether any process has additional replicas.
 	 */
 	public boolean hasReplicas() {
 		return this.replicas.get() > 0;
 	}
 
 	/**
-	 * Return which instance of a process is assigned to a node. If several are, as after
-	 * two nodes took different views of the cluster, it is the first one, or the one that
-	 * was assigned last.
+	 * Return the record of the instance of a process that is assigned to a node. Several
+	 * instances can be assigned to one node after two nodes had different views of the
+	 * cluster. The first instance then takes precedence, followed by the replica that was
+	 * assigned last.
 	 * @param node the node id
-	 * @param process the process id
-	 * @return the record, or {@code null} if none is
+	 * @return the record, or {@code null} if no instance is assigned to the node
 	 */
 	public @Nullable ProcessRecord on(String node, String process) {
 		ProcessRecord first = get(process);
@@ -117,24 +115,22 @@ public final class Registry {
 	}
 
 	/**
-	 * Return the number of processes, each counted once.
-	 * @return the number
+	 * Return the number of processes, not counting additional replicas.
 	 */
 	public int size() {
 		return this.size.get();
 	}
 
 	/**
-	 * Return the number of processes that were given up.
-	 * @return the number
+	 * Return the number of permanently failed processes.
 	 */
 	public int failed() {
 		return this.failed.get();
 	}
 
 	/**
-	 * Do something with the first record of each process, while others may change them.
-	 * @param action what to do
+	 * Perform an action for the first instance of each process. The records may change
+	 * concurrently.
 	 */
 	public void forEach(Consumer<ProcessRecord> action) {
 		forEachInstance((record) -> {
@@ -145,9 +141,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Do something with all records, those of further replicas among them, while others
-	 * may change them.
-	 * @param action what to do
+	 * Perform an action for each record, including those of additional replicas. The
+	 * records may change concurrently.
 	 */
 	public void forEachInstance(Consumer<ProcessRecord> action) {
 		for (SlotReplica slot : this.slots) {
@@ -156,45 +151,37 @@ public final class Registry {
 	}
 
 	/**
-	 * Return what is assigned to a node, replicas among it.
+	 * Return a snapshot of the records that are assigned to a node, including replicas.
 	 * @param node the node id
-	 * @return a snapshot of the records
 	 */
 	public List<ProcessRecord> onNode(String node) {
 		return records(this.byNode.ids(node), (record) -> record.node().equals(node));
 	}
 
 	/**
-	 * Return the number of instances that are assigned to a node.
-	 * @param node the node id
-	 * @return the number
+	 * Return the number of instances that are assigned to the node with the given id.
 	 */
 	public int countOnNode(String node) {
 		return this.byNode.count(node);
 	}
 
 	/**
-	 * Return the ids of the nodes that processes are assigned to.
-	 * @return a snapshot of the node ids
+	 * Return a snapshot of the ids of the nodes that have processes assigned to them.
 	 */
 	public List<String> nodes() {
 		return this.byNode.keys();
 	}
 
 	/**
-	 * Return the processes with a tag.
-	 * @param tag the tag
-	 * @return a snapshot of their first records
+	 * Return a snapshot of the processes with a tag, without additional replicas.
 	 */
 	public List<ProcessRecord> withTag(String tag) {
 		return records(this.byTag.ids(tag), (record) -> tag.equals(record.spec().tag()));
 	}
 
 	/**
-	 * Return the processes with some metadata.
-	 * @param key the key
-	 * @param value the value
-	 * @return a snapshot of their first records
+	 * Return a snapshot of the processes with a metadata entry, without additional
+	 * replicas.
 	 */
 	public List<ProcessRecord> withMetadata(String key, String value) {
 		return records(this.byMetadata.ids(key, value, this::forEachLocked),
@@ -221,9 +208,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Take in a change.
-	 * @param change the change
-	 * @return whether it was news
+	 * Apply a change, unless the registry already has the same or a later revision of its
+	 * id.
+	 * @return whether the change was applied
 	 */
 	public boolean apply(RegistryChange change) {
 		SlotReplica slot = this.slots[Slots.of(change.id())];
@@ -241,10 +228,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Note that a slot has come to a revision at some time, even if that was before all
-	 * nodes were down.
-	 * @param slot the slot
-	 * @param revision the revision
+	 * Record that a slot has reached a revision at some time, possibly before a full
+	 * cluster restart.
 	 */
 	public void reached(int slot, long revision) {
 		SlotReplica replica = this.slots[slot];
@@ -254,9 +239,11 @@ public final class Registry {
 	}
 
 	/**
-	 * Take in what the directory says of an id, if it knows all that is known here.
-	 * @param change what it says
-	 * @param slotRevision the revision of the slot when it said so
+	 * Correct the record of an id with the result of a directory read, even if that
+	 * result has a lower revision. The result is ignored if the registry has a change of
+	 * the id that is newer than the read.
+	 * @param change the record or removal according to the directory
+	 * @param slotRevision the revision of the slot at the time of the read
 	 */
 	public void correct(RegistryChange change, long slotRevision) {
 		SlotReplica slot = this.slots[Slots.of(change.id())];
@@ -313,7 +300,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Drop the replicas of a process that is gone, or is another now.
+	 * Drop the replicas of a process that has been removed or replaced by another
+	 * incarnation.
 	 */
 	private void dropReplicas(SlotReplica slot, RegistryChange change) {
 		ProcessRecord process = change.record();
@@ -327,10 +315,10 @@ public final class Registry {
 	}
 
 	/**
-	 * Forget a slot and take in what the directory says of it, be it newer or not.
-	 * @param slot the slot
-	 * @param records all its records
-	 * @param revision its revision
+	 * Replace the contents of a slot with the records from the directory, whether or not
+	 * they are newer.
+	 * @param records all records of the slot
+	 * @param revision the revision of the slot
 	 */
 	public void replace(int slot, Collection<ProcessRecord> records, long revision) {
 		SlotReplica replica = this.slots[slot];
@@ -350,17 +338,15 @@ public final class Registry {
 					change(replica, current, RegistryChange.removal(id, revision));
 				}
 			}
-			// What was forgotten was not removed
+			// The dropped records were not removed from the directory, so they must not
+			// leave tombstones that would reject later updates
 			replica.removals.clear();
 			replica.revision = revision;
 		}
 	}
 
 	/**
-	 * Return whether an id is known to have been removed after some revision.
-	 * @param id the process id
-	 * @param revision the revision
-	 * @return whether it was removed later
+	 * Return whether an id is known to have been removed after the given revision.
 	 */
 	public boolean isRemovedAfter(String id, long revision) {
 		SlotReplica slot = this.slots[Slots.of(id)];
@@ -370,9 +356,7 @@ public final class Registry {
 	}
 
 	/**
-	 * Return the highest revision of a slot that was heard of.
-	 * @param slot the slot
-	 * @return the revision
+	 * Return the highest revision of a slot that this node has seen.
 	 */
 	public long revision(int slot) {
 		SlotReplica replica = this.slots[slot];
@@ -382,9 +366,7 @@ public final class Registry {
 	}
 
 	/**
-	 * Return the digest over the records of a slot.
-	 * @param slot the slot
-	 * @return the digest
+	 * Return the digest of the records in a slot.
 	 */
 	public long digest(int slot) {
 		SlotReplica replica = this.slots[slot];
@@ -394,9 +376,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Return what is known of a slot: its records, and the ids that were removed of late.
-	 * @param slot the slot
-	 * @return a snapshot, as the changes that would lead to it
+	 * Return a snapshot of a slot's records and recently removed ids, in the form of the
+	 * changes that would reproduce it.
 	 */
 	public List<RegistryChange> snapshot(int slot) {
 		SlotReplica replica = this.slots[slot];
@@ -409,10 +390,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Return which processes of a slot were removed of late, whatever was started under
-	 * their ids since.
-	 * @param slot the slot
-	 * @return their incarnations by process id
+	 * Return the most recently removed incarnation of each recently removed process id in
+	 * a slot, even if the id has been started again since.
 	 */
 	public Map<String, Long> removed(int slot) {
 		SlotReplica replica = this.slots[slot];
@@ -422,10 +401,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Return which processes were removed of late from a slot before another one of their
-	 * id was removed, too.
-	 * @param slot the slot
-	 * @return their incarnations by process id
+	 * Return the recently removed incarnations in a slot that precede those of
+	 * {@link #removed(int)}, by process id.
 	 */
 	public Map<String, Set<Long>> removedBefore(int slot) {
 		SlotReplica replica = this.slots[slot];
@@ -437,10 +414,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Return which process of an id was removed of late, whatever was started under it
-	 * since.
-	 * @param id the process id
-	 * @return its incarnation, 0 if none is known
+	 * Return the most recently removed incarnation of a process id, even if the id has
+	 * been started again since.
+	 * @return the incarnation, or 0 if no recent removal is known
 	 */
 	public long removed(String id) {
 		SlotReplica replica = this.slots[Slots.of(id)];
@@ -450,8 +426,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Note that a process was removed, whatever is known of its id now.
-	 * @param record the record of the process, or of a replica
+	 * Add a tombstone for the incarnation of a record. The current record of the id is
+	 * not changed.
+	 * @param record the record of the process or of a replica
 	 */
 	public void bury(ProcessRecord record) {
 		SlotReplica slot = this.slots[Slots.of(record.id())];
@@ -461,9 +438,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Return whether a process was removed of late, rather than another one of its id.
-	 * @param record the record of the process, or of a replica
-	 * @return whether it was
+	 * Return whether the incarnation of a record was removed recently. The removal of
+	 * another process with the same id does not count.
+	 * @param record the record of the process or of a replica
 	 */
 	public boolean isBuried(ProcessRecord record) {
 		return isBuried(record.process(), record.incarnation());
@@ -471,9 +448,6 @@ public final class Registry {
 
 	/**
 	 * Return whether an incarnation of a process was removed recently.
-	 * @param id the process id
-	 * @param incarnation the incarnation
-	 * @return whether it was
 	 */
 	public boolean isBuried(String id, long incarnation) {
 		SlotReplica slot = this.slots[Slots.of(id)];
@@ -483,7 +457,7 @@ public final class Registry {
 	}
 
 	/**
-	 * Forget the removals that were remembered already when this was called before.
+	 * Evict the tombstones that already existed at the previous call of this method.
 	 */
 	public void purge() {
 		for (SlotReplica slot : this.slots) {
@@ -494,35 +468,34 @@ public final class Registry {
 	}
 
 	/**
-	 * Told of each change that is news. Must be quick and must not call back.
+	 * Notified of each change that is applied. A listener runs under the lock of the
+	 * slot, so it must be fast and must not call back into the registry.
 	 */
 	@FunctionalInterface
 	public interface Listener {
 
 		/**
-		 * A change is about to be made: readers do not see it yet.
-		 * @param before the record before it, or {@code null}
-		 * @param change the change
+		 * Called before a change becomes visible to readers.
+		 * @param before the current record, or {@code null} if there is none
 		 */
 		default void changing(@Nullable ProcessRecord before, RegistryChange change) {
 		}
 
 		/**
-		 * A change has been made.
-		 * @param before the record before it, or {@code null}
-		 * @param change the change
+		 * Called after a change has been applied.
+		 * @param before the previous record, or {@code null} if there was none
 		 */
 		void changed(@Nullable ProcessRecord before, RegistryChange change);
 
 	}
 
 	/**
-	 * What is known of one slot.
+	 * The local copy of one slot.
 	 */
 	private static final class SlotReplica {
 
 		/**
-		 * How many incarnations of an id are remembered that were removed.
+		 * The maximum number of earlier removed incarnations that are kept for one id.
 		 */
 		private static final int MAX_BURIED = 16;
 
@@ -531,18 +504,19 @@ public final class Registry {
 		private final ReplicaIndex replicas = new ReplicaIndex();
 
 		/**
-		 * The revisions at which ids were gone, for late news of them.
+		 * The revision at which each id was removed, used to reject late updates.
 		 */
 		private final Map<String, Long> removals = new HashMap<>();
 
 		/**
-		 * The incarnations that were removed last, for sides that do not know of it.
+		 * The last removed incarnation of each id, kept for sides of a network partition
+		 * that have missed the removal.
 		 */
 		private final Map<String, Long> buried = new HashMap<>();
 
 		/**
-		 * The incarnations of these ids that were removed before: a side that was cut off
-		 * may still have one of them.
+		 * The earlier removed incarnations of each id. An isolated side may still run one
+		 * of them.
 		 */
 		private final Map<String, Set<Long>> buriedBefore = new HashMap<>();
 
@@ -561,7 +535,8 @@ public final class Registry {
 		}
 
 		/**
-		 * Return since which revision it is known what became of a record.
+		 * Return the revision of the latest known change of an id, which is that of its
+		 * record or of its removal.
 		 */
 		private long knownOf(@Nullable ProcessRecord current, String id) {
 			return (current != null) ? current.revision() : removedAt(id);
@@ -571,7 +546,7 @@ public final class Registry {
 			if (removal.incarnation() == 0) {
 				return;
 			}
-			// That it was gone may have been known before which one it was
+			// Even a stale change may be the first to name the removed incarnation
 			Long other = news ? this.buried.put(removal.id(), removal.incarnation())
 					: this.buried.putIfAbsent(removal.id(), removal.incarnation());
 			if (other != null && other != removal.incarnation()) {

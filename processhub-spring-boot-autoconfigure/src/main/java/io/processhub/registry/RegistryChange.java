@@ -13,51 +13,39 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A change of the directory, as nodes tell each other of it.
+ * A change of the directory, in the form in which nodes send it to each other.
  *
- * @param id the process id
+ * @param id the id of the process or of a replica
  * @param revision the revision of the change
  * @param record the record after the change, or {@code null} if it was removed
- * @param incarnation tells which process of the id was removed for good; 0 if none was,
- * or if that is not known
+ * @param incarnation the incarnation that was permanently removed, or 0 if there is none
+ * or it is unknown
  * @since 0.1.0
  */
 public record RegistryChange(String id, long revision, @Nullable ProcessRecord record, long incarnation) {
 
 	/**
-	 * Return the change that made a record what it is.
-	 * @param record the record
-	 * @return the change
+	 * Return the change that results in the given record.
 	 */
 	public static RegistryChange of(ProcessRecord record) {
 		return new RegistryChange(record.id(), record.revision(), record.stripped(), 0);
 	}
 
 	/**
-	 * Return the change after which a record was not there any more, for whatever reason.
-	 * @param id the process id
-	 * @param revision the revision of the removal
-	 * @return the change
+	 * Return the change for a record that has disappeared for any reason, not necessarily
+	 * a permanent removal.
 	 */
 	public static RegistryChange removal(String id, long revision) {
 		return removal(id, revision, 0);
 	}
 
 	/**
-	 * Return the change that removed a process for good.
-	 * @param id the process id
-	 * @param revision the revision of the removal
-	 * @param incarnation tells the process from others of the same id
-	 * @return the change
+	 * Return the change for the permanent removal of an incarnation.
 	 */
 	public static RegistryChange removal(String id, long revision, long incarnation) {
 		return new RegistryChange(id, revision, null, incarnation);
 	}
 
-	/**
-	 * Write the change.
-	 * @param writer where to
-	 */
 	public void writeTo(WireWriter writer) {
 		writer.writeBoolean(this.record != null);
 		if (this.record != null) {
@@ -68,11 +56,6 @@ public record RegistryChange(String id, long revision, @Nullable ProcessRecord r
 		}
 	}
 
-	/**
-	 * Read a change.
-	 * @param reader where from
-	 * @return the change
-	 */
 	public static RegistryChange readFrom(WireReader reader) {
 		return reader.readBoolean() ? of(ProcessRecord.readFrom(reader))
 				: removal(WireFields.readId(reader), WireFields.readRevision(reader), reader.readLong());

@@ -4,7 +4,8 @@
  */
 
 /**
- * The local replica of the directory, from which every node answers by itself.
+ * The registry, which is each node's in-memory cache of the whole directory. Lookups use
+ * it instead of making remote calls.
  */
 @NullMarked
 package io.processhub.registry;
