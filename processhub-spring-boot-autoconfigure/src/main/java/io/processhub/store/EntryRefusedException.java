@@ -8,9 +8,9 @@ package io.processhub.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown by a {@link ProcessStore} for a request that it will never carry out because of
- * one of the processes in it: a state is too long for its column, for example. The others
- * are sent again without it.
+ * Thrown by a {@link ProcessStore} when a request can never succeed because of one of the
+ * processes in it, for example because a state is too long for its column. The request is
+ * retried without that process.
  *
  * @since 0.1.0
  */
@@ -20,7 +20,7 @@ public class EntryRefusedException extends StoreRefusedException {
 
 	/**
 	 * Create a new {@code EntryRefusedException}.
-	 * @param message what is wrong with the entry
+	 * @param message the reason why the entry is refused
 	 * @param cause the error of the database, or {@code null} if there is none
 	 */
 	public EntryRefusedException(String message, @Nullable Throwable cause) {

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A durable message that has been handled.
  *
- * @param id the number of the message
- * @param keepKeyUntil until when its key is kept, or {@code null} if nothing of it is
+ * @param id the id that the store has assigned to the message
+ * @param keepKeyUntil the time until which the idempotency key is retained, or
+ * {@code null} to delete the message completely
  * @since 0.1.0
  */
 public record HandledMessage(long id, @Nullable Instant keepKeyUntil) implements MessageChange {

@@ -10,14 +10,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process in a list of the store.
+ * A process as returned by {@link ProcessStore#list}.
  *
  * @param process the process
- * @param asleep whether it sleeps
- * @param wakeAt when it is to be woken, or {@code null} if never or if it is awake
- * @param calls the {@link StoredState#calls()} of one that is awake, which have its
+ * @param asleep whether the process is passivated
+ * @param wakeAt when a reminder activates the process, or {@code null} if the process is
+ * active or has no reminder
+ * @param calls the {@link StoredState#calls()} of an active process, which include its
  * reminders
- * @param changedAt when its entry has last changed
+ * @param changedAt when the entry was last changed
  * @since 0.1.0
  */
 public record ListedProcess(StoredProcess process, boolean asleep, @Nullable Instant wakeAt, byte @Nullable [] calls,

@@ -6,7 +6,8 @@
 package io.processhub.store;
 
 /**
- * What a process has done with a durable message: sent it, or handled it.
+ * A change to the stored durable messages: a process has either sent a message or handled
+ * one.
  *
  * @since 0.1.0
  */

@@ -10,23 +10,24 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How durable messages are written, retried and remembered.
+ * The settings for serializing, retrying and deduplicating durable messages.
  *
- * @param codec writes them
- * @param maxAttempts after how many attempts one has failed
- * @param initialDelay the pause after the first attempt
- * @param multiplier by how much each further pause is longer
- * @param maxDelay the longest pause
- * @param keepKeys for how long the key of a handled message is kept
+ * @param codec the codec that serializes the messages
+ * @param maxAttempts the number of failed attempts after which a message has permanently
+ * failed
+ * @param initialDelay the backoff after the first failed attempt
+ * @param multiplier the factor by which the backoff grows with each further attempt
+ * @param maxDelay the maximum backoff
+ * @param keepKeys how long the idempotency key of a handled message is retained
  * @since 0.1.0
  */
 public record MessagePolicy(StoreCodec codec, int maxAttempts, Duration initialDelay, double multiplier,
 		Duration maxDelay, Duration keepKeys) {
 
 	/**
-	 * Return the pause before the next attempt.
-	 * @param attempts how many have failed
-	 * @return the pause, or {@code null} if there is no next one
+	 * Return the backoff before the next attempt.
+	 * @param attempts the number of failed attempts so far
+	 * @return the backoff, or {@code null} if no attempts are left
 	 */
 	public @Nullable Duration delayAfter(int attempts) {
 		double grown = this.initialDelay.toMillis() * Math.pow(this.multiplier, attempts - 1);

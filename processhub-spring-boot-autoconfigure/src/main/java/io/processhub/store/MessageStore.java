@@ -16,129 +16,142 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 
 /**
- * The durable messages of a {@link ProcessStore}. Implementations are thread-safe, may
- * block, and throw exceptions as that does. They read no clock.
+ * Stores the durable messages of a {@link ProcessStore}. Implementations must be
+ * thread-safe and may block. Their exceptions have the same meaning as those of a
+ * {@code ProcessStore}. They do not read a clock, because the caller passes in all times.
  * <p>
- * A message is delayed, waits, or has failed. Nothing marks it as taken: only the
- * instance of its process reads it, and only an instance that can save its state can have
- * handled it.
+ * A message is delayed, waiting for delivery, or permanently failed. There is no status
+ * for a message that is being handled: only the instance of the target process reads the
+ * message, and only an instance that can still save its state can mark it as handled.
  *
  * @since 0.1.0
  */
 public interface MessageStore {
 
 	/**
-	 * Add messages in one commit, with growing numbers, except those whose keys the hub
-	 * has. After any other exception than the one below, none was added.
+	 * Add messages in one commit, and assign increasing ids to them. A message is skipped
+	 * if the hub already has its idempotency key. After any exception other than an
+	 * {@link UncertainCommitException}, no message has been added.
 	 * @param hub the hub id
 	 * @param messages the messages
-	 * @throws UncertainCommitException if they may have been added
+	 * @throws UncertainCommitException if it is unknown whether the messages were added
 	 */
 	void add(String hub, List<NewMessage> messages);
 
 	/**
-	 * Return the transaction that the calling thread has open.
+	 * Return the current transaction of the calling thread.
 	 * @return the transaction, or {@code null} if there is none
-	 * @throws IllegalStateException if there is one that messages cannot be part of
+	 * @throws IllegalStateException if there is a transaction in which messages cannot
+	 * take part
 	 */
 	@Nullable MessageTransaction transaction();
 
 	/**
-	 * Save states as {@link ProcessStore#save} does, each in one commit with its
-	 * messages.
+	 * Save state as {@link ProcessStore#save} does, and commit each state atomically with
+	 * its message changes.
 	 * @param hub the hub id
-	 * @param commits the states, of which several may be of one process
-	 * @return for each, whether it is durable now; if not, no message of it has changed
+	 * @param commits the commits, of which several may belong to the same process
+	 * @return for each commit, whether it is now durable. If it is not, none of its
+	 * message changes has been applied
 	 */
 	List<Boolean> save(String hub, List<StateCommit> commits);
 
 	/**
-	 * Read the first messages that wait for some processes.
+	 * Read the oldest waiting messages of the given processes.
 	 * @param hub the hub id
-	 * @param processIds a few processes
-	 * @param limit the most messages for each; a store returns fewer if they are large
-	 * @return the messages of those processes that have any, by their numbers
+	 * @param processIds a small number of process ids
+	 * @param limit the maximum number of messages for each process. A store may return
+	 * fewer if they are large
+	 * @return the messages in the order of their ids, for each process that has any
 	 */
 	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit);
 
 	/**
-	 * Remove messages that processes without a stored state have handled.
+	 * Remove messages that have been handled by processes whose state is not stored.
 	 * @param hub the hub id
 	 * @param messages the messages
 	 */
 	void remove(String hub, List<HandledMessage> messages);
 
 	/**
-	 * Note a failed attempt, if the message waits and has had fewer.
+	 * Record a failed attempt. Has no effect unless the message is waiting and has fewer
+	 * recorded attempts.
 	 * @param hub the hub id
-	 * @param id the number of the message
-	 * @param attempts how many have failed now
-	 * @param error the exception, in at most 4,000 characters
-	 * @param retryAt until when it is delayed, or {@code null} if it has failed for good
+	 * @param id the message id
+	 * @param attempts the total number of failed attempts
+	 * @param error a description of the exception, with at most 4,000 characters
+	 * @param retryAt the time of the next attempt, or {@code null} if the message has
+	 * permanently failed
 	 */
 	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt);
 
 	/**
-	 * Let delayed messages wait whose time has come, and forget keys whose time is over.
+	 * Change the delayed messages that are due to waiting, and delete the idempotency
+	 * keys that have expired.
 	 * @param hub the hub id
-	 * @param now the present time
-	 * @param limit the most messages and keys, of which the earliest come first
-	 * @return the processes of these messages
+	 * @param now the current time
+	 * @param limit the maximum number of messages and keys to process, earliest first
+	 * @return the ids of the processes whose messages have become due
 	 */
 	Slice<String> release(String hub, Instant now, int limit);
 
 	/**
-	 * Return the processes that messages wait for, in the store's order of ids.
+	 * Return the processes that have waiting messages, in the store's order of ids.
 	 * @param hub the hub id
-	 * @param after the id to begin after, which is empty at first
-	 * @param limit the most messages to look at
+	 * @param after the process id to begin after, or an empty string for the first page
+	 * @param limit the maximum number of messages to examine
 	 * @return the process ids
 	 */
 	Slice<String> recipients(String hub, String after, int limit);
 
 	/**
-	 * List the messages of one process, by their numbers.
+	 * List the messages of one process in the order of their ids.
 	 * @param hub the hub id
-	 * @param status their status, which is not {@code STUCK}: for a store, those wait
-	 * @param processId the process
-	 * @param after the number to begin after
-	 * @param limit the most messages
+	 * @param status the status of the messages. Never {@code STUCK}, because a store
+	 * regards such messages as waiting
+	 * @param processId the process id
+	 * @param after the message id to begin after
+	 * @param limit the maximum number of messages
 	 * @return the messages
 	 */
 	List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after, int limit);
 
 	/**
-	 * List the messages of the processes after one, by process and number.
+	 * List the messages of all processes after a given one, ordered by process id and
+	 * message id.
 	 * @param hub the hub id
-	 * @param status their status, which is not {@code STUCK}
-	 * @param processId the id to begin after, which is empty at first
-	 * @param limit the most messages
+	 * @param status the status of the messages, never {@code STUCK}
+	 * @param processId the process id to begin after, or an empty string for the first
+	 * page
+	 * @param limit the maximum number of messages
 	 * @return the messages
 	 */
 	List<MessageInfo> listAfter(String hub, MessageStatus status, String processId, int limit);
 
 	/**
-	 * Let a message wait that has failed or is delayed, as if it had had no attempt.
+	 * Redrive a failed or delayed message: change it to waiting, and reset its number of
+	 * attempts.
 	 * @param hub the hub id
-	 * @param id the number of the message
-	 * @return its process, or nothing if there is no such message
+	 * @param id the message id
+	 * @return the id of the target process, or an empty result if there is no such
+	 * message
 	 */
 	Optional<String> repeat(String hub, long id);
 
 	/**
 	 * Delete a message that has not been handled.
 	 * @param hub the hub id
-	 * @param id the number of the message
-	 * @return whether there was one
+	 * @param id the message id
+	 * @return whether there was such a message
 	 */
 	boolean drop(String hub, long id);
 
 	/**
-	 * The first of something.
+	 * One page of a result.
 	 *
 	 * @param <T> the type of the items
 	 * @param items the items
-	 * @param more whether others may follow
+	 * @param more whether more items may follow
 	 */
 	record Slice<T>(List<T> items, boolean more) {
 	}

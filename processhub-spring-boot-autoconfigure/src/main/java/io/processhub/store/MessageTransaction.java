@@ -10,25 +10,26 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction that the application has open on the thread that asks, and that durable
- * messages can be part of.
+ * A transaction of the application that is open on the calling thread, and in which
+ * durable messages can take part.
  *
  * @since 0.1.0
  */
 public interface MessageTransaction {
 
 	/**
-	 * Add a message as part of the transaction, unless its key is there.
+	 * Add a message as part of the transaction, unless its idempotency key already
+	 * exists.
 	 * @param hub the hub id
 	 * @param message the message
-	 * @return completes as {@link StoreTransaction#end()} does
+	 * @return a stage that completes as {@link StoreTransaction#end()} does
 	 */
 	CompletionStage<Boolean> add(String hub, NewMessage message);
 
 	/**
-	 * Return the name of the transaction, which for a declared one is the class and the
-	 * method that it is around.
-	 * @return the name, or {@code null} if it has none
+	 * Return the name of the transaction. For a declarative transaction, that is the name
+	 * of the transactional class and method.
+	 * @return the name, or {@code null} if the transaction has none
 	 */
 	@Nullable String name();
 

@@ -13,21 +13,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The type of a state that consists of several values: a {@code Map} of them by name,
- * which is a JSON object. What is read is a {@link Values}, without what the JSON lacks.
+ * The type of state that consists of several named values. Such state is a {@code Map}
+ * from names to values, and is written as a JSON object. Reading it returns
+ * {@link Values} that contain only the names that are present in the JSON.
  *
- * @param owner the class that has these values
- * @param types the type of each value by its name
- * @param aliases other names that values may have in JSON, with the names that they have
- * here
+ * @param owner the class that declares the values
+ * @param types the type of each value, by name
+ * @param aliases maps alternative names that may occur in JSON to the current names
  * @since 0.1.0
  */
 public record NamedValues(Class<?> owner, Map<String, Type> types, Map<String, String> aliases) implements Type {
 
 	/**
-	 * Return which value is meant.
-	 * @param name a name in JSON
-	 * @return the name that the value has here, or {@code null} if there is none
+	 * Resolve a name or an alias to the current name of a value.
+	 * @param name a property name in JSON
+	 * @return the current name, or {@code null} if there is no such value
 	 */
 	public @Nullable String nameOf(String name) {
 		return this.types.containsKey(name) ? name : this.aliases.get(name);
@@ -39,7 +39,7 @@ public record NamedValues(Class<?> owner, Map<String, Type> types, Map<String, S
 	}
 
 	/**
-	 * How a collection or a map reaches the next instance of its process.
+	 * How a collection or a map is restored in the next instance of its process.
 	 */
 	public enum Filling {
 

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A durable message that is to be stored.
  *
- * @param processId the process that it is for
- * @param key its idempotency key, or {@code null} if it has none
- * @param name what lists call it, in at most 255 characters
+ * @param processId the id of the target process
+ * @param key the idempotency key, or {@code null} if there is none
+ * @param name the display name in message lists, with at most 255 characters
  * @param body the message as JSON
- * @param sentAt when it was sent
- * @param dueAt when it is due, or {@code null} if it is at once, whatever any clock says
+ * @param sentAt when the message was sent
+ * @param dueAt when the message is due, or {@code null} if it is due immediately,
+ * regardless of any clock
  * @since 0.1.0
  */
 public record NewMessage(String processId, @Nullable String key, String name, byte[] body, Instant sentAt,

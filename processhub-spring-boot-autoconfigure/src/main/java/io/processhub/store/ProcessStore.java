@@ -18,47 +18,54 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.directory.Slots;
 
 /**
- * Keeps processes and their states while no node is there. Implementations are
- * thread-safe, and may block. Any store will do that can change an entry on a condition.
+ * Stores processes and their state, so that they survive even if no node is running.
+ * Implementations must be thread-safe and may block. Any data store that supports
+ * conditional updates is suitable.
  * <p>
- * The epoch of an entry is the fence: a node that runs a process raises it and reads the
- * state in one step, and from then on nobody can save under a lower one. Operations may
- * be repeated when their answer was lost. An exception means that it is not known how
- * much of them was carried out, and that they are to be repeated, unless it is a
- * {@link StoreRefusedException}.
+ * The epoch of an entry is the fencing token. A node that is about to run a process
+ * raises the epoch and reads the state in one atomic step, after which no state can be
+ * saved under a lower epoch. Operations must be idempotent, because they are retried if
+ * their result was lost. An exception means that the operation may have been partly or
+ * fully executed and should be retried, unless it is a {@link StoreRefusedException}.
  *
  * @since 0.1.0
  */
 public interface ProcessStore {
 
 	/**
-	 * Take processes, which are about to run: raise their epochs, and return their
-	 * states. A process without an entry, or whose entry was removed under another
-	 * incarnation, gets a new one, unless it was removed itself before.
+	 * Take ownership of processes that are about to run: raise their epochs, and return
+	 * their state.
+	 * <ul>
+	 * <li>A process gets a new entry if it has none, or if the entry belongs to another
+	 * incarnation that was removed.</li>
+	 * <li>An entry with a higher epoch is left unchanged.</li>
+	 * <li>An entry of another incarnation, which the other side of a network partition
+	 * may have started, is taken over with its state.</li>
+	 * <li>A process is not taken if its own incarnation has been removed before. That is
+	 * never the case for a process that has just been {@linkplain TakeCause#STARTED
+	 * started}.</li>
+	 * </ul>
 	 * @param hub the hub id
 	 * @param requests the processes
-	 * @return the results in the same order; an entry with a higher epoch is left as it
-	 * is. That of another incarnation, which the other side of a split may have started,
-	 * is taken with its state, unless the process was removed itself before; one that has
-	 * just been started was not
+	 * @return the results, in the order of the requests
 	 */
 	List<TakeResult> take(String hub, List<TakeRequest> requests);
 
 	/**
-	 * Save states.
+	 * Save the state of processes.
 	 * @param hub the hub id
-	 * @param saves the states, one at most of each process
-	 * @return for each state, in the same order, whether it is durable now; {@code false}
-	 * if there is no entry, or it has another epoch, or was removed
+	 * @param saves the saves, at most one for each process
+	 * @return for each save, in the same order, whether it is now durable; {@code false}
+	 * if the entry does not exist, has another epoch, or was removed
 	 */
 	List<Boolean> save(String hub, List<StateSave> saves);
 
 	/**
-	 * Return the epochs of those processes among some that are neither asleep nor
-	 * removed. The result must reflect every change that has completed before this call,
-	 * because a node relies on it to reply from a state that it has not changed.
+	 * Return the epochs of those given processes that are neither passivated nor removed.
+	 * The result must reflect every change that has completed before this call, because a
+	 * node relies on it to confirm its ownership before it replies from unchanged state.
 	 * <p>
-	 * The default implementation reads all {@linkplain #processes processes} of the slots
+	 * The default implementation reads all {@linkplain #processes processes} in the slots
 	 * of the ids. Override it with a lookup by id.
 	 * @param hub the hub id
 	 * @param ids the process ids
@@ -78,8 +85,8 @@ public interface ProcessStore {
 	}
 
 	/**
-	 * Return the transaction that the calling thread has open, if a state can be part of
-	 * it, so that it is saved together with what the application writes.
+	 * Return the current transaction of the calling thread, if state can be saved in it.
+	 * The state is then committed atomically with the writes of the application.
 	 * @return the transaction, or {@code null} if there is none
 	 */
 	default @Nullable StoreTransaction transaction() {
@@ -87,28 +94,29 @@ public interface ProcessStore {
 	}
 
 	/**
-	 * Remove processes, which have ended for good. Their epochs are kept for a while, so
-	 * that an instance which does not know of it cannot bring them back.
+	 * Remove processes that have ended permanently. Their epochs are kept as tombstones
+	 * for a while, so that an instance that has missed the removal cannot bring them
+	 * back.
 	 * @param hub the hub id
 	 * @param requests the processes
 	 */
 	void remove(String hub, List<RemoveRequest> requests);
 
 	/**
-	 * Put processes to sleep: they are not to be started when all nodes were down, and
-	 * keep their states. {@link #take Taking} one wakes it. Needed only for processes
-	 * that start on demand and are idle at times.
+	 * Passivate processes. A passivated process keeps its state, but is not started after
+	 * a full cluster restart. {@link #take Taking} it activates it again. Required only
+	 * for processes that start on demand and are passivated when idle.
 	 * @param hub the hub id
 	 * @param requests the processes
-	 * @return whether each sleeps, in the order of the requests; {@code false} if the
-	 * entry has another epoch, or was removed
+	 * @return whether each process is now passivated, in the order of the requests;
+	 * {@code false} if the entry has another epoch, or was removed
 	 */
 	default List<Boolean> sleep(String hub, List<SleepRequest> requests) {
-		throw new UnsupportedOperationException("This store cannot let processes sleep");
+		throw new UnsupportedOperationException("This store cannot passivate processes: it does not implement sleep()");
 	}
 
 	/**
-	 * Return those processes among some that sleep.
+	 * Return those of the given processes that are passivated.
 	 * @param hub the hub id
 	 * @param ids the process ids
 	 * @return the processes, in any order
@@ -133,57 +141,57 @@ public interface ProcessStore {
 	}
 
 	/**
-	 * Return processes that sleep and are to be woken by now.
+	 * Return passivated processes that are due to be activated for a reminder.
 	 * @param hub the hub id
-	 * @param until the present time
-	 * @param limit how many to return at most
-	 * @return the processes, those that have waited longest first
+	 * @param until the current time
+	 * @param limit the maximum number of processes
+	 * @return the processes, the most overdue first
 	 */
 	default List<StoredProcess> due(String hub, Instant until, int limit) {
 		return List.of();
 	}
 
 	/**
-	 * Remove processes that sleep.
+	 * Remove those of the given processes that are passivated.
 	 * @param hub the hub id
 	 * @param ids the process ids
-	 * @return the ids of those that slept
+	 * @return the ids of the processes that were removed
 	 */
 	default Set<String> removeAsleep(String hub, Collection<String> ids) {
 		return Set.of();
 	}
 
 	/**
-	 * Forget processes that were removed long ago.
+	 * Delete the tombstones of processes that were removed long ago.
 	 * @param hub the hub id
-	 * @param age how long ago that must be
+	 * @param age the minimum time since the removal
 	 */
 	void forgetRemoved(String hub, Duration age);
 
 	/**
-	 * Return the processes that have not been removed.
+	 * Return the processes in a range of slots that are neither passivated nor removed.
 	 * @param hub the hub id
-	 * @param fromSlot the first slot
-	 * @param toSlot the last slot
-	 * @return the processes of these slots, without their states
+	 * @param fromSlot the first slot, inclusive
+	 * @param toSlot the last slot, inclusive
+	 * @return the processes, without their state
 	 */
 	List<StoredProcess> processes(String hub, int fromSlot, int toSlot);
 
 	/**
-	 * Return the highest epochs of all entries in some slots, those of removed processes
-	 * included. There may be millions of entries.
+	 * Return the highest epoch in each of the given slots, including the entries of
+	 * removed processes. Implementations should expect millions of entries.
 	 * @param hub the hub id
 	 * @param slots the slots
-	 * @return the epochs of those slots that have entries
+	 * @return the highest epoch by slot, for the slots that have entries
 	 */
 	Map<Integer, Long> epochs(String hub, Collection<Integer> slots);
 
 	/**
 	 * List the processes that have not been removed, in the store's order of ids.
 	 * @param hub the hub id
-	 * @param prefix what their ids begin with, which may be empty
-	 * @param after the id to begin after, which is empty at first
-	 * @param limit how many to return at most
+	 * @param prefix the prefix that the ids must have, which may be empty
+	 * @param after the id to begin after, or an empty string for the first page
+	 * @param limit the maximum number of processes
 	 * @return the processes
 	 */
 	default List<ListedProcess> list(String hub, String prefix, String after, int limit) {
@@ -191,19 +199,21 @@ public interface ProcessStore {
 	}
 
 	/**
-	 * Read the state of a process without taking it.
+	 * Read the state of a process without {@linkplain #take taking} ownership of it.
 	 * @param hub the hub id
 	 * @param id the process id
-	 * @return the state, {@link StoredState#NONE} if there is no such process
+	 * @return the state, or {@link StoredState#NONE} if there is no such process
 	 */
 	default StoredState state(String hub, String id) {
-		throw new UnsupportedOperationException("This store cannot show states");
+		throw new UnsupportedOperationException(
+				"This store cannot read the state of a process: it does not implement state()");
 	}
 
 	/**
-	 * Return the durable messages in this store. Does not block.
-	 * @return the messages
-	 * @throws UnsupportedOperationException if it cannot have any; says what to do
+	 * Return the store for durable messages. This method does not block.
+	 * @return the message store
+	 * @throws UnsupportedOperationException if this store does not support durable
+	 * messages, with a message that explains how to enable them
 	 */
 	default MessageStore messages() {
 		throw new UnsupportedOperationException("The ProcessStore of the application does not implement messages()");

@@ -6,14 +6,15 @@
 package io.processhub.store;
 
 /**
- * A process that has ended for good.
+ * A request to remove a process that has ended permanently.
  *
  * @param id the process id
- * @param incarnation tells the process from others of the same id
- * @param epoch the epoch that the entry must have, or 0 for any. If there is one, the
- * process never ran, and nothing of its entry is kept
- * @param below an entry with a lower epoch than this is removed whatever its incarnation
- * and epoch: a side of a split cluster may have put another process there
+ * @param incarnation distinguishes the process from others with the same id
+ * @param epoch the epoch that the entry must have, or 0 for any. A specific epoch means
+ * that the process never ran, so its entry is deleted without leaving a tombstone
+ * @param below an entry whose epoch is lower than this value is removed regardless of its
+ * incarnation, because the other side of a network partition may have stored another
+ * process under the id
  * @since 0.1.0
  */
 public record RemoveRequest(String id, long incarnation, long epoch, long below) {

@@ -10,11 +10,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that runs no more until somebody needs it. Its last state has been saved.
+ * A request to passivate a process until it is needed again. Its last state has already
+ * been saved.
  *
  * @param id the process id
- * @param epoch the epoch that it was taken under
- * @param wakeAt when it is to be woken, or {@code null} if only a message wakes it
+ * @param epoch the epoch that the process was taken under
+ * @param wakeAt when a reminder activates the process, or {@code null} if only a message
+ * activates it
  * @since 0.1.0
  */
 public record SleepRequest(String id, long epoch, @Nullable Instant wakeAt) {

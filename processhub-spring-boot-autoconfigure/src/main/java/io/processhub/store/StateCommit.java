@@ -8,30 +8,32 @@ package io.processhub.store;
 import java.util.List;
 
 /**
- * A state, with the messages that were sent and handled on the way to it.
+ * The state of a process, together with the durable messages that the process has sent
+ * and handled to reach that state.
  * <p>
- * Saves are repeated, and overtake each other. So each has all changes that are not known
- * to be committed, and the revision of the entry tells which of them are.
+ * Saves can be retried and can overtake each other. Each commit therefore contains all
+ * changes that are not yet known to be committed, and the revision of the entry
+ * determines which of them have been applied already.
  *
  * @param save the state
- * @param changes the changes, in the order in which they happened
+ * @param changes the message changes, in the order in which they happened
  * @since 0.1.0
  */
 public record StateCommit(StateSave save, List<Change> changes) {
 
 	/**
-	 * Return the changes that have not been committed with an entry.
+	 * Return the changes that have not been applied to an entry yet.
 	 * @param entryRevision the revision of the entry before this save
-	 * @return the changes
+	 * @return the changes to apply
 	 */
 	public List<MessageChange> missingFrom(long entryRevision) {
 		return this.changes.stream().filter((each) -> each.revision() > entryRevision).map(Change::change).toList();
 	}
 
 	/**
-	 * A change of a message.
+	 * A message change with the revision at which it happened.
 	 *
-	 * @param revision the revision of the first state that it went with
+	 * @param revision the revision of the first save that included the change
 	 * @param change the change
 	 */
 	public record Change(long revision, MessageChange change) {

@@ -6,23 +6,23 @@
 package io.processhub.store;
 
 /**
- * A state that is to be saved.
+ * A request to save the state of a process.
  *
  * @param id the process id
  * @param epoch the epoch that the process was taken under
- * @param revision grows from one state of an epoch to the next, and with time: a save
- * that arrives late must not replace a later one
+ * @param revision increases with each save in an epoch, and also with time. A save that
+ * arrives late must not overwrite one with a higher revision
  * @param state the state
  * @since 0.1.0
  */
 public record StateSave(String id, long epoch, long revision, StoredState state) {
 
 	/**
-	 * Return whether an entry has this state, or a later one.
+	 * Return whether an entry already contains this state or a later one.
 	 * @param entryEpoch the epoch of the entry
-	 * @param entryRevision the revision of its state, negative if it was saved under an
-	 * earlier epoch
-	 * @return whether it has
+	 * @param entryRevision the revision of the entry, negated if its state was saved
+	 * under an earlier epoch
+	 * @return whether the entry is at least as recent as this save
 	 */
 	public boolean isIn(long entryEpoch, long entryRevision) {
 		return (entryEpoch == this.epoch) ? entryRevision >= this.revision
@@ -30,9 +30,10 @@ public record StateSave(String id, long epoch, long revision, StoredState state)
 	}
 
 	/**
-	 * Return this state as an entry gets it whose process is taken with it.
+	 * Return this save as it is written when the process is taken with it. The revision
+	 * is negated if the save belongs to another epoch.
 	 * @param taken the epoch that the process is taken under
-	 * @return the state, under that epoch
+	 * @return the save for that epoch
 	 */
 	public StateSave takenUnder(long taken) {
 		return new StateSave(this.id, taken, (taken == this.epoch) ? this.revision : -this.revision, this.state);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.value.PeerVersions;
 
 /**
- * Turns values into JSON for the store, and back. Thread-safe.
+ * Converts values to and from JSON for the store. Implementations must be thread-safe.
  *
  * @since 0.1.0
  */
@@ -28,19 +28,19 @@ public interface StoreCodec {
 	byte[] write(Object value, Type type);
 
 	/**
-	 * Read a value. What the class does not know is ignored, and what it lacks is
-	 * {@code null} or 0.
+	 * Read a value. Properties that the class does not have are ignored, and fields that
+	 * are missing from the JSON are {@code null} or 0.
 	 * @param json the JSON
 	 * @param type the type of the value
 	 * @return the value
-	 * @throws RuntimeException if it cannot be read
+	 * @throws RuntimeException if the value cannot be read
 	 */
 	@Nullable Object read(byte[] json, Type type);
 
 	/**
-	 * Find out whether values of a type can be read, before there are any.
+	 * Check up front whether values of a type can be read.
 	 * @param type the type
-	 * @throws RuntimeException if it is certain that they cannot be; says why
+	 * @throws RuntimeException with the reason, if it is certain that they cannot be read
 	 */
 	default void check(Type type) {
 	}

@@ -8,10 +8,10 @@ package io.processhub.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown by a {@link ProcessStore} for a request that it will never carry out, however
- * often it is repeated: its table is missing, for example. What waits for the request
- * fails with this exception as its cause. After any other exception the request is
- * repeated.
+ * Thrown by a {@link ProcessStore} when a request can never succeed, however often it is
+ * retried, for example because the table is missing. Operations that wait for the request
+ * fail with this exception as their cause. After any other exception, the request is
+ * retried.
  *
  * @since 0.1.0
  */

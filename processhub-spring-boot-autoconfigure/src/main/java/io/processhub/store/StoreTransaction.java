@@ -8,24 +8,24 @@ package io.processhub.store;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A transaction that the application has open on the thread that asks, and that a state
- * can be part of.
+ * A transaction of the application that is open on the calling thread, and in which state
+ * can be saved.
  *
  * @since 0.1.0
  */
 public interface StoreTransaction {
 
 	/**
-	 * Note that the transaction has just begun, and has run no statement of the
-	 * application yet. Not called for a transaction that is joined later. From this call
-	 * on, or else from the first save, the commit fails if the database rolls the
-	 * transaction back without the application noticing.
+	 * Called when the transaction has just begun, before the application has run a
+	 * statement in it. Not called for a transaction that is joined later. From this call
+	 * on, or otherwise from the first save, the commit must fail if the database rolls
+	 * the transaction back without the application noticing.
 	 */
 	default void begin() {
 	}
 
 	/**
-	 * Save a state as part of the transaction.
+	 * Save state as part of the transaction.
 	 * @param hub the hub id
 	 * @param save the state
 	 * @return {@code false} if the entry has another epoch, or was removed
@@ -33,10 +33,10 @@ public interface StoreTransaction {
 	boolean save(String hub, StateSave save);
 
 	/**
-	 * Save a state and its messages as part of the transaction. Needed only if the store
-	 * has {@link ProcessStore#messages() messages}.
+	 * Save state and its message changes as part of the transaction. Required only if the
+	 * store supports {@link ProcessStore#messages() durable messages}.
 	 * @param hub the hub id
-	 * @param commit the state and its messages
+	 * @param commit the state and its message changes
 	 * @return {@code false} if the entry has another epoch, or was removed
 	 */
 	default boolean saveWithMessages(String hub, StateCommit commit) {

@@ -8,11 +8,11 @@ package io.processhub.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A durable message that waits for its process.
+ * A durable message that is waiting to be delivered to its process.
  *
- * @param id the number that the store has given it
- * @param key its idempotency key, or {@code null} if it has none
- * @param attempts how many attempts to handle it have failed
+ * @param id the id that the store has assigned to the message
+ * @param key the idempotency key, or {@code null} if there is none
+ * @param attempts the number of failed attempts to handle the message
  * @param body the message as JSON
  * @since 0.1.0
  */

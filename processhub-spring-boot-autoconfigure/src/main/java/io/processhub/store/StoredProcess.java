@@ -6,13 +6,13 @@
 package io.processhub.store;
 
 /**
- * A process in the store.
+ * The entry of a process in the store, without its state.
  *
  * @param id the process id
- * @param incarnation tells the process from others of the same id
- * @param epoch the epoch that it was last taken under
- * @param node the name of the node that it last ran on
- * @param spec what the process is, as JSON
+ * @param incarnation distinguishes the process from others with the same id
+ * @param epoch the epoch that the process was last taken under
+ * @param node the name of the node that the process last ran on
+ * @param spec the spec of the process, as JSON
  * @since 0.1.0
  */
 public record StoredProcess(String id, long incarnation, long epoch, String node, byte[] spec) {

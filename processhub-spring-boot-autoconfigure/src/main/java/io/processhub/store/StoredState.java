@@ -10,15 +10,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a process in the store.
  *
- * @param version the version of the class of the state
+ * @param version the {@code stateVersion} of the process class that wrote the state
  * @param state the state as JSON, or {@code null} if there is none
- * @param calls the calls that are counted in the state, or {@code null} if there are none
+ * @param calls opaque bytes with the reminders and with the handled calls that the state
+ * reflects, which are used for deduplication; {@code null} if there are neither
  * @since 0.1.0
  */
 public record StoredState(int version, byte @Nullable [] state, byte @Nullable [] calls) {
 
 	/**
-	 * The state of a process that has not saved any.
+	 * The value for a process that has not saved any state.
 	 */
 	public static final StoredState NONE = new StoredState(0, null, null);
 

@@ -6,27 +6,28 @@
 package io.processhub.store;
 
 /**
- * Why a process is about to run on a node.
+ * The reason why a process is about to run on a node.
  *
  * @since 0.1.0
  */
 public enum TakeCause {
 
 	/**
-	 * It has just been started, and takes the place of any other of the same id.
+	 * The process has just been started. It replaces any other incarnation with the same
+	 * id.
 	 */
 	STARTED,
 
 	/**
-	 * It has slept, and is reminded, or was and has moved or is taken over since. It must
-	 * not run if it was removed while it slept, and takes the place of another of the
-	 * same id only if it was not removed before.
+	 * A reminder has activated the passivated process, which may have migrated or failed
+	 * over since. The process must not run if it was removed while it was passivated. It
+	 * replaces another incarnation only if it has not been removed itself.
 	 */
 	WOKEN,
 
 	/**
-	 * It has moved or is taken over. It takes the place of another of the same id only if
-	 * it was not removed before.
+	 * The process has migrated or is failing over. It replaces another incarnation only
+	 * if it has not been removed itself.
 	 */
 	CONTINUED
 

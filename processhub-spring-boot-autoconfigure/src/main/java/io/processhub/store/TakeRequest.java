@@ -8,18 +8,18 @@ package io.processhub.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that is about to run on a node.
+ * A request to take ownership of a process that is about to run on a node.
  *
  * @param id the process id
- * @param slot the slot of the id, for reading many processes at a time
- * @param incarnation tells the process from others of the same id that were started
- * before or after it
- * @param epoch the epoch that it runs under
+ * @param slot the directory slot of the id, which is used to read processes in bulk
+ * @param incarnation distinguishes the process from others with the same id that were
+ * started before or after it
+ * @param epoch the epoch that the process runs under
  * @param node the name of the node
- * @param spec what the process is, as JSON, for a new entry
- * @param cause why it is about to run
- * @param copy the last state that other members have of the process, because the store
- * did not answer, as it would have been saved; {@code null} if there is none. It counts
+ * @param spec the spec of the process, as JSON
+ * @param cause the reason why the process is about to run
+ * @param copy the last save that the cluster has kept as a backup because the store did
+ * not respond, or {@code null} if there is none. It replaces the state of the entry
  * unless the entry has a later one
  * @since 0.1.0
  */
@@ -27,14 +27,14 @@ public record TakeRequest(String id, int slot, long incarnation, long epoch, Str
 		@Nullable StateSave copy) {
 
 	/**
-	 * Create a request for a process whose state is in the store alone.
+	 * Create a request for a process whose state is only in the store.
 	 * @param id the process id
-	 * @param slot the slot of the id
-	 * @param incarnation tells the process from others of the same id
-	 * @param epoch the epoch that it runs under
+	 * @param slot the directory slot of the id
+	 * @param incarnation distinguishes the process from others with the same id
+	 * @param epoch the epoch that the process runs under
 	 * @param node the name of the node
-	 * @param spec what the process is
-	 * @param cause why it is about to run
+	 * @param spec the spec of the process, as JSON
+	 * @param cause the reason why the process is about to run
 	 */
 	public TakeRequest(String id, int slot, long incarnation, long epoch, String node, byte[] spec, TakeCause cause) {
 		this(id, slot, incarnation, epoch, node, spec, cause, null);

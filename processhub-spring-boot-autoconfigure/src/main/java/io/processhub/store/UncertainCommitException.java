@@ -6,8 +6,9 @@
 package io.processhub.store;
 
 /**
- * Thrown by a {@link MessageStore} if it cannot know whether messages were added. They
- * may have been handled and deleted since, so only those with a key can be added again.
+ * Thrown by a {@link MessageStore} if it is unknown whether messages were added. The
+ * messages may have been handled and deleted in the meantime, so only those with an
+ * idempotency key can safely be added again.
  *
  * @since 0.1.0
  */

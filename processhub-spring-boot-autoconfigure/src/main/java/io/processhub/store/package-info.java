@@ -4,46 +4,56 @@
  */
 
 /**
- * The port to a store that keeps processes and their states while no node is there.
+ * The interfaces to a process store, which is a database that keeps processes and their
+ * state even while no node is running.
  * <p>
- * A process that is {@code durable = STORE} has a row in a database besides its record.
- * The record says where it runs; the row keeps its state.
+ * A process with {@code durable = STORE} has a row in the database in addition to its
+ * directory record. The record determines where the process runs, and the row holds its
+ * state.
  * <ul>
- * <li>Whoever is to run it <em>takes</em> it first: in one transaction, the epoch in the
- * row is raised and the state is read. States are saved only under the epoch that is in
- * the row, so no older instance can write once its successor has read.</li>
- * <li>From the start of a handler's transaction to its end, nothing else writes the row:
- * above READ COMMITTED, databases refuse to change a row that has changed since the
- * transaction began. So the start waits for the save that is under way.</li>
- * <li>After all nodes were down, the directory continues with epochs above those in the
- * store. The node that looks after a slot puts its processes back as if their nodes had
- * just been lost, and a takeover starts them.</li>
- * <li>Rows that are marked as running but have no record, as an isolated node leaves them
- * when it ends, are found by regular scans ({@code OrphanedRowRecovery}).</li>
+ * <li>Before a node runs a process, it <em>takes</em> the process: in one transaction, it
+ * raises the epoch (the fencing token) in the row and reads the state. State is saved
+ * only under the epoch that is in the row, so an older instance cannot write once its
+ * successor has read.</li>
+ * <li>Nothing else writes the row while a handler's transaction is open, because above
+ * READ COMMITTED a database refuses to update a row that has changed since the
+ * transaction began. The transaction therefore begins only after the save in flight has
+ * completed.</li>
+ * <li>After a full cluster restart, the directory continues with epochs above those in
+ * the store. The node that is responsible for a slot restores the records of its
+ * processes as if their nodes had just been lost, and a regular failover starts
+ * them.</li>
+ * <li>An isolated node that terminates can leave rows that are marked as running but have
+ * no record. Periodic scans find those rows ({@code OrphanedRowRecovery}).</li>
  * <li>A node that cannot reach the store while others can announces that
  * ({@code StoreReachability}), and its stored processes fail over
  * ({@code StoreFailover}).</li>
- * <li>Rows of removed processes are kept for a week, so that no late instance brings them
- * back. The time of the removal, plus some thousand years, is also in {@code WAKE_AT},
- * whose index finds the old ones.</li>
- * <li>A reminder must not bring back a process that was stopped while it slept. If the
- * node that wakes it is lost before it takes the row, the next one knows from the
- * incarnation that the process slept: only those of reminders are even.</li>
- * <li>What fails is repeated, unless the store throws a {@code StoreRefusedException}:
- * then whoever waits for it fails. With an {@code EntryRefusedException}, that is only
- * the process which the store refuses, and {@code StoreAccess} sends the others again
- * without it. {@code StoreTemplate} tells the errors of databases apart.</li>
- * <li>Nodes say in their announcements which types they store. As long as some do not,
- * the others also keep these states in the directory, in the form of the messages
- * ({@code MixedClusterStateWriter}). A state that comes from a node without a store is
- * newer than the row, which gets it when the process is taken ({@code StoreTaker}).</li>
+ * <li>The rows of removed processes are kept as tombstones for a week, so that a stale
+ * instance cannot bring them back. Their {@code WAKE_AT} column holds the time of the
+ * removal plus several thousand years, so that its index can be used to find expired
+ * tombstones.</li>
+ * <li>A reminder must not bring back a process that was stopped while it was passivated.
+ * If the activating node is lost before it takes the row, the next node recognizes the
+ * activation by its incarnation: only activations by reminders have even
+ * incarnations.</li>
+ * <li>A failed operation is retried, unless the store throws a
+ * {@code StoreRefusedException}, which fails the callers that wait for the operation. An
+ * {@code EntryRefusedException} fails only the process that the store refuses, and
+ * {@code StoreAccess} retries the rest of the batch without it. {@code StoreTemplate}
+ * classifies the errors of databases accordingly.</li>
+ * <li>Each node announces which process types it stores. As long as some nodes do not
+ * store a type, the others also keep its state in the directory, encoded like a message
+ * ({@code MixedClusterStateWriter}). State that comes from a node without a store is
+ * newer than the row, and is written to the row when the process is taken
+ * ({@code StoreTaker}).</li>
  * </ul>
  * <p>
- * Data that one version has stored must be readable by every later version:
+ * Data that one release has stored must be readable by every later release.
  * {@code SpecFormTests}, {@code ReleasedStatesTests} and {@code StoredValuesTests} have
- * examples. JSON without a line break at its end is of the release {@code c2f0cb6} or an
- * older one, whose states depended on annotations for the web ({@code StoredDocument}). A
- * change of the table needs a new column, or another {@code FORMAT}.
+ * examples. JSON without a trailing line break was written by release {@code c2f0cb6} or
+ * an older one, whose format depended on Jackson annotations that were meant for the web
+ * ({@code StoredDocument}). A change of the table requires a new column, or a new value
+ * of {@code FORMAT}.
  */
 @NullMarked
 package io.processhub.store;
