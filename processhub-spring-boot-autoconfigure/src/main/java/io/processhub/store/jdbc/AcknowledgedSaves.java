@@ -34,7 +34,8 @@ final class AcknowledgedSaves {
 	private static final int CAPACITY = 1024;
 
 	/**
-	 * Shorter than the rows of stopped processes are kept, whose deletion is no loss.
+	 * Shorter than the retention of tombstones, so that the regular deletion of a row is
+	 * not reported as a loss.
 	 */
 	private static final Duration MAX_AGE = Duration.ofDays(1);
 
@@ -86,7 +87,7 @@ final class AcknowledgedSaves {
 
 	/**
 	 * Forget the saves whose rows may have been deleted.
-	 * @param until the time of the youngest such save
+	 * @param until the time of the most recent such save
 	 */
 	synchronized void forgetUntil(long until) {
 		this.saves.values().removeIf((save) -> save.at() <= until);

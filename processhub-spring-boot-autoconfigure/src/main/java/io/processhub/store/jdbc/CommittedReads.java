@@ -32,7 +32,8 @@ final class CommittedReads extends TransactionTemplate {
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * How long PostgreSQL keeps the locks of a transaction whose client has gone silent.
+	 * The maximum time for which PostgreSQL keeps the locks of a transaction whose client
+	 * is unresponsive.
 	 */
 	private static final int MAX_IDLE_MILLIS = 20_000;
 
@@ -53,7 +54,7 @@ final class CommittedReads extends TransactionTemplate {
 	CommittedReads(DataSource dataSource) {
 		super(new JdbcTransactionManager(dataSource));
 		this.jdbc = new JdbcTemplate(dataSource);
-		// What the application has open on this thread is not ours
+		// Never join a transaction that the application has open on this thread
 		setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
 	}
@@ -97,10 +98,8 @@ final class CommittedReads extends TransactionTemplate {
 	}
 
 	/**
-	 * Read with statements that need not agree. They run without a transaction if the
-	 * defaults of the connections allow it.
-	 * @param action reads
-	 * @return what it has read
+	 * Run queries that need not see a consistent snapshot. They run without a transaction
+	 * if the default settings of the connections allow it.
 	 */
 	<T> T read(Supplier<T> action) {
 		know();
@@ -132,8 +131,8 @@ final class CommittedReads extends TransactionTemplate {
 	}
 
 	/**
-	 * Throw what has failed first: if the connection is lost, so is the rollback, whose
-	 * exception says nothing.
+	 * Run a transaction and throw its first failure. If the connection is lost, the
+	 * rollback fails too, and its exception would hide the real cause.
 	 */
 	private <T extends @Nullable Object> T untilFailure(TransactionCallback<T> action) {
 		AtomicReference<@Nullable RuntimeException> first = new AtomicReference<>();

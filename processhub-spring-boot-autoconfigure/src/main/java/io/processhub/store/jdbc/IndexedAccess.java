@@ -9,15 +9,17 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Runs statements so that they use indexes. A table of messages is mostly empty when
- * PostgreSQL takes its statistics, and the plans made from them would read all of the
- * next burst for each message. The settings end with the transaction, as a pooler may
- * give the connection to others.
+ * Runs statements with planner settings that make PostgreSQL use indexes. The message
+ * table is usually almost empty when PostgreSQL collects its statistics, so the resulting
+ * plans would scan the whole table for each message of the next burst. The settings are
+ * local to the transaction, because a connection pooler may pass the session on to other
+ * clients.
  */
 final class IndexedAccess {
 
 	/**
-	 * What is switched off counts as expensive, which would have the plan compiled.
+	 * A disabled plan type gets a very high cost, which would trigger JIT compilation.
+	 * JIT is therefore disabled too.
 	 */
 	private static final String BY_INDEX = "; SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
 

@@ -30,13 +30,14 @@ import io.processhub.store.StoredMessage;
 import io.processhub.store.UncertainCommitException;
 
 /**
- * Keeps durable messages in a table, one row each.
+ * {@link MessageStore} that keeps each durable message in a row of a table.
  */
 final class JdbcMessageStore implements MessageStore {
 
 	/**
-	 * The phase in a statement about one row. The sum keeps a database with stale
-	 * statistics from reading the index of the queues instead of the primary key.
+	 * The start of the phase condition in a statement for a single row. Adding 0 prevents
+	 * a database with stale statistics from using the queue index instead of the primary
+	 * key.
 	 */
 	private static final String AND_PHASE = " AND PHASE + 0 ";
 
@@ -125,7 +126,7 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public Slice<String> release(String hub, Instant now, int limit) {
-		// H2 would begin with the rows that have no time
+		// Without the lower bound, H2 would first scan the rows whose DUE_AT is NULL
 		List<Due> due = this.access.read(() -> this.jdbc.query(
 				"SELECT ID, PHASE, DUE_AT, PROCESS_ID FROM " + this.table
 						+ " WHERE DUE_AT BETWEEN 0 AND ? AND HUB_ID = ? ORDER BY DUE_AT, ID LIMIT " + limit,
@@ -142,7 +143,8 @@ final class JdbcMessageStore implements MessageStore {
 	}
 
 	/**
-	 * Change rows unless another node has, which may have read the same.
+	 * Apply a statement to the due rows with the given phase. Rows that another node has
+	 * changed since they were read are skipped.
 	 */
 	private void change(String statement, int phase, List<Due> due) {
 		List<Object[]> arguments = due.stream()

@@ -39,9 +39,9 @@ import io.processhub.store.TakeResult;
 import io.processhub.store.jdbc.StateRows.Row;
 
 /**
- * Keeps processes in a table, one row each. The statements are the same for every
- * database; only the schema differs. What a driver says about the number of changed rows
- * is not trusted: if it is not one, the row is read.
+ * {@link ProcessStore} that keeps each process in a row of a table. The statements are
+ * the same for every database, and only the schema differs. The update counts of drivers
+ * are not trusted: if a count is not 1, the row is read to determine the result.
  *
  * @since 0.1.0
  */
@@ -56,7 +56,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	private static final int[] PHASES = { RUNS, SLEEPS, REMOVED };
 
 	/**
-	 * How many slots are looked at with one statement.
+	 * The number of slots that one statement queries.
 	 */
 	private static final int SLOTS = 16;
 
@@ -91,22 +91,22 @@ public final class JdbcProcessStore implements ProcessStore {
 	private final @Nullable String noMessages;
 
 	/**
-	 * Create a store.
-	 * @param dataSource the database, which has the table
-	 * @param tablePrefix what the name of the table begins with
-	 * @param clock the source of the time that rows were changed at
+	 * Create a store without durable messages.
+	 * @param dataSource the database that has the table
+	 * @param tablePrefix the prefix of the table name
+	 * @param clock the clock for the modification times of rows
 	 */
 	public JdbcProcessStore(DataSource dataSource, String tablePrefix, Clock clock) {
 		this(dataSource, dataSource, tablePrefix, clock);
 	}
 
 	/**
-	 * Create a store with connections of its own.
-	 * @param dataSource the database, which has the table
-	 * @param ofTransactions what the application opens transactions on that a state can
-	 * be part of: the same database
-	 * @param tablePrefix what the name of the table begins with
-	 * @param clock the source of the time that rows were changed at
+	 * Create a store without durable messages that has its own connections.
+	 * @param dataSource the data source for the store's own statements
+	 * @param ofTransactions the application's data source for the same database, in whose
+	 * transactions state can be saved
+	 * @param tablePrefix the prefix of the table name
+	 * @param clock the clock for the modification times of rows
 	 */
 	public JdbcProcessStore(DataSource dataSource, DataSource ofTransactions, String tablePrefix, Clock clock) {
 		this(dataSource, ofTransactions, tablePrefix, clock,
@@ -114,13 +114,14 @@ public final class JdbcProcessStore implements ProcessStore {
 	}
 
 	/**
-	 * Create a store that may have durable messages, too.
-	 * @param dataSource the connections of the store
-	 * @param ofTransactions the connections of the application, to the same database
-	 * @param tablePrefix what the names of the tables begin with
-	 * @param clock tells when rows have changed
-	 * @param noMessages why there is no table of messages, or {@code null} if there is
-	 * one
+	 * Create a store that can also support durable messages.
+	 * @param dataSource the data source for the store's own statements
+	 * @param ofTransactions the application's data source for the same database, in whose
+	 * transactions state can be saved
+	 * @param tablePrefix the prefix of the table names
+	 * @param clock the clock for the modification times of rows
+	 * @param noMessages the reason why there is no message table, or {@code null} if
+	 * there is one
 	 */
 	public JdbcProcessStore(DataSource dataSource, DataSource ofTransactions, String tablePrefix, Clock clock,
 			@Nullable String noMessages) {
@@ -278,8 +279,8 @@ public final class JdbcProcessStore implements ProcessStore {
 	}
 
 	/**
-	 * Each part of the statement reads a single entry of the index, however many rows
-	 * there are.
+	 * Query the highest epochs with one {@code SELECT} for each slot and phase, so that
+	 * each reads a single index entry regardless of the number of rows.
 	 */
 	private void epochs(String hub, List<Integer> slots, Map<Integer, Long> epochs) {
 		List<String> parts = new ArrayList<>();
@@ -302,8 +303,8 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public List<ListedProcess> list(String hub, String prefix, String after, int limit) {
-		// Depending on its collation, PostgreSQL does not find the beginning by the
-		// pattern
+		// With some collations, PostgreSQL cannot derive the start of the index range
+		// from the LIKE pattern, so the prefix is also given as a lower bound
 		return this.transaction.read(() -> this.jdbc.query(
 				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE, WAKE_AT, CASE WHEN PHASE = " + RUNS
 						+ " THEN BOOK END, CHANGED_AT FROM " + this.table + " WHERE PROCESS_ID > ? AND PROCESS_ID >= ? "

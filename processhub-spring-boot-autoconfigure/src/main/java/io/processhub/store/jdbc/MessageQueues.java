@@ -27,13 +27,14 @@ import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
 
 /**
- * Reads messages by process. Each statement reads one short range of one index, in its
- * order, however large the table is.
+ * Reads the messages of processes. Each statement scans one short range of one index in
+ * index order, regardless of the size of the table.
  */
 final class MessageQueues {
 
 	/**
-	 * Larger messages are read one at a time.
+	 * The maximum body size in bytes for batch reads. Larger messages are read one at a
+	 * time.
 	 */
 	private static final int SMALL = 16 * 1024;
 
@@ -108,9 +109,9 @@ final class MessageQueues {
 	}
 
 	/**
-	 * Select a range of one id. With an equality, the order would be that of the primary
-	 * key, and PostgreSQL would read all of that if it expects many messages for the
-	 * process.
+	 * Return the clauses that select the messages of one process. The process id is given
+	 * as a range: with an equality, the order would be that of the primary key, and
+	 * PostgreSQL would scan that whole index if it expects many messages for the process.
 	 */
 	private String ofProcess(int phase, int limit) {
 		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "ID", limit);
@@ -121,8 +122,9 @@ final class MessageQueues {
 	}
 
 	/**
-	 * H2 takes the order from an index only if all its columns are named, MariaDB only if
-	 * the constant ones are not.
+	 * Return the clauses for an index range scan. H2 uses the order of an index only if
+	 * {@code ORDER BY} names all its columns, whereas MariaDB does so only if the
+	 * constant columns are left out.
 	 */
 	private String range(int phase, String condition, String varying, int limit) {
 		boolean mysql = this.mysql.get();

@@ -32,7 +32,7 @@ import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 
 /**
- * Adds and removes the rows of messages, within the transaction that is open.
+ * Adds and removes the rows of durable messages within the current transaction.
  */
 final class MessageRows {
 
@@ -43,7 +43,8 @@ final class MessageRows {
 	static final int FAILED = 2;
 
 	/**
-	 * Only its key is left, until {@code DUE_AT}.
+	 * The phase of a handled message, which is kept for its idempotency key until
+	 * {@code DUE_AT}.
 	 */
 	static final int HANDLED = 3;
 
@@ -62,7 +63,8 @@ final class MessageRows {
 	}
 
 	/**
-	 * Save states, and change the messages of those that their rows accept.
+	 * Save state, and apply the message changes of the saves that were accepted.
+	 * @return whether each commit was accepted
 	 */
 	List<Boolean> save(JdbcTemplate jdbc, String hub, List<StateCommit> commits) {
 		Map<String, StateRows.Row> rows = this.states.lock(jdbc, hub,
@@ -109,7 +111,7 @@ final class MessageRows {
 				jdbc.update(insert, row);
 			}
 			catch (DuplicateKeyException ex) {
-				// It is the same message
+				// A message with the same idempotency key exists already
 			}
 		}
 	}
@@ -123,7 +125,7 @@ final class MessageRows {
 				+ ((message.key() != null) ? Objects.requireNonNullElse(unlessThere(jdbc), "") : "");
 		KeyHolder keys = new GeneratedKeyHolder();
 		try {
-			// The driver of PostgreSQL quotes the name of the column
+			// The column name is in lower case because the PostgreSQL driver quotes it
 			jdbc.update((connection) -> {
 				PreparedStatement insert = connection.prepareStatement(statement, new String[] { "id" });
 				new ArgumentPreparedStatementSetter(values(hub, message)).setValues(insert);
@@ -138,8 +140,8 @@ final class MessageRows {
 	}
 
 	/**
-	 * Give a message that the open transaction has inserted the next id, unless it has
-	 * been rolled back.
+	 * Insert a message of the current transaction again so that it gets a new, higher id.
+	 * Does nothing if the original insert has been rolled back.
 	 */
 	void reinsert(JdbcTemplate jdbc, String hub, long id) {
 		List<NewMessage> found = jdbc.query(
@@ -165,8 +167,9 @@ final class MessageRows {
 	}
 
 	/**
-	 * Return what lets an insert pass over a key that is there. With PostgreSQL, the
-	 * error would end the transaction.
+	 * Return the clause that makes an insert skip a duplicate idempotency key, or
+	 * {@code null} if the database has none. On PostgreSQL, a duplicate key error would
+	 * abort the transaction.
 	 */
 	private static @Nullable String unlessThere(JdbcTemplate jdbc) {
 		return switch (StoreTemplate.product(jdbc)) {
@@ -194,7 +197,8 @@ final class MessageRows {
 	}
 
 	/**
-	 * With its type, or Spring asks the database for that of each {@code null}.
+	 * Return a time parameter with an explicit SQL type. Otherwise Spring would ask the
+	 * database for the type of each {@code null} value.
 	 */
 	static SqlParameterValue time(@Nullable Instant time) {
 		return new SqlParameterValue(Types.BIGINT, (time != null) ? time.toEpochMilli() : null);

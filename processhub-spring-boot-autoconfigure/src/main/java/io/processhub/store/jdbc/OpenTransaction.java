@@ -23,7 +23,8 @@ import io.processhub.store.StateSave;
 import io.processhub.store.StoreTransaction;
 
 /**
- * The transaction that the calling thread has open on the database.
+ * {@link StoreTransaction} for the Spring transaction that the calling thread has open on
+ * the store's database.
  */
 final class OpenTransaction implements StoreTransaction {
 
@@ -46,9 +47,8 @@ final class OpenTransaction implements StoreTransaction {
 	}
 
 	/**
-	 * Find the transaction. Its connection may be bound to another proxy of the database
-	 * than the given one, or to what is behind it.
-	 * @param states writes the states
+	 * Find the current transaction. Its connection may be bound to the given data source,
+	 * to another proxy of the same target, or to the target itself.
 	 * @return the transaction, or {@code null} if there is none
 	 */
 	static @Nullable OpenTransaction on(DataSource database, StateRows states, MessageRows messages,
@@ -58,7 +58,8 @@ final class OpenTransaction implements StoreTransaction {
 	}
 
 	/**
-	 * Return what the calling thread has a connection to the database bound to.
+	 * Return the data source under which the calling thread has bound a connection to the
+	 * given database, or {@code null} if there is none.
 	 */
 	static @Nullable DataSource bound(DataSource database) {
 		Object target = target(database);

@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Forgets processes that were removed long ago, without reading or locking any others.
- * Their rows are found by the index of {@code WAKE_AT}, which has the time of the removal
- * there: so far ahead that nobody who looks for processes to wake reads it.
+ * Deletes the rows of processes that were removed long ago, without reading or locking
+ * other rows. The rows are found through the index on {@code WAKE_AT}, which holds the
+ * time of the removal plus an offset. The offset is so large that the query for due
+ * reminders never reads these rows.
  */
 final class RemovedRows {
 
 	/**
-	 * Almost nine thousand years.
+	 * The offset in milliseconds, which is almost nine thousand years.
 	 */
 	private static final long AHEAD = 1L << 48;
 
@@ -43,16 +44,14 @@ final class RemovedRows {
 	}
 
 	/**
-	 * Return the {@code WAKE_AT} of a process.
-	 * @param removedAt when it was removed
+	 * Return the {@code WAKE_AT} value for a process that was removed at the given time.
 	 */
 	static long mark(long removedAt) {
 		return AHEAD + removedAt;
 	}
 
 	/**
-	 * Delete old rows.
-	 * @param until when the youngest of them was removed
+	 * Delete the rows of the processes that were removed up to the given time.
 	 */
 	void forget(String hub, long until) {
 		if (!this.marked.contains(hub) && !markOthers(hub)) {
@@ -61,7 +60,8 @@ final class RemovedRows {
 		String old = " WHERE WAKE_AT BETWEEN ? AND ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
 				+ " AND CHANGED_AT <= ? ORDER BY WAKE_AT LIMIT " + PART;
 		List<Row> rows;
-		// Databases clean up late: what was deleted before may still be in the way
+		// Continue after the previous batch: databases clean up deleted index entries
+		// late, so a scan from the start would read them again
 		long from = AHEAD;
 		do {
 			rows = find(old, from, mark(until), hub, until);
@@ -72,8 +72,9 @@ final class RemovedRows {
 	}
 
 	/**
-	 * Add the times that nodes of the first release have left out, as they may still do.
-	 * @return whether there were any
+	 * Set {@code WAKE_AT} in the rows that nodes of the first release have removed
+	 * without setting it. Such nodes may still be running.
+	 * @return whether there were any such rows
 	 */
 	private boolean markOthers(String hub) {
 		boolean found = false;
@@ -96,7 +97,7 @@ final class RemovedRows {
 	}
 
 	/**
-	 * Change rows by their keys, so that no others are locked.
+	 * Apply a statement to rows by primary key, so that no other rows are locked.
 	 */
 	private void change(String statement, String hub, List<Row> rows) {
 		this.transaction.executeWithoutResult((status) -> JdbcProcessStore.update(this.jdbc,

@@ -14,8 +14,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 /**
- * Finds rows by process ids, however many there are: a statement has a limited number of
- * parameters, and for a long list some databases read the whole table.
+ * Queries rows by any number of process ids. The ids are split into batches, because the
+ * number of parameters in a statement is limited, and because some databases scan the
+ * whole table for a long {@code IN} list.
  */
 final class RowsById {
 
@@ -25,12 +26,11 @@ final class RowsById {
 	}
 
 	/**
-	 * Find rows.
-	 * @param jdbc the connections to use
-	 * @param select the statement up to its condition, as in {@code SELECT EPOCH FROM T}
-	 * @param rest what follows the condition, as in {@code AND PHASE = 1}
-	 * @param ids the process ids; rows are locked in their order
-	 * @param rows gets each row
+	 * Query the rows with the given process ids.
+	 * @param select the statement up to its {@code WHERE} clause, as in
+	 * {@code SELECT EPOCH FROM T}
+	 * @param rest the text that follows the id condition, as in {@code AND PHASE = 1}
+	 * @param ids the process ids, in the order in which their rows are to be locked
 	 */
 	static void query(JdbcTemplate jdbc, String select, String rest, String hub, Collection<String> ids,
 			RowCallbackHandler rows) {

@@ -22,7 +22,8 @@ import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 
 /**
- * The transaction of the application that a durable message is sent in.
+ * {@link MessageTransaction} for the Spring transaction in which the application sends a
+ * durable message.
  */
 final class SendingTransaction implements MessageTransaction {
 
@@ -42,12 +43,13 @@ final class SendingTransaction implements MessageTransaction {
 	}
 
 	/**
-	 * Join the transaction that is open. To send the message beside it would break the
-	 * promise that a rollback takes it back.
+	 * Join the current transaction, and fail if that is not possible. Sending the message
+	 * outside the transaction would break the guarantee that a rollback discards it.
 	 */
 	static SendingTransaction on(DataSource database, MessageRows rows, TransactionMarkers markers) {
 		DataSource bound = OpenTransaction.bound(database);
-		// With two, the callbacks would tell of the end of whichever is the inner one
+		// Require a single transaction. With transactions on two data sources, the
+		// synchronizations would report the outcome of the inner one
 		List<DataSource> open = TransactionSynchronizationManager.getResourceMap()
 			.keySet()
 			.stream()
@@ -58,7 +60,7 @@ final class SendingTransaction implements MessageTransaction {
 		Assert.state(bound != null && open.equals(List.of(bound)),
 				() -> ("A durable message cannot be part of the transaction '%s', which is not on the DataSource of the "
 						+ "process store alone. That is the primary DataSource bean, %s. Send the message in a JDBC or JPA "
-						+ "transaction on that one, or outside of any")
+						+ "transaction on that DataSource, or outside of any transaction")
 					.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), database));
 		Assert.state(!TransactionSynchronizationManager.isCurrentTransactionReadOnly(),
 				"A durable message cannot be part of a read-only transaction");
@@ -88,8 +90,9 @@ final class SendingTransaction implements MessageTransaction {
 	}
 
 	/**
-	 * Tells a connection with a transaction from one that Spring only keeps until the
-	 * transaction on another database has ended. Only a transaction manager can ask that.
+	 * Distinguishes a connection with a transaction from one that Spring merely keeps
+	 * bound until a transaction on another database has ended. It extends a transaction
+	 * manager because the methods for that check are protected.
 	 */
 	private static final class Inspector extends DataSourceTransactionManager {
 
@@ -98,7 +101,8 @@ final class SendingTransaction implements MessageTransaction {
 		}
 
 		boolean hasTransaction() {
-			// That of a JPA transaction is neither marked as active nor synchronized
+			// The connection holder of a JPA transaction is neither marked as active nor
+			// synchronized
 			return isExistingTransaction(doGetTransaction()) || (TransactionSynchronizationManager
 				.getResource(obtainDataSource()) instanceof ConnectionHolder holder
 					&& !holder.isSynchronizedWithTransaction());

@@ -88,7 +88,8 @@ final class SilentRollback implements TransactionSynchronization {
 			this.probe.verify();
 		}
 		catch (SQLException | RuntimeException ex) {
-			// A transaction manager commits the connection in spite of the marker
+			// Roll back here, because a transaction manager commits the connection even
+			// if it is marked as rollback-only at this point
 			if (discardChanges()) {
 				this.cause = ex;
 			}

@@ -26,7 +26,7 @@ import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 
 /**
- * The entries of processes that sleep.
+ * Reads and changes the rows of passivated processes.
  */
 final class SleepingRows {
 
@@ -83,7 +83,8 @@ final class SleepingRows {
 		}
 		long now = this.clock.millis();
 		return Objects.requireNonNull(this.transaction.execute((status) -> {
-			// In this order, as all others lock them
+			// Lock the rows in the order of their ids, like all other transactions, to
+			// avoid deadlocks
 			Set<String> asleep = new TreeSet<>();
 			RowsById.query(this.jdbc, "SELECT PROCESS_ID FROM " + RowsById.forLocking(this.jdbc, this.table),
 					"AND PHASE = " + JdbcProcessStore.SLEEPS + " ORDER BY PROCESS_ID FOR UPDATE", hub,

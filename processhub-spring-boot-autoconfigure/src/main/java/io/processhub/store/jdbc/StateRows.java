@@ -24,7 +24,7 @@ import io.processhub.store.StateSave;
 import io.processhub.store.StoredState;
 
 /**
- * The states of processes in their rows.
+ * Reads and writes the state in the rows of processes.
  */
 final class StateRows {
 
@@ -45,26 +45,23 @@ final class StateRows {
 	}
 
 	/**
-	 * Check that the rows of some processes still have the saves of this node, before
-	 * they are changed in a way that would hide a loss.
+	 * Check that the rows of the given processes still contain the saves of this node,
+	 * before they are changed in a way that would hide a loss.
 	 */
 	void verify(JdbcTemplate jdbc, String hub, Collection<String> ids) {
 		read(jdbc, hub, this.acknowledged.of(hub, ids).keySet(), false);
 	}
 
-	/**
-	 * Read the rows of some processes.
-	 */
 	Map<String, Row> read(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates) {
 		return read(jdbc, hub, ids, withStates, this.table, "");
 	}
 
 	/**
-	 * Read the rows of some processes, which nobody else can change until the transaction
-	 * ends.
+	 * Read the rows of the given processes, and lock them until the transaction ends.
 	 */
 	Map<String, Row> lock(JdbcTemplate jdbc, String hub, Collection<String> ids) {
-		// In the order in which all others lock them
+		// Lock the rows in the order of their ids, like all other transactions, to avoid
+		// deadlocks
 		String order = "PostgreSQL".equals(StoreTemplate.product(jdbc)) ? " COLLATE \"C\"" : "";
 		return read(jdbc, hub, new TreeSet<>(ids), false, RowsById.forLocking(jdbc, this.table),
 				"ORDER BY PROCESS_ID" + order + " FOR UPDATE");
@@ -88,17 +85,16 @@ final class StateRows {
 	}
 
 	/**
-	 * Save states, one at most of each process.
-	 * @param jdbc the connections to use
-	 * @param saves the states, in the order of the process ids
-	 * @return whether each is durable now, by process id
+	 * Save state.
+	 * @param saves at most one save for each process, sorted by process id
+	 * @return whether each save is now durable, by process id
 	 */
 	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves) {
 		return save(jdbc, hub, saves, "");
 	}
 
 	/**
-	 * Save states as {@link #save(JdbcTemplate, String, List)} does.
+	 * Save state as {@link #save(JdbcTemplate, String, List)} does.
 	 * @param condition the text to append to the {@code WHERE} clause of the update
 	 */
 	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition) {
@@ -106,9 +102,9 @@ final class StateRows {
 	}
 
 	/**
-	 * Save states.
-	 * @param checked whether rows that have gone back in time are read, and so reported,
-	 * before they are overwritten
+	 * Save state.
+	 * @param checked whether a row that has lost acknowledged saves is read, and thereby
+	 * reported, before it is overwritten
 	 */
 	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
 			boolean checked) {
@@ -142,19 +138,19 @@ final class StateRows {
 	}
 
 	/**
-	 * Give rows other states, whatever revisions they have.
-	 * @param jdbc the connections to use
-	 * @param states the states, in the order of the process ids
+	 * Overwrite the state in rows regardless of their revisions. The epochs must still
+	 * match.
+	 * @param states the saves, sorted by process id
 	 */
 	void replace(JdbcTemplate jdbc, String hub, List<StateSave> states) {
 		write(jdbc, hub, states, "", (state) -> Long.MIN_VALUE, (state) -> Long.MAX_VALUE);
 	}
 
 	/**
-	 * Write states.
-	 * @param lowest returns the lowest revision that a state replaces
-	 * @param highest returns the highest revision that a state replaces
-	 * @return the numbers of changed rows
+	 * Update the rows whose epoch matches and whose revision is in the given range.
+	 * @param lowest returns the lowest revision that a save may overwrite
+	 * @param highest returns the highest revision that a save may overwrite
+	 * @return the update counts
 	 */
 	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
 			ToLongFunction<StateSave> lowest, ToLongFunction<StateSave> highest) {
@@ -171,9 +167,10 @@ final class StateRows {
 	}
 
 	/**
-	 * What a row says.
+	 * The columns of a process row.
 	 *
-	 * @param revision that of the state, negative if it was saved under an earlier epoch
+	 * @param revision the revision of the state, negated if it was saved under an earlier
+	 * epoch
 	 */
 	record Row(int phase, long incarnation, long epoch, long revision, StoredState state) {
 

@@ -27,36 +27,38 @@ import io.processhub.store.EntryRefusedException;
 import io.processhub.store.StoreRefusedException;
 
 /**
- * Tells what the database will never do from what it may do when it is asked again.
- * Spring's exceptions do not: one that is "transient" may be about a statement that is
- * too large, and a connection that has failed is a "non-transient" resource.
+ * A {@link JdbcTemplate} that distinguishes permanent failures from those that are worth
+ * a retry. Spring's exception hierarchy is not suitable for that: a statement that is too
+ * large may cause a "transient" exception, whereas a failed connection counts as a
+ * "non-transient" resource failure.
  */
 final class StoreTemplate extends JdbcTemplate {
 
 	/**
-	 * Exceptions that triggers throw: those of SQL's {@code SIGNAL}, and of PostgreSQL.
+	 * The SQL states of errors that triggers raise, with the standard {@code SIGNAL} and
+	 * with PostgreSQL's {@code RAISE}.
 	 */
 	private static final Set<String> OF_TRIGGERS = Set.of("45000", "P0001");
 
 	/**
-	 * Errors of MySQL that have no other state than {@code HY000}: a character that the
-	 * column cannot have, and a check constraint.
+	 * The MySQL error codes that concern one row but have only the generic SQL state
+	 * {@code HY000}: an invalid character for a column, and a violated check constraint.
 	 */
 	private static final Set<Integer> OF_ROWS = Set.of(1366, 3819);
 
 	/**
-	 * The error of MySQL and MariaDB when a user has used up a quota for the hour.
+	 * The error code of MySQL and MariaDB for a user who has exceeded an hourly quota.
 	 */
 	private static final int QUOTA = 1226;
 
 	/**
-	 * The state of PostgreSQL when a prepared statement is there already, because a proxy
-	 * gives the connection to several clients.
+	 * The SQL state of PostgreSQL for a prepared statement that already exists, which
+	 * happens when a proxy shares a connection among several clients.
 	 */
 	private static final String PREPARED = "42P05";
 
 	/**
-	 * Rows up to this size fit into any packet.
+	 * Batches up to this number of bytes are assumed to fit into any packet.
 	 */
 	private static final int SMALL = 512 * 1024;
 
@@ -65,9 +67,9 @@ final class StoreTemplate extends JdbcTemplate {
 	}
 
 	/**
-	 * Let PostgreSQL give up a statement shortly before its connection is given up, of
-	 * which it learns only when the statement is done. While a row is locked, it would
-	 * otherwise get more and more statements that wait for it.
+	 * On PostgreSQL, set a query timeout just below the network timeout of the
+	 * connection. The server notices a closed connection only after the statement has
+	 * completed, so statements that wait for a locked row would otherwise pile up.
 	 */
 	@Override
 	protected void applyStatementSettings(Statement statement) throws SQLException {
@@ -96,7 +98,8 @@ final class StoreTemplate extends JdbcTemplate {
 	}
 
 	private static boolean isAboutRow(DataAccessException translated, SQLException ex) {
-		// Another node may just have inserted the same row
+		// A duplicate key is worth a retry, because another node may just have inserted
+		// the same row
 		boolean violation = translated instanceof DataIntegrityViolationException
 				&& !(translated instanceof DuplicateKeyException);
 		return violation || OF_TRIGGERS.contains(Objects.requireNonNullElse(ex.getSQLState(), ""))
@@ -104,8 +107,9 @@ final class StoreTemplate extends JdbcTemplate {
 	}
 
 	/**
-	 * Change rows. MySQL and MariaDB close the connection on a statement that is too
-	 * large for them, and the drivers do not always know why.
+	 * Run a batch, and refuse it permanently if it has failed because of its size. MySQL
+	 * and MariaDB close the connection when a statement is too large, and the drivers do
+	 * not always report the reason.
 	 */
 	@Override
 	public int[] batchUpdate(String sql, List<? extends Object[]> rows) {
@@ -138,7 +142,7 @@ final class StoreTemplate extends JdbcTemplate {
 	}
 
 	/**
-	 * Return how long the binary values of a row are as literals.
+	 * Return the size of the binary values of a row as escaped SQL literals.
 	 */
 	private static long size(@Nullable Object[] row) {
 		long size = 0;

@@ -25,12 +25,12 @@ import io.processhub.store.TakeResult;
 import io.processhub.store.jdbc.StateRows.Row;
 
 /**
- * Takes rows for nodes that are about to run their processes.
+ * Takes ownership of rows for a node that is about to run their processes.
  */
 final class TakenRows {
 
 	/**
-	 * The format of the columns that are not for the database to read.
+	 * The format version of the columns that are opaque to the database.
 	 */
 	private static final int FORMAT = 1;
 
@@ -53,16 +53,17 @@ final class TakenRows {
 	}
 
 	/**
-	 * Take rows within the transaction that is open.
-	 * @param requests the processes, in the order of their ids
+	 * Take rows within the current transaction.
+	 * @param requests the requests, sorted by process id
 	 * @return the results by process id
 	 */
 	Map<String, TakeResult> take(String hub, List<TakeRequest> requests) {
 		long now = this.clock.millis();
 		this.states.verify(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList());
 		Map<String, StateSave> copies = missing(hub, requests);
-		// Under the same epoch, only the revision keeps out a save that arrives late. It
-		// is set first, as MySQL would see the new epoch
+		// The revision is kept if the epoch does not change, because only the revision
+		// then rejects a late save. REVISION is assigned before EPOCH, because MySQL
+		// would otherwise compare with the new epoch
 		this.jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNS
 						+ ", REVISION = CASE WHEN EPOCH = ? THEN REVISION ELSE -ABS(REVISION) END, "
@@ -90,7 +91,8 @@ final class TakenRows {
 			Row row = rows.get(request.id());
 			boolean removed = row != null && row.phase() == JdbcProcessStore.REMOVED;
 			if (request.cause() == TakeCause.WOKEN && (row == null || removed)) {
-				// Nor may another node that takes it over bring it back
+				// Add a tombstone, so that a failover to another node cannot bring the
+				// process back either
 				ended.put(request.id(), request.incarnation());
 				results.put(request.id(), new TakeResult(0, true, null));
 				continue;
@@ -149,7 +151,8 @@ final class TakenRows {
 	}
 
 	/**
-	 * Return the states that come with requests and are not in the entries yet.
+	 * Return the backup copies in the requests that are newer than the state in their
+	 * rows.
 	 */
 	private Map<String, StateSave> missing(String hub, List<TakeRequest> requests) {
 		Map<String, StateSave> copies = new TreeMap<>();

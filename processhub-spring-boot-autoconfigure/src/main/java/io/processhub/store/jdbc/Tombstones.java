@@ -16,9 +16,10 @@ import java.util.UUID;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The processes that were removed and whose entries others of the same ids have now. One
- * side of a split may have missed that, and must not bring them back. Each has a row of
- * its own, whose id no process has.
+ * Tombstones for removed incarnations whose row now belongs to another process with the
+ * same id. One side of a network partition may have missed the removal, and must not
+ * bring the old incarnation back. Each tombstone is a separate row with an id that no
+ * process can have.
  */
 final class Tombstones {
 
@@ -32,9 +33,7 @@ final class Tombstones {
 
 	/**
 	 * Create the tombstones of a table.
-	 * @param jdbc the database
-	 * @param table the name of the table
-	 * @param phase what rows of removed processes have as their phase
+	 * @param phase the {@code PHASE} value of removed processes
 	 */
 	Tombstones(JdbcTemplate jdbc, String table, int phase) {
 		this.jdbc = jdbc;
@@ -43,8 +42,8 @@ final class Tombstones {
 	}
 
 	/**
-	 * Return which of some processes are among them.
-	 * @return the process ids
+	 * Return the ids of the given processes that have a tombstone.
+	 * @param incarnations the incarnations to look for, by process id
 	 */
 	Set<String> find(String hub, Map<String, Long> incarnations) {
 		Map<String, String> ids = new HashMap<>();
@@ -57,8 +56,8 @@ final class Tombstones {
 	}
 
 	/**
-	 * Add processes, unless they are there.
-	 * @param now the time
+	 * Add tombstones, unless they exist already.
+	 * @param incarnations the removed incarnations, by process id
 	 */
 	void add(String hub, Map<String, Long> incarnations, long now) {
 		Map<String, Long> missing = new TreeMap<>(incarnations);
@@ -77,7 +76,8 @@ final class Tombstones {
 	}
 
 	/**
-	 * Return the id of a row, which must not be longer than others.
+	 * Return the id of a tombstone row. The process id is hashed so that the result fits
+	 * into the column.
 	 */
 	private static String row(String id, long incarnation) {
 		return PREFIX + Long.toHexString(incarnation) + " "

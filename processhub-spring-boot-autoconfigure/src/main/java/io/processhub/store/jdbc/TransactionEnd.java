@@ -39,8 +39,8 @@ public final class TransactionEnd implements TransactionSynchronization {
 	}
 
 	/**
-	 * Return whether the calling thread has a transaction open.
-	 * @return whether it has
+	 * Return whether the calling thread has an actual transaction with active
+	 * synchronization.
 	 */
 	public static boolean isOpen() {
 		return TransactionSynchronizationManager.isSynchronizationActive()
@@ -50,8 +50,9 @@ public final class TransactionEnd implements TransactionSynchronization {
 	/**
 	 * Return the outcome of the current transaction, as its transaction manager reports
 	 * it.
-	 * @return completes with whether it has committed, and was not rolled back to a
-	 * savepoint from before this call; fails if that is not known
+	 * @return a stage that completes with {@code true} if the transaction has committed
+	 * and was not rolled back to a savepoint from before this call, and completes
+	 * exceptionally if the outcome is unknown
 	 */
 	public static CompletionStage<Boolean> next() {
 		return next(TransactionOutcome::of);

@@ -9,8 +9,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Asks a database about one transaction. The default methods are for a database that has
- * no means of its own to answer.
+ * Queries a database about the status of one transaction. The default methods are for
+ * databases that offer no way to do so.
  */
 interface TransactionProbe {
 

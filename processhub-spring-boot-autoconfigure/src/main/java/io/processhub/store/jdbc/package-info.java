@@ -4,7 +4,7 @@
  */
 
 /**
- * Keeps processes in a relational database.
+ * The JDBC implementation of the process store and of its durable messages.
  */
 @NullMarked
 package io.processhub.store.jdbc;
