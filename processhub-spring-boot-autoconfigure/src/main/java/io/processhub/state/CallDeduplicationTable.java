@@ -20,24 +20,25 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The calls that a process has handled last, with their answers. They are saved with the
- * state, so that a call that is repeated because a node was lost changes it only once.
+ * The most recent calls that a process has handled, with their replies. The table is
+ * persisted with the state, so that a call that is retried after the loss of a node is
+ * applied only once.
  * <p>
- * Calls of one node have growing ids. For each node, the highest id that was forgotten is
- * kept: of a repeated call with a lower one it is not known whether it was handled. Not
- * thread-safe.
+ * The calls of one node have increasing ids. For each calling node, the table keeps the
+ * highest id that it has evicted. For a retried call up to that id, it is unknown whether
+ * the call was handled. This class is not thread-safe.
  *
  * @since 0.1.0
  */
 public final class CallDeduplicationTable {
 
 	/**
-	 * How many calls are remembered at least.
+	 * The minimum number of calls that are kept before any is evicted.
 	 */
 	public static final int CAPACITY = 64;
 
 	/**
-	 * How many nodes there may be of which something was forgotten.
+	 * The maximum number of calling nodes whose highest evicted id is kept.
 	 */
 	private static final int MAX_CALLERS = 64;
 
@@ -48,11 +49,9 @@ public final class CallDeduplicationTable {
 	private final Map<Long, Long> forgotten = new LinkedHashMap<>();
 
 	/**
-	 * Remember a call.
-	 * @param id the id of the call
-	 * @param answer its answer
-	 * @param waiting how many of the last calls have not been answered yet, and must not
-	 * be forgotten
+	 * Record a handled call and its reply.
+	 * @param waiting the number of most recent calls whose replies have not been sent
+	 * yet, and which must not be evicted
 	 */
 	public void add(long id, Answer answer, int waiting) {
 		this.answers.remove(id);
@@ -65,10 +64,11 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * Drop the answers to calls that will not be repeated, since they take room in every
-	 * save. That they were handled is remembered, for a copy may arrive late.
-	 * @param id the id of a call of the same caller
-	 * @param below the id below which no call is repeated
+	 * Drop the replies to calls that will not be retried, because they take up space in
+	 * every snapshot. The calls remain recorded as handled, because a duplicate may
+	 * arrive late.
+	 * @param id the id of any call of the same caller
+	 * @param below the id below which the caller will retry no call
 	 */
 	public void settle(long id, long below) {
 		Long caller = caller(id);
@@ -90,10 +90,10 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * Return the answer to a call that was handled.
-	 * @param id the id of the call
-	 * @param repeated whether it may have been handled before
-	 * @return the answer, or {@code null} if it was not handled
+	 * Return the recorded reply to a call.
+	 * @param repeated whether the call is a retry, and so may have been handled before
+	 * @return the reply, {@link Answer#FORGOTTEN} if a retried call may have been
+	 * evicted, or {@code null} if the call has not been handled
 	 */
 	public @Nullable Answer find(long id, boolean repeated) {
 		Answer answer = this.answers.get(id);
@@ -104,8 +104,7 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * Note that what a call has changed is lost.
-	 * @param id the id of the call
+	 * Remove a call whose changes have been lost, so that a retry is handled again.
 	 */
 	public void remove(long id) {
 		this.answers.remove(id);
@@ -140,7 +139,7 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * Write the ids of calls of one caller as their distances, which take a byte or two.
+	 * Write the call ids of one caller as deltas, which take only a byte or two each.
 	 */
 	private static void writeIds(WireWriter writer, SortedSet<Long> ids) {
 		long[] before = { ids.first() };
@@ -164,7 +163,8 @@ public final class CallDeduplicationTable {
 			.readAll((from) -> Map.entry(from.readLong(), Answer.readFrom(from)));
 		reader.readAll(WireReader::readLong).forEach((id) -> calls.forgotten.put(caller(id), id));
 		if (reader.remaining() > 0) {
-			// These are older than the others, and go first
+			// Calls without a reply are older than the others, so they are inserted first
+			// and evicted first
 			reader.readAll(CallDeduplicationTable::readIds)
 				.forEach((ids) -> ids.forEach((id) -> calls.answers.put(id, Answer.SETTLED)));
 		}
@@ -173,17 +173,19 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * What a handler has answered.
+	 * The recorded result of a handler.
 	 *
-	 * @param value the serialized answer, or {@code null} if there is none here
-	 * @param exceptionType the class name of the exception that it has thrown, or
-	 * {@code null}
-	 * @param text the text of that exception, or why the answer is not here
+	 * @param value the serialized return value, or {@code null} if none is recorded
+	 * @param exceptionType the class name of the exception that the handler has thrown,
+	 * or {@code null}
+	 * @param text the description of that exception, or the reason why no reply is
+	 * recorded
 	 */
 	public record Answer(byte @Nullable [] value, @Nullable String exceptionType, String text) {
 
 		/**
-		 * How long a serialized answer may be to be kept.
+		 * The maximum size of a recorded reply in bytes, and of an exception text in
+		 * characters.
 		 */
 		static final int MAX_SIZE = 2048;
 
@@ -191,7 +193,7 @@ public final class CallDeduplicationTable {
 				"its node was lost, and it is not known whether it was handled before");
 
 		/**
-		 * As short as can be, for there are many.
+		 * Replaces a dropped reply. The text is empty because there are many of these.
 		 */
 		private static final Answer SETTLED = new Answer(null, null, "");
 
@@ -203,10 +205,11 @@ public final class CallDeduplicationTable {
 		}
 
 		/**
-		 * Return why there is neither an answer nor an exception.
+		 * Return the reason why neither a return value nor an exception is recorded.
 		 */
 		public String reason() {
-			return this.text.isEmpty() ? "it was handled, and its caller had the answer or had given up" : this.text;
+			return this.text.isEmpty()
+					? "it was handled, and its caller had already received the reply or stopped waiting" : this.text;
 		}
 
 		public static Answer notKept() {

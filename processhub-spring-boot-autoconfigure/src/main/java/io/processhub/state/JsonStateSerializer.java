@@ -21,24 +21,21 @@ import io.processhub.store.StoreCodec;
 import io.processhub.value.PeerVersions;
 
 /**
- * How the states and arguments of a process type are stored.
+ * Serializes the state and the start argument of a process type as JSON.
  *
- * @param codec turns them into JSON
+ * @param codec the JSON codec
  * @param stateType the type of the state
- * @param argumentType the class of the argument, or {@code Object} for text, numbers,
+ * @param argumentType the class of the argument, or {@code Object} for strings, numbers,
  * lists and maps
- * @param upgrade reads the states of earlier versions of the class, or {@code null} if
- * they are read like others
+ * @param upgrade converts state with an earlier {@code stateVersion}, or {@code null} if
+ * such state is read like the current version
  * @since 0.1.0
  */
 public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> argumentType,
 		@Nullable StateUpgrade<?> upgrade) {
 
 	/**
-	 * Create a form whose states of earlier versions are read like others.
-	 * @param codec turns them into JSON
-	 * @param stateType the type of the state
-	 * @param argumentType the class of the argument
+	 * Create a serializer without an upgrade for state of earlier versions.
 	 */
 	public JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> argumentType) {
 		this(codec, stateType, argumentType, null);
@@ -54,9 +51,8 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Return whether an argument can be read again after all nodes were down.
-	 * @param argument the argument
-	 * @return whether its class is known
+	 * Return whether an argument has a supported class, so that it can be read back after
+	 * a full cluster restart.
 	 */
 	public boolean takes(Object argument) {
 		return (this.argumentType != Object.class) ? this.argumentType.isInstance(argument)
@@ -65,10 +61,9 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Write a value that is kept with a state, and make sure that it can be read.
-	 * @param type its class
-	 * @return the JSON
-	 * @throws RuntimeException if it cannot be written, or not be read again
+	 * Serialize a value that is persisted along with the state, and verify that it can be
+	 * read back.
+	 * @throws RuntimeException if the value cannot be written or read back
 	 */
 	public byte[] write(Object value, Type type) {
 		byte[] json = this.codec.write(value, type);
@@ -81,9 +76,9 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Read a state that is about to be saved, unless the codec is exact. After a crash it
-	 * would be too late to learn that this is impossible.
-	 * @param closely whether to find out as well if something of it would be lost
+	 * Verify that state which is about to be saved can be read back, unless the codec is
+	 * exact. After a crash it would be too late to detect that it cannot.
+	 * @param closely whether to verify as well that no part of the state is lost
 	 */
 	public void check(byte[] state, boolean closely) {
 		check(state, this.stateType, closely);
@@ -119,7 +114,7 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Read a state of an earlier version of the class.
+	 * Read state with an earlier {@code stateVersion}, using the upgrade if there is one.
 	 */
 	public @Nullable Object readEarlier(EncodedState state) {
 		return (this.upgrade != null) ? this.upgrade.upgrade(new StoredEarlier(this.codec, state))
@@ -127,9 +122,9 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Write an argument, and make sure that it can be read after a full cluster restart.
-	 * @param argument the argument, which this form {@linkplain #takes(Object) takes}
-	 * @return its JSON
+	 * Serialize a start argument, and verify that it can be read back after a full
+	 * cluster restart.
+	 * @param argument an argument of a {@linkplain #takes(Object) supported} class
 	 */
 	public byte[] writeArgument(Object argument) {
 		byte[] json = this.codec.write(argument, this.argumentType);
@@ -151,7 +146,7 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * What an upgrade gets to see.
+	 * The view of the stored state that is passed to a {@link StateUpgrade}.
 	 */
 	private record StoredEarlier(StoreCodec codec, EncodedState stored) implements EarlierState {
 

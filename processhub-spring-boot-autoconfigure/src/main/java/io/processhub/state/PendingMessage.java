@@ -12,8 +12,9 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
 
 /**
- * A durable message that a stored process has sent or handled. It goes with each of its
- * states until one of them is saved.
+ * A durable message that a stored process has sent or handled, and that has not been
+ * committed yet. It is included in each snapshot of the process until one of them has
+ * been saved.
  *
  * @since 0.1.0
  */
@@ -30,9 +31,9 @@ public final class PendingMessage {
 	}
 
 	/**
-	 * Return the change as it goes with a state.
-	 * @param revision the revision of that state
-	 * @return the change, with the revision of the first state that it went with
+	 * Return the change to commit with a snapshot.
+	 * @param revision the revision of that snapshot
+	 * @return the change, tagged with the revision of the first snapshot that included it
 	 */
 	public synchronized StateCommit.Change with(long revision) {
 		if (this.revision == 0) {
@@ -46,9 +47,9 @@ public final class PendingMessage {
 	}
 
 	/**
-	 * Return what becomes of the change.
-	 * @return completes with {@code false} if the instance has ended before it knew of a
-	 * commit
+	 * Return a future that completes with {@code true} once the change is committed, or
+	 * with {@code false} if it was rolled back or the instance ended before it learned of
+	 * a commit.
 	 */
 	public CompletableFuture<Boolean> committed() {
 		return this.committed;

@@ -19,20 +19,22 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Something that a process is to be reminded of. Times are those of the wall clock, in
- * milliseconds.
+ * A persistent timer of a process. Times are wall-clock times, and all times and
+ * durations are in milliseconds.
  *
- * @param due when it comes next
- * @param period the time between two reminders, or 0
+ * @param due when the reminder fires next
+ * @param period the interval of a periodic reminder, or 0
  * @param cron the cron expression, or {@code null}
  * @param zone the time zone of the cron expression, or {@code null}
- * @param patience how late it may come, or -1 if that does not matter
- * @param messageClass the name of the class of a message that is JSON, or {@code null}
+ * @param patience how late the reminder may fire before it is skipped, or -1 for no limit
+ * @param messageClass the class name of the message if it is JSON, otherwise {@code null}
  * @param message the serialized message
- * @param delay how long after its setting it was to come, or -1 if it was not set so
- * @param planned when it was to come, before its handler threw an exception
- * @param failures how often in a row its handler has thrown one
- * @param context the texts that went with what its handler sent when it was set, by name
+ * @param delay the delay that the reminder was set with, or -1 if it was not set with a
+ * delay
+ * @param planned the originally scheduled time, which differs from {@code due} while a
+ * failed handler is being retried
+ * @param failures the number of consecutive failures of the handler
+ * @param context the propagated context values at the time the reminder was set, by name
  * @since 0.1.0
  */
 public record Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long patience,
@@ -44,12 +46,13 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	private static final long LONGEST_PAUSE = Duration.ofHours(1).toMillis();
 
 	/**
-	 * How long after its time a reminder is tried again.
+	 * How long after its scheduled time a failing reminder without a next occurrence is
+	 * retried.
 	 */
 	private static final long LIMIT = Duration.ofDays(1).toMillis();
 
 	/**
-	 * Create a reminder whose handler has not thrown an exception.
+	 * Create a reminder that has not failed yet.
 	 */
 	Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long patience,
 			@Nullable String messageClass, byte[] message) {
@@ -57,10 +60,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Create a reminder.
-	 * @param when when it is due
-	 * @param time knows the time
-	 * @param message the message
+	 * Create a reminder from a schedule.
 	 * @throws IllegalArgumentException if the cron expression is not valid, or has no
 	 * next time
 	 */
@@ -82,12 +82,10 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return what becomes of a reminder that each instance sets at its start: the one
-	 * that is there stays in time if it was set in the same words, or if it is due and
-	 * has not come yet.
-	 * @param current the reminder that is there
-	 * @param now the time
-	 * @return this reminder, at the right time
+	 * Return this reminder adjusted for an existing one of the same name, for reminders
+	 * that each new instance sets when it starts. The due time of the existing reminder
+	 * is kept if it has the same schedule, or if it is overdue and has not fired yet.
+	 * @param current the existing reminder
 	 */
 	public Reminder setAgain(Reminder current, long now) {
 		boolean same = this.period == current.period && Objects.equals(this.cron, current.cron)
@@ -97,10 +95,9 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return the reminder after this one was given. Those that were missed count as
-	 * given.
-	 * @param time knows the time
-	 * @return the next one, or {@code null} if there is none
+	 * Return the next occurrence after this one has fired. Missed occurrences are
+	 * skipped.
+	 * @return the next occurrence, or {@code null} if there is none
 	 */
 	public @Nullable Reminder next(HubScheduler time) {
 		long now = Math.max(time.currentTimeMillis(), this.planned);
@@ -114,11 +111,10 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return the reminder after the handler of this one has thrown an exception: the same
-	 * after a pause, unless the next one comes first.
-	 * @param time knows the time
-	 * @return the reminder, or {@code null} if there is no next one and this one has
-	 * failed for too long
+	 * Return the reminder to schedule after the handler has thrown an exception. That is
+	 * a retry with exponential backoff, unless the next regular occurrence comes first.
+	 * @return the reminder, or {@code null} if there is no next occurrence and this one
+	 * has been failing for too long
 	 */
 	public @Nullable Reminder afterFailure(HubScheduler time) {
 		long now = Math.max(time.currentTimeMillis(), this.due);
@@ -134,7 +130,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return the reminder with its message in another form.
+	 * Return a copy whose message has another encoding.
 	 */
 	public Reminder with(ReminderMessage message) {
 		return new Reminder(this.due, this.period, this.cron, this.zone, this.patience, message.type(), message.bytes(),
@@ -142,7 +138,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return the reminder with texts that go with its message.
+	 * Return a copy with the context values that are propagated with its message.
 	 */
 	public Reminder in(Map<String, String> context) {
 		return new Reminder(this.due, this.period, this.cron, this.zone, this.patience, this.messageClass, this.message,
@@ -150,7 +146,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return whether it is too late for this reminder.
+	 * Return whether the reminder is later than it is allowed to be.
 	 */
 	public boolean isToBeSkipped(long now) {
 		return this.patience >= 0 && now - this.planned > this.patience;
@@ -168,7 +164,8 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Write what the first form lacks, which comes behind all reminders.
+	 * Write the fields that the original format lacks. They follow after all reminders of
+	 * the process.
 	 */
 	void writeRest(WireWriter writer) {
 		writer.writeLong(this.delay).writeLong(this.planned).writeInt(this.failures);

@@ -19,10 +19,10 @@ import org.springframework.util.Assert;
 import io.processhub.cluster.PayloadCodec;
 
 /**
- * The message of a reminder as it is kept. If the process is stored, it is JSON, so that
- * it can be read after all nodes were down.
+ * The serialized message of a reminder. For a stored process it is JSON, so that it can
+ * be read after a full cluster restart.
  *
- * @param type the name of the class of a message that is JSON, or {@code null}
+ * @param type the class name of the message if it is JSON, otherwise {@code null}
  * @param bytes the serialized message
  * @since 0.1.0
  */
@@ -34,10 +34,9 @@ public record ReminderMessage(@Nullable String type, byte[] bytes) {
 		.collect(Collectors.toMap(Class::getName, Function.identity()));
 
 	/**
-	 * Return a message as it is kept.
-	 * @param form how the process is stored, or {@code null} if it is not
-	 * @param codec serializes what is not stored
-	 * @param message the message
+	 * Serialize a message.
+	 * @param form the JSON serializer, or {@code null} if the process is not stored
+	 * @param codec the codec for a process that is not stored
 	 */
 	public static ReminderMessage of(@Nullable JsonStateSerializer form, PayloadCodec codec, Object message) {
 		if (form == null) {
@@ -49,12 +48,11 @@ public record ReminderMessage(@Nullable String type, byte[] bytes) {
 	}
 
 	/**
-	 * Return the message of a reminder.
-	 * @param reminder the reminder
-	 * @param form how to read what was stored, or {@code null} if that is not known
-	 * @param codec reads what was not stored
-	 * @param classes finds the class of a stored message by its name
-	 * @throws RuntimeException if it cannot be read
+	 * Deserialize the message of a reminder.
+	 * @param form the JSON serializer, or {@code null} if none is available
+	 * @param codec the codec for a message that is not JSON
+	 * @param classes resolves the class of a JSON message by its name
+	 * @throws RuntimeException if the message cannot be read
 	 */
 	public static Object read(Reminder reminder, @Nullable JsonStateSerializer form, PayloadCodec codec,
 			Function<String, Class<?>> classes) {
@@ -71,10 +69,8 @@ public record ReminderMessage(@Nullable String type, byte[] bytes) {
 	}
 
 	/**
-	 * Return the class of a message that was stored.
-	 * @param name its name
-	 * @param classes finds those that a process handles
-	 * @return the class
+	 * Resolve the class of a JSON message by its name.
+	 * @param classes resolves the message classes that the process handles
 	 */
 	public static Class<?> classOf(String name, Function<String, Class<?>> classes) {
 		Class<?> simple = SIMPLE.get(name);

@@ -21,8 +21,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * What a process is to be reminded of, by name. Immutable: a state that is being saved
- * has the reminders of its time.
+ * The reminders of a process, by name. Immutable, so that a snapshot that is being saved
+ * keeps the reminders that it was taken with.
  *
  * @param byName the reminders
  * @since 0.1.0
@@ -30,7 +30,7 @@ import io.processhub.wire.WireWriter;
 public record Reminders(Map<String, Reminder> byName) {
 
 	/**
-	 * How many reminders a process may have: all of them are part of each save.
+	 * The maximum number of reminders of a process. Every snapshot contains all of them.
 	 */
 	static final int CAPACITY = 1000;
 
@@ -45,7 +45,7 @@ public record Reminders(Map<String, Reminder> byName) {
 	}
 
 	/**
-	 * Return a copy with another reminder of a name, or without any.
+	 * Return a copy in which the named reminder is set, or removed if it is {@code null}.
 	 */
 	public Reminders with(String name, @Nullable Reminder reminder) {
 		Map<String, Reminder> changed = new LinkedHashMap<>(this.byName);
@@ -60,8 +60,8 @@ public record Reminders(Map<String, Reminder> byName) {
 	}
 
 	/**
-	 * Return when the first one is due, by the wall clock, or {@code null} if there are
-	 * none.
+	 * Return the wall-clock time at which the earliest reminder is due, or {@code null}
+	 * if there are no reminders.
 	 */
 	@Nullable Instant due() {
 		return this.byName.values()

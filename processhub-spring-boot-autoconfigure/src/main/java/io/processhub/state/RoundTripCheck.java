@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what a state loses when it is written as JSON and read again. What was empty,
- * {@code null}, 0 or {@code false} may become something else, as constructors set
- * defaults; and a list may come back in another order, for it may be a set.
+ * Detects data that is lost when state is written as JSON and read back. A value that was
+ * empty, {@code null}, 0 or {@code false} may change, because constructors set defaults.
+ * The elements of a list may change their order, because the list may represent a set.
  */
 final class RoundTripCheck {
 
@@ -23,17 +23,17 @@ final class RoundTripCheck {
 	}
 
 	/**
-	 * Compare a state with itself after it was read.
-	 * @param before its JSON, as maps, lists, text and numbers
-	 * @param after the JSON of what was read
-	 * @throws IllegalStateException if something is lost
+	 * Compare the JSON of a state before and after a round trip.
+	 * @param before the original JSON, as maps, lists, strings and numbers
+	 * @param after the JSON of the object that was read back
+	 * @throws IllegalStateException if any data is lost
 	 */
 	static void check(@Nullable Object before, @Nullable Object after) {
 		String lost = lost("", before, after);
 		if (lost != null) {
 			throw new IllegalStateException((lost.isEmpty() ? "It" : "Its part '" + lost + "'")
-					+ " is not the same when it is read again. The class needs a constructor for all its fields, "
-					+ "as a record has, or annotations of Jackson");
+					+ " is not the same when it is read back. The class needs a constructor for all its fields, "
+					+ "as a record has, or Jackson annotations");
 		}
 	}
 

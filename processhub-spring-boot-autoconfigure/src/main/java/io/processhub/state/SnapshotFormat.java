@@ -46,7 +46,7 @@ public final class SnapshotFormat {
 	private static final byte UNSTORED = ' ';
 
 	/**
-	 * The shortest book, which has neither calls nor reminders.
+	 * The shortest value of the book, with neither handled calls nor reminders.
 	 */
 	private static final byte[] EMPTY_BOOK = { 0, 0 };
 
@@ -139,7 +139,8 @@ public final class SnapshotFormat {
 	}
 
 	/**
-	 * Write a snapshot that the directory keeps because the store is unavailable.
+	 * Write an outage copy: a snapshot that the directory keeps because the store is
+	 * unavailable.
 	 * @param epoch the epoch that the process was taken under
 	 * @param revision the revision that the snapshot is to have in the store
 	 */

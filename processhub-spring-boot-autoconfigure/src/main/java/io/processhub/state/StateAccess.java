@@ -8,7 +8,8 @@ package io.processhub.state;
 import io.processhub.process.HandoverAware;
 
 /**
- * Reaches the state of an instance that does not hand it over itself.
+ * Gives access to the state of an instance that does not implement {@link HandoverAware}
+ * itself.
  *
  * @since 0.1.0
  */
@@ -16,16 +17,13 @@ import io.processhub.process.HandoverAware;
 public interface StateAccess {
 
 	/**
-	 * Return what hands over the state of an instance, and restores it.
-	 * @param instance the instance
-	 * @return its state
+	 * Return an adapter that captures and restores the state of an instance.
 	 */
 	HandoverAware<?> of(Object instance);
 
 	/**
-	 * Make sure that an instance can take a state.
-	 * @param instance a new instance
-	 * @throws RuntimeException if it cannot; says why
+	 * Verify that state can be restored into a new instance.
+	 * @throws RuntimeException with the reason if it cannot
 	 */
 	default void check(Object instance) {
 	}

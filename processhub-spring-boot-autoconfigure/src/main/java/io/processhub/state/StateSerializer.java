@@ -54,8 +54,8 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 	 */
 	public @Nullable Object decode(EncodedState state) {
 		Assert.state(state.version() <= this.settings.version(),
-				() -> "It is of version %d of its class, but this node has version %d".formatted(state.version(),
-						this.settings.version()));
+				() -> "The state was written with stateVersion %d, but this node has version %d"
+					.formatted(state.version(), this.settings.version()));
 		JsonStateSerializer json = this.settings.json();
 		if (json == null || state.encoding() == EncodedState.Encoding.BINARY) {
 			return this.codec.decode(state.bytes());

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Thrown when an instance cannot begin with the state that was handed over to it: its
- * class has changed so much that this node cannot read it, or the instance refuses it.
- * Another node may be able to go on with it.
+ * Thrown when an instance cannot start with the state that was handed over to it. Either
+ * the class has changed so much that this node cannot read the state, or the instance
+ * rejects it. Another node may still be able to use the state.
  *
  * @since 0.1.0
  */
@@ -24,9 +24,8 @@ public final class UnopenedStateException extends RuntimeException {
 	}
 
 	/**
-	 * Return the processes that failed for this reason.
-	 * @param failures why processes did not start, by process id
-	 * @return the failures of this kind
+	 * Return the start failures that are of this type.
+	 * @param failures the start failures, by process id
 	 */
 	public static Map<String, Throwable> among(Map<String, Throwable> failures) {
 		return failures.entrySet()
