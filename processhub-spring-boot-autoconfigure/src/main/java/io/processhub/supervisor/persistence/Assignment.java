@@ -6,11 +6,11 @@
 package io.processhub.supervisor.persistence;
 
 /**
- * What a process runs under.
+ * The directory assignment that an instance runs under.
  *
- * @param epoch the epoch
- * @param token tells the assignment from others, 0 if it is not known
- * @param replica the number of the replica, 0 for the first
+ * @param epoch the epoch, which is the fencing token
+ * @param token the token of the request that made the assignment, or 0 if it is unknown
+ * @param replica the replica number, 0 for the first instance
  * @since 0.1.0
  */
 public record Assignment(long epoch, long token, int replica) {

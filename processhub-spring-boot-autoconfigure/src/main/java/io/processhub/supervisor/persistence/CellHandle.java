@@ -44,7 +44,7 @@ public interface CellHandle {
 	Reminders reminders();
 
 	/**
-	 * Replace the reminders with some that need not be written. Called under the monitor.
+	 * Replace the reminders without causing a write. Called under the monitor.
 	 */
 	void restoreReminders(Reminders reminders);
 

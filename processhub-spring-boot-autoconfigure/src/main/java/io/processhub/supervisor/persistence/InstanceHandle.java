@@ -73,7 +73,7 @@ public interface InstanceHandle {
 	boolean isRunnable();
 
 	/**
-	 * Let the instance crash after the current message.
+	 * Make the instance crash after the current message.
 	 */
 	void crash(Throwable cause);
 

@@ -109,7 +109,7 @@ final class OutputGate {
 	private boolean writeRequested;
 
 	/**
-	 * The sequence number of the last snapshot before that request.
+	 * The sequence number of the last snapshot before the write was requested.
 	 */
 	private long writeRequestSequence;
 
@@ -138,7 +138,7 @@ final class OutputGate {
 	private int explicitWritesInFlight;
 
 	/**
-	 * The reason why the last flush was refused, until the instance crashes over it.
+	 * The reason why the last flush was refused, kept until it has crashed the instance.
 	 */
 	private @Nullable Throwable refusal;
 
@@ -435,7 +435,7 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether the instance is about to crash over a refused flush.
+	 * Return whether the instance is about to crash because a flush was refused.
 	 */
 	boolean isRefused() {
 		return this.refusal != null;
@@ -498,7 +498,7 @@ final class OutputGate {
 	}
 
 	/**
-	 * Let the next instance start with another reminder than the one that has been
+	 * Override a reminder for the next instance, in place of the one that has been
 	 * persisted or is being written.
 	 */
 	void replaceReminder(String name, @Nullable Reminder reminder) {

@@ -14,22 +14,22 @@ import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 
 /**
- * The reminders that the next instance begins with after a crash: those that were saved
- * with its state, but for some that would lead to the same crash. Guarded by the monitor
- * of the cell.
+ * The reminders that the next instance starts with after a crash. These are the reminders
+ * of the last persisted snapshot, with overrides for those that would cause the same
+ * crash again. Guarded by the monitor of the cell.
  */
 final class SafeReminders {
 
 	private Reminders present = Reminders.NONE;
 
 	/**
-	 * What replaces the reminders, by name, of the states that were serialized until
-	 * then, or {@code null} if nothing does.
+	 * The overrides by reminder name, or {@code null} if there are none. They apply to
+	 * all snapshots up to {@link #until}.
 	 */
 	private @Nullable Map<String, @Nullable Reminder> replaced;
 
 	/**
-	 * The number of the last of these states.
+	 * The sequence number of the last snapshot that the overrides apply to.
 	 */
 	private long until;
 
@@ -43,9 +43,8 @@ final class SafeReminders {
 	}
 
 	/**
-	 * Note that reminders are safe.
-	 * @param number the number of the state that they were saved with
-	 * @param reminders the reminders
+	 * Record the reminders of a snapshot that has been persisted.
+	 * @param number the sequence number of the snapshot
 	 */
 	void saved(long number, Reminders reminders) {
 		this.present = reminders;
@@ -59,10 +58,9 @@ final class SafeReminders {
 	}
 
 	/**
-	 * Replace a reminder of all states that were serialized until now.
-	 * @param name its name
-	 * @param reminder the other one, or {@code null} for none
-	 * @param until the number of the last of these states
+	 * Override a reminder in all snapshots that have been taken so far.
+	 * @param reminder the replacement, or {@code null} to remove the reminder
+	 * @param until the sequence number of the latest snapshot
 	 */
 	void replace(String name, @Nullable Reminder reminder, long until) {
 		Map<String, @Nullable Reminder> others = (this.replaced != null) ? this.replaced : new HashMap<>(2);

@@ -122,13 +122,14 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	public abstract CompletableFuture<Void> checkpoint(InstanceHandle instance);
 
 	/**
-	 * Write the state because {@link #isFlushDue()} says so.
+	 * Write the state. Called when {@link #isFlushDue()} returns {@code true}.
 	 */
 	public void flush(InstanceHandle instance) {
 	}
 
 	/**
-	 * Write the reminders because {@link #hasUnsavedReminders()} says so.
+	 * Write the reminders. Called when {@link #hasUnsavedReminders()} returns
+	 * {@code true}.
 	 */
 	public void saveReminders(InstanceHandle instance) {
 	}
@@ -201,8 +202,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return whether the state of an instance that a partition or a newer instance has
-	 * stopped is worth keeping on this node, to continue with it or to merge it.
+	 * Return whether this node should retain the state of an instance that was stopped by
+	 * a network partition or by a newer instance, in order to resume or merge it later.
 	 */
 	public boolean retainsStateWhenDisplaced(boolean crashed) {
 		return true;
@@ -221,7 +222,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 * Begin with the snapshot that a new instance starts from.
 	 */
 	public void onStart(Snapshot snapshot) {
-		// Without a book, the reminders of the previous instance remain
+		// If the snapshot has only state, keep the reminders of the previous instance
 		if (!snapshot.isStateOnly()) {
 			this.cell.restoreReminders(snapshot.reminders());
 		}

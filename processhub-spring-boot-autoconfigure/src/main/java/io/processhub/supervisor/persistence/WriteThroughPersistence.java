@@ -86,8 +86,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public boolean acceptsMessage(boolean durable) {
-		// A failed durable message restarts the instance, which must not cost earlier
-		// calls
+		// A failed durable message restarts the instance, which must not lose the
+		// unflushed changes of earlier messages
 		return !this.gate.isFull() && !(durable && this.gate.isLastAtRisk());
 	}
 
@@ -144,7 +144,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 				if (!this.committed) {
 					output.discardSentMessages();
 				}
-				// A handler that has returned does not know that its changes are lost
+				// The handler has returned normally but its changes are lost, so buffer
+				// the output until the crash fails it
 				boolean lost = instance != null && output.error() == null && !instance.isRunnable();
 				if (lost) {
 					this.gate.hold(output, false);
@@ -304,7 +305,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	/**
-	 * Let the instance crash between two messages, because its state can never be
+	 * Make the instance crash between two messages, because its state can never be
 	 * written.
 	 */
 	private void refused(Throwable failure) {
@@ -314,7 +315,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 			List<MessageOutput> refused = this.gate.refuse(reason);
 			if (!refused.isEmpty() && refused.get(0).source() == Source.REMINDER
 					&& refused.stream().skip(1).allMatch((output) -> output.source() == Source.STREAM_TASK)) {
-				// The reminder would bring the next instance to the same state
+				// Count an attempt, or the reminder would produce the same unwritable
+				// state in the next instance
 				refused.get(0).countFailedAttempt(reason);
 			}
 		});
@@ -485,10 +487,10 @@ final class WriteThroughPersistence extends DurablePersistence {
 		settle(pendingMessages(), false);
 		Throwable crash = Objects.requireNonNull(instance.crash());
 		if (!instance.hasCrashedOverMessage()) {
-			// These messages may bring the next instance to the same end
+			// Count an attempt, because these messages may crash the next instance too
 			countFailedAttempts(lost, crash);
 		}
-		fail(lost, "it crashed before its state was saved, and what the message has changed is lost: "
+		fail(lost, "it crashed before its state was saved, so the changes made by the message are lost: "
 				+ ErrorText.of(crash), crash);
 	}
 
@@ -520,13 +522,15 @@ final class WriteThroughPersistence extends DurablePersistence {
 		}
 		List<PendingMessage> messages = pendingMessages();
 		settle(messages, false);
-		// The state ends with the process, but a reply would promise the durable messages
+		// The state is obsolete after a regular stop, so replies can be sent, unless they
+		// would imply that the pending durable messages were committed
 		if (regular && messages.isEmpty()) {
 			buffered.forEach(MessageOutput::release);
 			return;
 		}
 		if (regular) {
-			// Otherwise a message whose handler stops its process would start it for ever
+			// Otherwise a message whose handler stops its process would restart it
+			// endlessly
 			countFailedAttempts(buffered, unavailable(
 					"it was stopped before its state was saved; a handler ends its own process with ProcessContext.stop",
 					null));
