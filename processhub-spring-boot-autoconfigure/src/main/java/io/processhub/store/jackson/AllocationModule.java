@@ -55,7 +55,8 @@ final class AllocationModule extends SimpleModule {
 	}
 
 	/**
-	 * Return whether the fields of a class are all that there is to its instances.
+	 * Return whether the instances of a class are fully defined by their fields, so that
+	 * they can be created without a constructor.
 	 */
 	private static boolean isSafe(Class<?> type) {
 		if (NameableClasses.isJdk(type)) {
@@ -75,8 +76,8 @@ final class AllocationModule extends SimpleModule {
 	}
 
 	/**
-	 * Return whether the only constructor of a class takes something other than its
-	 * fields, and fails without it.
+	 * Return whether the only constructor of a class has a parameter that is not one of
+	 * its fields, and fails when it is called with default values.
 	 */
 	static boolean needsOtherArguments(Class<?> type) {
 		Constructor<?>[] constructors = type.getDeclaredConstructors();
@@ -105,7 +106,7 @@ final class AllocationModule extends SimpleModule {
 	}
 
 	/**
-	 * Hides a constructor that Jackson would call in vain.
+	 * Hides a constructor that would fail if Jackson called it.
 	 */
 	private static final class UnusableConstructors extends NopAnnotationIntrospector {
 

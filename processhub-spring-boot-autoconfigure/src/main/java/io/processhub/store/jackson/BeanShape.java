@@ -55,7 +55,7 @@ import org.springframework.util.ReflectionUtils;
 final class BeanShape {
 
 	/**
-	 * Annotations that leave the JSON of a property's value as it is.
+	 * Annotations that do not change the JSON of a property's value.
 	 */
 	private static final Set<Class<?>> HARMLESS = Set.of(JsonProperty.class, JsonAlias.class, JsonIgnore.class,
 			JsonIncludeProperties.class, JsonFormat.class, JsonInclude.class, JsonView.class,
@@ -71,7 +71,7 @@ final class BeanShape {
 	private final List<Field> uninitialized;
 
 	/**
-	 * The fields that an annotation leaves out whatever their values are.
+	 * The fields that an annotation excludes regardless of their values.
 	 */
 	private final List<Field> leftOut;
 

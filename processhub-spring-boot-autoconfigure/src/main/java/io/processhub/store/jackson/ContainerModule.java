@@ -35,9 +35,9 @@ import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Gives collections and maps back in the order in which they were stored. Those that the
- * constructor of a class has made are filled, not replaced, so they remain what they are:
- * sorted by a comparator, or safe for several threads.
+ * Restores collections and maps in the order in which they were stored. A container that
+ * the constructor of its owner has created is filled rather than replaced, so that it
+ * keeps its behavior, such as a comparator or thread safety.
  */
 final class ContainerModule extends SimpleModule {
 
@@ -91,7 +91,7 @@ final class ContainerModule extends SimpleModule {
 	}
 
 	/**
-	 * Makes sets and maps that keep their order.
+	 * Maps set and map types to implementations that preserve insertion order.
 	 */
 	private static final class Ordering extends AbstractTypeResolver {
 
@@ -104,7 +104,7 @@ final class ContainerModule extends SimpleModule {
 	}
 
 	/**
-	 * Replaces the properties that are collections or maps.
+	 * Wraps each collection or map field in a {@link FilledProperty}.
 	 */
 	private static final class Filling extends ValueDeserializerModifier {
 
@@ -125,7 +125,7 @@ final class ContainerModule extends SimpleModule {
 	}
 
 	/**
-	 * A property whose value is filled if there is one.
+	 * A property that fills the existing container of its field, if there is one.
 	 */
 	private static final class FilledProperty extends SettableBeanProperty.Delegating {
 
@@ -167,8 +167,9 @@ final class ContainerModule extends SimpleModule {
 		}
 
 		/**
-		 * Return whether a value may replace what is there, which other instances may
-		 * have, too.
+		 * Return whether a deserialized container can simply replace the existing one.
+		 * That is preferable, because the existing one may be shared with other
+		 * instances.
 		 */
 		private boolean isAsGood(Object value, Object current) {
 			return !Modifier.isFinal(((AnnotatedField) getMember()).getModifiers())
@@ -176,8 +177,9 @@ final class ContainerModule extends SimpleModule {
 		}
 
 		/**
-		 * Return whether elements may be ids of objects that come later: then they are
-		 * added to what has been read.
+		 * Return whether the elements may be forward references to objects. Jackson later
+		 * adds those objects to the container that it has read, so that container must be
+		 * used.
 		 */
 		private boolean hasReferences(DeserializationContext context) {
 			ValueDeserializer<?> reader = getValueDeserializer();
@@ -206,15 +208,15 @@ final class ContainerModule extends SimpleModule {
 				return false;
 			}
 			catch (RuntimeException ex) {
-				// It cannot be changed, or not hold these
+				// The container is unmodifiable, or rejects these elements
 				return false;
 			}
 		}
 
 		private static void replace(boolean empty, Runnable clear, Runnable add) {
 			if (!empty) {
-				// The keys of a map can be cleared, and the map with them, but not added
-				// to
+				// Test that adding works before clearing. The key set of a map rejects
+				// additions, but clearing it would empty the map
 				add.run();
 				clear.run();
 			}

@@ -37,7 +37,7 @@ final class Counterparts<T> {
 	private @Nullable ValueRefusedException difference;
 
 	/**
-	 * Create a new {@code Counterparts}.
+	 * Create a matcher for the elements of a copy.
 	 * @param comparison throws a refusal unless a candidate is a copy of an element
 	 * @param doubt the doubt about the container
 	 */

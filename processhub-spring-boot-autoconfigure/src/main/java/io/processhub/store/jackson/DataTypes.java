@@ -39,8 +39,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Tells data from what cannot be stored: services, locks, and references back to what a
- * value is a part of.
+ * Distinguishes data types from those that cannot be stored, such as services, locks, and
+ * back references to an enclosing object.
  */
 final class DataTypes {
 
@@ -69,10 +69,8 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return whether a type has nothing but data.
-	 * @param config makes types
-	 * @param owner the class that has a part of this type
-	 * @return whether its values can be stored as a part of the owner
+	 * Return whether a type consists only of data, so that its values can be stored.
+	 * @param owner the class that has a property of this type
 	 */
 	static boolean isData(MapperConfig<?> config, JavaType type, Class<?> owner) {
 		return isData(config, type, new HashSet<>(Set.of(owner)));
@@ -100,7 +98,8 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return whether any class may be a subtype, with whatever parts.
+	 * Return whether a type is polymorphic with an open set of subtypes, whose fields are
+	 * therefore unknown.
 	 */
 	private static boolean isOpen(Class<?> type) {
 		return type.isAnnotationPresent(JsonTypeInfo.class) && !type.isAnnotationPresent(JsonSubTypes.class)
@@ -141,8 +140,7 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return the fields that make up the values of a class, those of its superclasses
-	 * included.
+	 * Return the non-transient instance fields of a class, including inherited ones.
 	 */
 	static Stream<Field> fields(Class<?> type) {
 		return instanceFields(type).filter((field) -> !Modifier.isTransient(field.getModifiers()));

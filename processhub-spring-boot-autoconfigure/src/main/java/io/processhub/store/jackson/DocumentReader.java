@@ -20,8 +20,8 @@ import io.processhub.store.NamedValues;
 /**
  * Reads a whole value, or the parts of {@link NamedValues}, from a source of tokens.
  *
- * @param reader reads the values
- * @param tokens opens the tokens from their start
+ * @param reader the reader for the values
+ * @param tokens opens a new parser at the start of the document
  */
 record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> tokens) {
 
@@ -31,8 +31,9 @@ record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> to
 
 	/**
 	 * Read the document.
-	 * @param named whether it is known to be an object of named values. Otherwise it may
-	 * be the state of a class from before the class had fields for it
+	 * @param named whether the document is known to be an object of named values.
+	 * Otherwise it may be a single state object from before the class declared state
+	 * fields
 	 */
 	@Nullable Object read(Type type, boolean named) {
 		if (!(type instanceof NamedValues fields)) {
@@ -48,7 +49,8 @@ record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> to
 		try (JsonParser parser = this.tokens.apply(this.reader)) {
 			if (parser.nextToken() != JsonToken.START_OBJECT) {
 				throw new IllegalStateException(
-						"It is not made of named values, but begins with " + parser.currentToken());
+						"Expected a JSON object with named values, but the document begins with "
+								+ parser.currentToken());
 			}
 			ObjectReader parts = this.reader.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 			for (String stored = parser.nextName(); stored != null; stored = parser.nextName()) {
@@ -83,7 +85,7 @@ record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> to
 	}
 
 	/**
-	 * Return whether there is any value of a name that is known.
+	 * Return whether the document has a property with one of the expected names.
 	 */
 	private boolean hasAny(NamedValues fields) {
 		try (JsonParser parser = this.tokens.apply(this.reader)) {

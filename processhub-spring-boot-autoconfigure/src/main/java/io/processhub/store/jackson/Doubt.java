@@ -13,7 +13,8 @@ import org.springframework.core.NestedExceptionUtils;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * A reason why a part may not be read back as it is, and what to do if it is not.
+ * A reason why a part of a value may change in a round trip, with the remedy to suggest
+ * if it does.
  *
  * @param reason a clause that follows "because"
  * @param remedy an imperative sentence

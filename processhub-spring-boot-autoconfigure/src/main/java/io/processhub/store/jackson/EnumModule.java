@@ -76,7 +76,7 @@ final class EnumModule extends SimpleModule {
 	}
 
 	/**
-	 * A buffer that learns whether an enum with labels was written to it.
+	 * A buffer that records whether an enum with labels was written to it.
 	 */
 	static final class Output extends LimitedOutputStream {
 

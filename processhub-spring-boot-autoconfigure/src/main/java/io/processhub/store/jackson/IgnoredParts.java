@@ -44,7 +44,7 @@ final class IgnoredParts {
 	}
 
 	/**
-	 * Decide about a property.
+	 * Decide whether the value of an ignored property is stored.
 	 * @return the reason why it is left out, or {@code null} if it is stored
 	 */
 	@Nullable String decide(Object owner, String name, @Nullable Object value, JavaType type, Inspection inspection) {

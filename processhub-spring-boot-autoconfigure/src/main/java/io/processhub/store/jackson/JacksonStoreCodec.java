@@ -32,11 +32,11 @@ public final class JacksonStoreCodec implements StoreCodec {
 	private final StoreCodec delegate;
 
 	/**
-	 * Create a codec that goes by the fields of a class and knows all modules that are on
-	 * the class path. The settings of the application's own JSON do not count, because
-	 * stored values could not be read once they change. Nor do annotations that hide
-	 * parts of a value or give them another form, such as {@code @JsonIgnore} and
-	 * {@code @JsonFormat}.
+	 * Create a codec that serializes the fields of a class and uses all Jackson modules
+	 * on the class path. The JSON settings of the application are not applied, because
+	 * changing them could make stored values unreadable. Annotations that hide or
+	 * reformat parts of a value, such as {@code @JsonIgnore} and {@code @JsonFormat}, are
+	 * not applied either.
 	 * <p>
 	 * A value whose class is not the declared type must be in the package of that type,
 	 * or be one of its permitted subclasses.
@@ -61,9 +61,10 @@ public final class JacksonStoreCodec implements StoreCodec {
 	}
 
 	/**
-	 * Create a codec. What the class of a value does not know is ignored, whatever the
-	 * mapper says.
-	 * @param mapper reads and writes the values; its settings must stay as they are
+	 * Create a codec that uses the given mapper. Unknown properties are always ignored,
+	 * regardless of the mapper's configuration.
+	 * @param mapper reads and writes the values. Its settings must not change once values
+	 * have been stored
 	 */
 	public JacksonStoreCodec(JsonMapper mapper) {
 		this.delegate = new MapperCodec(mapper);

@@ -97,7 +97,7 @@ final class KeyPlan {
 
 	private boolean isReadBack(Object key, boolean releasedForm) {
 		if (key instanceof Collection || key instanceof Map || key instanceof Calendar || key instanceof JsonNode) {
-			// Their equals ignores the class, the ordering or the zone
+			// The equals method of these keys ignores their class, ordering or time zone
 			return false;
 		}
 		Object copy = this.mappers.copy(new LinkedHashMap<>(Map.of(key, 0)), this.singleton, releasedForm);

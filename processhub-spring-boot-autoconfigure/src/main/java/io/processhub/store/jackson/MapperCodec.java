@@ -24,8 +24,9 @@ import io.processhub.store.NamedValues;
 import io.processhub.store.StoreCodec;
 
 /**
- * The codec for a mapper of the application. The settings of such a mapper are unknown,
- * so the engine reads its values back, and this codec does so for sorted containers.
+ * The codec for a mapper that the application provides. The settings of such a mapper are
+ * unknown, so the engine verifies values by reading them back. This codec additionally
+ * verifies that sorted containers remain sorted.
  */
 final class MapperCodec implements StoreCodec {
 
@@ -51,8 +52,8 @@ final class MapperCodec implements StoreCodec {
 	}
 
 	/**
-	 * Return whether the order of a value is to be checked: more and more rarely, as that
-	 * takes longer than writing it.
+	 * Return whether to verify the ordering on this write. The check costs more than the
+	 * write, so it runs only on the 1st, 2nd, 4th, 8th and so on.
 	 */
 	private boolean isToBeChecked(Type type) {
 		return Integer.bitCount(this.checks.merge(type, 1, Integer::sum)) == 1;
@@ -95,8 +96,8 @@ final class MapperCodec implements StoreCodec {
 			if (!kept.contains(place)) {
 				this.checks.remove(type);
 				throw new IllegalStateException((place.isEmpty() ? "It" : "Its part '" + place + "'")
-						+ " is no longer sorted in the same way when it is read again, as JSON has no comparators. Put it into "
-						+ "a class or record whose constructor makes it with its own");
+						+ " is no longer sorted in the same way when it is read back, because JSON has no comparators. Put it into "
+						+ "a class or record whose constructor creates it with its comparator");
 			}
 		}
 	}

@@ -65,7 +65,8 @@ final class Mappers {
 	 * reject what another module has changed, as Kotlin's does
 	 */
 	private static JsonMapper.Builder builder(AnnotationIntrospector annotations, JacksonModule... fallbacks) {
-		// Whatever can be written must be readable
+		// Remove the read limits, because every value that can be written must be
+		// readable
 		StreamReadConstraints unlimited = StreamReadConstraints.builder()
 			.maxNumberLength(Integer.MAX_VALUE)
 			.maxStringLength(Integer.MAX_VALUE)

@@ -18,8 +18,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.JsonGeneratorDelegate;
 
 /**
- * Finds the collections and maps whose order JSON does not tell while they are written:
- * those sorted by a comparator, and queues that give out the least element first.
+ * A generator that records the collections and maps whose ordering JSON cannot represent:
+ * those that are sorted by a comparator, and priority queues.
  */
 final class OrderRecorder extends JsonGeneratorDelegate {
 
@@ -30,7 +30,7 @@ final class OrderRecorder extends JsonGeneratorDelegate {
 	}
 
 	/**
-	 * Return where they are.
+	 * Return the paths of the recorded containers.
 	 */
 	Set<String> places() {
 		return this.places;

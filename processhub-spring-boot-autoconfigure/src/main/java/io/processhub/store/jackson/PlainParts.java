@@ -30,17 +30,18 @@ import tools.jackson.databind.introspect.VisibilityChecker;
 import org.springframework.util.StringUtils;
 
 /**
- * Reads the annotations of Jackson, but neither those that hide parts of a value nor
- * those that give them another form for the web: a date without its time, a card number
- * with asterisks.
+ * The annotation introspector for the current format. Like its superclass, it disregards
+ * Jackson annotations that hide parts of a value. It also disregards those that format a
+ * value for the web and may lose data, such as a date without its time or a masked card
+ * number.
  */
 class PlainParts extends WholeParts {
 
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * Annotations of a getter that matter to the web only, if nothing takes its value
-	 * back. Others tell how to read the field.
+	 * The annotations of a getter that affect only web output, unless a setter reads the
+	 * value back. Other Jackson annotations determine how the field is read.
 	 */
 	private static final Set<Class<?>> FOR_THE_WEB = Set.of(JsonProperty.class, JsonGetter.class, JsonFormat.class,
 			JsonInclude.class, JsonView.class);
@@ -53,8 +54,8 @@ class PlainParts extends WholeParts {
 	}
 
 	/**
-	 * Return whether a method gives another value to the name of a field, and nothing
-	 * takes that back.
+	 * Return whether a getter provides a web representation under the name of a field,
+	 * with no annotated setter to convert it back.
 	 */
 	private static boolean isFieldForTheWeb(AnnotatedMethod getter, PropertyName name) {
 		String property = name(getter, name);
@@ -97,7 +98,8 @@ class PlainParts extends WholeParts {
 	}
 
 	/**
-	 * Return what writes a part, unless nothing is there that reads it again.
+	 * Return the custom serializer of a property only if the property also has a custom
+	 * deserializer. That of a class is always returned.
 	 */
 	private @Nullable Object unlessForTheWeb(Annotated annotated, @Nullable Object serializer) {
 		return (annotated instanceof AnnotatedMember && !annotated.hasAnnotation(JsonDeserialize.class)) ? null

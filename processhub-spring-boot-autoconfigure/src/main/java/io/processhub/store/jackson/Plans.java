@@ -223,7 +223,8 @@ final class Plans {
 			Object inner = DataTypes.content(value);
 			Position inside = position.child(Position.Step.CONTENT, null, 0);
 			if (inner instanceof Optional || inner instanceof NullNode) {
-				// Without a hint, its null would be read as an empty outer reference
+				// Without a hint, the null of the inner reference would be read as an
+				// empty outer reference
 				inspection.hint(inside,
 						(content.type().isJavaLangObject()) ? null : content.type().getRawClass().getName());
 			}

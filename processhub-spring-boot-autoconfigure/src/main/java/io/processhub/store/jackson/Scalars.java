@@ -126,7 +126,7 @@ final class Scalars {
 	}
 
 	/**
-	 * Return whether a declared type is a supertype of any of these classes.
+	 * Return whether a declared type is a supertype of any scalar class.
 	 */
 	static boolean anyIs(Class<?> declared) {
 		return BY_NAME.values().stream().anyMatch((scalar) -> declared.isAssignableFrom(scalar.type()));

@@ -22,8 +22,7 @@ import tools.jackson.databind.module.SimpleModule;
 import io.processhub.value.Singletons;
 
 /**
- * Reads the one instance of a class that has no other, such as an {@code object} of
- * Kotlin.
+ * Deserializes a singleton class, such as a Kotlin {@code object}, to its only instance.
  */
 final class SingletonModule extends SimpleModule {
 
@@ -47,7 +46,7 @@ final class SingletonModule extends SimpleModule {
 	}
 
 	/**
-	 * Finds the classes that have one instance.
+	 * Replaces the deserializers of singleton classes.
 	 */
 	private static final class Finding extends ValueDeserializerModifier {
 
@@ -63,7 +62,7 @@ final class SingletonModule extends SimpleModule {
 	}
 
 	/**
-	 * Gives out the instance, whatever was stored.
+	 * Skips the stored JSON and returns the singleton instance.
 	 */
 	private static final class Singleton extends StdDeserializer<Object> {
 

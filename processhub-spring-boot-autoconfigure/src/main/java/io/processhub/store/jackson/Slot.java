@@ -29,7 +29,7 @@ final class Slot {
 	private final boolean exact;
 
 	/**
-	 * Create a new {@code Slot}.
+	 * Create a slot for a declared type.
 	 * @param annotated the property whose {@code @JsonTypeInfo} applies, if there is one
 	 */
 	Slot(Plans plans, JavaType type, @Nullable AnnotatedMember annotated) {

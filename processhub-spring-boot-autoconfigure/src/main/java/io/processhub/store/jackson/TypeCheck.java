@@ -18,8 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 import io.processhub.store.NamedValues;
 
 /**
- * Finds the declared types that a mapper of the application could not read back:
- * interfaces whose classes are not named, and keys that cannot be read from text.
+ * Finds the declared types that a mapper of the application could not read back: abstract
+ * types without type information, and map keys that cannot be parsed from a string.
  */
 final class TypeCheck {
 
@@ -66,7 +66,7 @@ final class TypeCheck {
 					ex);
 		}
 		catch (RuntimeException ex) {
-			// It can be read if something else is there
+			// Only the sample JSON was rejected, so real values may be readable
 		}
 	}
 

@@ -16,8 +16,8 @@ import io.processhub.store.NamedValues;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Logs what changes about a value without being a reason to refuse it, once for each path
- * of one type.
+ * Logs the changes in a round trip that do not justify refusing a value, once for each
+ * path within a type.
  */
 final class Warnings {
 

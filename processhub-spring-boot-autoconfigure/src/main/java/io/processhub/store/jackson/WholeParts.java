@@ -26,9 +26,9 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.VisibilityChecker;
 
 /**
- * Reads the annotations of Jackson, but for those that hide parts of a value: these are
- * made for the web, and what is stored is to come back whole. Only what cannot be stored
- * remains hidden.
+ * An annotation introspector that disregards the Jackson annotations that hide parts of a
+ * value. Those annotations are meant for the web, whereas a stored value must be restored
+ * completely. Only parts that cannot be stored remain hidden.
  */
 class WholeParts extends JacksonAnnotationIntrospector {
 
@@ -40,7 +40,8 @@ class WholeParts extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * Return whether a property of a type is stored although it is marked as ignored.
+	 * Return whether a property of the given type is stored although it is marked as
+	 * ignored.
 	 */
 	boolean isStored(MapperConfig<?> config, JavaType type, Class<?> owner) {
 		return DataTypes.isData(config, type, owner);
@@ -66,14 +67,14 @@ class WholeParts extends JacksonAnnotationIntrospector {
 			.filter((name) -> DataTypes.fields(owner)
 				.filter((field) -> isNamed(field, name))
 				.map((field) -> config.getTypeFactory().constructType(field.getGenericType()))
-				// On a property, the annotation usually cuts a cycle
+				// On a property, the annotation usually breaks a reference cycle
 				.noneMatch((field) -> (annotated instanceof AnnotatedClass) ? isStored(config, field, owner)
 						: DataTypes.isData(config, field, owner)))
 			.collect(Collectors.toSet()));
 	}
 
 	/**
-	 * Return whether a field has a name in JSON, whatever the strategy for names.
+	 * Return whether a field has the given JSON name under any naming strategy.
 	 */
 	private static boolean isNamed(Field field, String name) {
 		JsonProperty property = field.getAnnotation(JsonProperty.class);
