@@ -103,9 +103,9 @@ public final class ContainerProbes {
 	}
 
 	/**
-	 * Return the enum of an {@code EnumSet} or an {@code EnumMap}, even if it is empty.
+	 * Return the enum class of an {@code EnumSet} or an {@code EnumMap}, even if it is
+	 * empty.
 	 * @param container the set or the map, which may have wrappers
-	 * @return the class of the enum
 	 */
 	public static Class<?> enumTypeOf(Object container) {
 		return Objects.requireNonNull(FieldRecorder.record(ContainerWrapper.innermost(container)).enumType);

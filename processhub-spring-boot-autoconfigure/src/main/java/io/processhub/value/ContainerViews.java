@@ -17,8 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /**
- * Looks through the unmodifiable and the checked views of {@link Collections}. The codecs
- * do not keep such a view, but they keep the behavior that shows through it.
+ * Unwraps the unmodifiable and the checked views of {@link Collections}. The codecs do
+ * not preserve such a view, but they preserve the behavior of the underlying container
+ * that is observable through it.
  *
  * @since 0.1.0
  */
@@ -30,10 +31,11 @@ public final class ContainerViews {
 	}
 
 	/**
-	 * Return the container that is kept in place of a view. For an unmodifiable set or
-	 * map, only the way in which the inner container finds its keys matters.
+	 * Return the container to serialize in place of a view. An unmodifiable set or map is
+	 * unwrapped only if the inner container has a special key lookup, such as a
+	 * comparator.
 	 * @param container any object
-	 * @return the inner container, or the argument if its elements are all that matters
+	 * @return the inner container, or the argument if only its elements matter
 	 */
 	public static Object resolve(Object container) {
 		View view = viewOf(container.getClass());
@@ -45,9 +47,9 @@ public final class ContainerViews {
 	}
 
 	/**
-	 * Return whether nothing can be added to a container, and its type does not offer the
-	 * comparator. The present order of such a view is enough if the comparator cannot be
-	 * kept.
+	 * Return whether a container is a view that accepts no new elements and does not
+	 * expose its comparator. If the comparator cannot be serialized, it is enough to
+	 * preserve the current order of such a view.
 	 * @param container any object
 	 * @return whether it is an unmodifiable set or map, or the key set of a sorted map
 	 */

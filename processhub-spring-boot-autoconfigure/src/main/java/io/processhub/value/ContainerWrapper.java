@@ -129,9 +129,7 @@ public enum ContainerWrapper {
 	}
 
 	/**
-	 * Return the wrapper of a name.
-	 * @param name any text
-	 * @return the wrapper, or {@code null} if there is none
+	 * Return the wrapper with the given name, or {@code null} if there is none.
 	 */
 	public static @Nullable ContainerWrapper named(String name) {
 		for (ContainerWrapper wrapper : values()) {
@@ -154,7 +152,6 @@ public enum ContainerWrapper {
 
 	/**
 	 * Return the class of the containers that have this wrapper.
-	 * @return the class
 	 */
 	public Class<?> type() {
 		return this.type;

@@ -53,8 +53,6 @@ public final class SortedContainers {
 
 	/**
 	 * Return whether a class is a sorted set or a sorted map.
-	 * @param type any class
-	 * @return whether the class is sorted
 	 */
 	public static boolean isSorted(Class<?> type) {
 		return SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type);
