@@ -19,8 +19,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Tells applications apart that share a machine or a database: all instances of one have
- * the same name.
+ * Determines the name that distinguishes applications which share a machine or a
+ * database. All instances of an application have the same name.
  *
  * @since 0.1.0
  */
@@ -31,18 +31,19 @@ public final class ApplicationName {
 
 	/**
 	 * Return the name of the application.
-	 * @param beanFactory its beans
-	 * @param environment its environment
-	 * @return what {@code spring.application.name} says, or else the class with
-	 * {@code @SpringBootApplication} or {@code @EnableAutoConfiguration}; {@code null} if
-	 * there is neither
+	 * @param beanFactory the bean factory in which to look for the application class
+	 * @param environment the application's environment
+	 * @return the value of {@code spring.application.name} or, if that is not set, the
+	 * name of the class annotated with {@code @SpringBootApplication} or
+	 * {@code @EnableAutoConfiguration}; {@code null} if there is neither
 	 */
 	public static @Nullable String of(ListableBeanFactory beanFactory, Environment environment) {
 		String name = environment.getProperty("spring.application.name");
 		if (StringUtils.hasText(name)) {
 			return name.strip();
 		}
-		// The application's own class is defined before all that it imports
+		// The first match is the main application class, because it is registered before
+		// the classes that it imports
 		return Stream.of(SpringBootConfiguration.class, EnableAutoConfiguration.class)
 			.flatMap((annotation) -> Arrays.stream(beanFactory.getBeanNamesForAnnotation(annotation)))
 			.map((bean) -> beanFactory.getType(bean, false))

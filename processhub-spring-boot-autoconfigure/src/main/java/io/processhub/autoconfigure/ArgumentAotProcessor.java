@@ -15,8 +15,8 @@ import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegi
 import io.processhub.annotation.HubProcess;
 
 /**
- * Sees to it that the arguments of processes in the configuration can be bound in a
- * native image.
+ * Registers the runtime hints that a native image needs to bind configuration properties
+ * to the argument class of a process.
  */
 final class ArgumentAotProcessor implements BeanRegistrationAotProcessor {
 

@@ -15,7 +15,8 @@ import org.springframework.util.StringUtils;
 import io.processhub.directory.OuterBlanks;
 
 /**
- * Checks of the values of properties.
+ * Validates property values, throwing an {@link InvalidHubPropertyException} for an
+ * invalid one.
  */
 final class Checks {
 
@@ -72,7 +73,8 @@ final class Checks {
 	}
 
 	static void resolved(String property, String value) {
-		// Spring Boot leaves a placeholder as it is if nothing has its name
+		// Spring Boot's binder leaves an unresolvable placeholder in the value instead of
+		// failing
 		if (value.contains("${")) {
 			throw new InvalidHubPropertyException(property, value,
 					"Set the variable that it refers to, which is not set here, or leave the property out.");

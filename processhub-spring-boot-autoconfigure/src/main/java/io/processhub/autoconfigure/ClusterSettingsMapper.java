@@ -20,7 +20,7 @@ import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
 
 /**
- * Checks the properties of the cluster, and makes settings of them.
+ * Validates {@link ClusterProperties} and maps them to {@link ClusterSettings}.
  */
 final class ClusterSettingsMapper {
 
@@ -35,7 +35,7 @@ final class ClusterSettingsMapper {
 	private static final Pattern DNS_NAME = Pattern.compile("[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*\\.?");
 
 	/**
-	 * A name that Kubernetes gives.
+	 * A valid name of a Kubernetes service or namespace (a DNS label).
 	 */
 	private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?");
 

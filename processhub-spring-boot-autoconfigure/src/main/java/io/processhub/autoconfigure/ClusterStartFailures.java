@@ -15,7 +15,8 @@ import io.processhub.cluster.hazelcast.HazelcastClusterVersionException;
 import io.processhub.context.HubConfigurationException;
 
 /**
- * Finds the property behind a failure to start a member.
+ * Translates a failure to start the Hazelcast member into an exception that names the
+ * property to correct.
  */
 final class ClusterStartFailures {
 
@@ -59,7 +60,8 @@ final class ClusterStartFailures {
 	}
 
 	/**
-	 * Return what can be done if a cluster has another minor version of Hazelcast.
+	 * Return the list of remedies to suggest when the cluster runs a different minor
+	 * version of Hazelcast.
 	 */
 	static String waysOut(String version) {
 		return """

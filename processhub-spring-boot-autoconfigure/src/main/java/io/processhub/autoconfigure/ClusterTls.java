@@ -32,7 +32,8 @@ import io.processhub.cluster.tls.TlsMode;
 import io.processhub.time.HubScheduler;
 
 /**
- * Makes the TLS of a node from an SSL bundle, and follows the updates of that.
+ * Creates the {@link NodeTls} of this node from an SSL bundle, and rotates its
+ * credentials when the bundle is reloaded.
  */
 final class ClusterTls {
 
@@ -41,8 +42,9 @@ final class ClusterTls {
 	private static final String BUNDLE = "processhub.cluster.ssl.bundle";
 
 	/**
-	 * A new certificate may not be valid yet by the clock of this node, and its file does
-	 * not change again.
+	 * Delay before a rejected bundle update is retried. A new certificate may not be
+	 * valid yet according to this node's clock, and no further update would be triggered
+	 * because its file does not change again.
 	 */
 	private static final Duration RETRY = Duration.ofMinutes(1);
 
@@ -66,8 +68,9 @@ final class ClusterTls {
 	}
 
 	/**
-	 * Return the TLS that the properties ask for.
-	 * @return {@code null} only if they say nothing of TLS
+	 * Create the TLS configuration that the properties describe.
+	 * @return the configuration, or {@code null} only if none of the TLS properties is
+	 * set
 	 */
 	static @Nullable NodeTls create(Ssl properties, Supplier<@Nullable SslBundles> provider, HubScheduler scheduler,
 			Executor background) {
@@ -97,7 +100,8 @@ final class ClusterTls {
 	}
 
 	/**
-	 * Return the failure for hubs on a member that the application has started.
+	 * Return the exception to throw when TLS is configured but the hubs would use the
+	 * application's Hazelcast instance, which is not encrypted.
 	 */
 	static InvalidHubPropertyException foreignInstance(String instance) {
 		return invalid(
@@ -110,13 +114,15 @@ final class ClusterTls {
 		logger.info("TLS between nodes is in the mode '%s', with the certificate %s".formatted(this.tls.mode(),
 				this.tls.credentials()));
 		if (this.tls.mode().acceptsPlainText()) {
-			logger.warn("Whoever reaches the port of the cluster can join it without a certificate, until "
+			logger.warn("Any host that can reach the cluster port can join without a certificate until "
 					+ "'processhub.cluster.ssl.mode' is 'require'");
 		}
 	}
 
 	/**
-	 * Throws nothing, or other users of the bundle would not hear of the update.
+	 * Apply a reloaded bundle. An unusable bundle is logged and retried instead of
+	 * causing an exception, which would keep the bundle's other update handlers from
+	 * being called.
 	 */
 	private synchronized void update(SslBundle bundle) {
 		if (bundle != this.bundles.getBundle(this.name)) {
@@ -148,7 +154,7 @@ final class ClusterTls {
 		}
 		catch (SSLException ex) {
 			throw invalid(
-					"With the SSL bundle '%s', this node would refuse itself: %s.".formatted(this.name,
+					"With the SSL bundle '%s', this node would reject its own certificate: %s.".formatted(this.name,
 							NodeTls.reason(ex)),
 					"The certificate must belong to the private key, be valid now, be issued by a CA of the truststore, "
 							+ "allow both serverAuth and clientAuth, and have the 'processhub.cluster.ssl.peer-name' if "

@@ -27,7 +27,8 @@ import io.processhub.supervisor.TransactionListener;
 import io.processhub.time.HubScheduler;
 
 /**
- * Runs a hub engine as the properties of the application say, and logs its start.
+ * {@link ManagedHub} that runs a {@link HubEngine} configured from the application's
+ * properties, and logs its startup.
  */
 final class ConfiguredHub implements ManagedHub {
 
@@ -48,12 +49,13 @@ final class ConfiguredHub implements ManagedHub {
 	private volatile boolean acceptsProcesses;
 
 	/**
-	 * Create a hub, which is not started yet.
-	 * @param properties the properties of the hub, for the log
-	 * @param types its process types by name
-	 * @param scheduler the source of time
-	 * @param patience how long the hub may take to move its processes when it stops
-	 * @param acceptsProcesses whether it takes processes before it is told to
+	 * Create a hub without starting it.
+	 * @param properties the properties of the hub, which are only used in the startup log
+	 * message
+	 * @param patience how long the hub may spend moving its processes to other nodes when
+	 * it stops
+	 * @param acceptsProcesses whether the node accepts processes as soon as the hub
+	 * starts, rather than after {@link #takeProcesses()}
 	 */
 	ConfiguredHub(HubEngine engine, HubProperties properties, Map<String, ProcessType> types, HubScheduler scheduler,
 			Duration patience, boolean acceptsProcesses) {
@@ -69,8 +71,8 @@ final class ConfiguredHub implements ManagedHub {
 					properties.synchronization().strategy(), properties.partitionTolerance().strategy());
 	}
 
-	// A third before anything else stops, the rest after it: together as long as a phase
-	// of Spring's
+	// Stopping the hub gets two thirds of Spring's shutdown phase timeout. The remaining
+	// third is for moving processes to other nodes before any bean is stopped.
 	static Duration patience(Environment environment) {
 		Duration phase = Binder.get(environment)
 			.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)

@@ -19,7 +19,8 @@ import io.processhub.context.HubProcessScanner;
 import io.processhub.context.HubProcesses;
 
 /**
- * What the configuration says of the hubs, and the beans of their processes.
+ * {@link HubCatalog} backed by the configuration properties and the process bean
+ * definitions.
  *
  * @since 0.1.0
  */
@@ -31,11 +32,6 @@ public final class ConfiguredHubCatalog implements HubCatalog {
 
 	private final TypedBinder typedBinder;
 
-	/**
-	 * Create a new {@code ConfiguredHubCatalog}.
-	 * @param properties the configuration
-	 * @param beanFactory where the processes are defined
-	 */
 	public ConfiguredHubCatalog(ProcessHubProperties properties, ConfigurableListableBeanFactory beanFactory) {
 		ConfiguredHubs configured = ConfiguredHubs.of(properties.hubs());
 		this.hubs = configured.hubs();

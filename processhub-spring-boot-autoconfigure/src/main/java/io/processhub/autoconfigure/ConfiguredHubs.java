@@ -18,9 +18,9 @@ import org.springframework.util.StringUtils;
 import io.processhub.context.HubConfigurationException;
 
 /**
- * The hubs that the application has, and which of them is the primary one.
+ * The hubs that are configured for the application, or a single default hub if none is.
  *
- * @param hubs the properties of the hubs by id
+ * @param hubs the hub properties by hub id
  * @param primary the id of the primary hub
  */
 record ConfiguredHubs(Map<String, HubProperties> hubs, String primary) {
@@ -40,7 +40,8 @@ record ConfiguredHubs(Map<String, HubProperties> hubs, String primary) {
 	}
 
 	/**
-	 * Return the ids of the hubs, before their properties are bound.
+	 * Read the hub ids directly from the environment, for callers that run before the
+	 * configuration properties are bound.
 	 */
 	static Set<String> ids(Environment environment) {
 		Set<String> ids = Binder.get(environment)

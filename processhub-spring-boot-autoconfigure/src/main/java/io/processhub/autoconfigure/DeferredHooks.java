@@ -18,7 +18,8 @@ import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 
 /**
- * The hooks of a hub that has yet to be made: what is registered is kept until then.
+ * {@link HookOperations} for a hub that has not been created yet. Registrations are
+ * buffered until the hub is attached.
  */
 final class DeferredHooks implements HookOperations {
 
@@ -27,8 +28,8 @@ final class DeferredHooks implements HookOperations {
 	private @Nullable HookOperations hooks;
 
 	/**
-	 * Register with a hub what has been kept, and what comes from now on.
-	 * @param made the hooks of the hub
+	 * Replay the buffered registrations on the hub's hooks, and delegate to those from
+	 * now on.
 	 */
 	synchronized void attach(HookOperations made) {
 		this.hooks = made;
@@ -64,11 +65,11 @@ final class DeferredHooks implements HookOperations {
 	}
 
 	/**
-	 * A registration that is kept.
+	 * A buffered registration.
 	 *
-	 * @param key the key
+	 * @param key the hook key
 	 * @param handlerId the id of the handler
-	 * @param registration registers it
+	 * @param registration the callback that performs the registration on the hub
 	 */
 	private record Deferred(HookKey key, String handlerId, Consumer<HookOperations> registration) {
 

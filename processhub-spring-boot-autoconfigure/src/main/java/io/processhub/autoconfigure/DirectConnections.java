@@ -20,7 +20,8 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.time.HubScheduler;
 
 /**
- * Makes connections between nodes, unless they are switched off or Netty is not there.
+ * Creates the settings for direct connections between nodes, unless they are disabled or
+ * Netty is not on the classpath.
  */
 final class DirectConnections {
 

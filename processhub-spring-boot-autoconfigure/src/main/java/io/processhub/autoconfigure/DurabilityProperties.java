@@ -10,22 +10,24 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Properties of the states that survive the loss of their node.
+ * Properties that control how process state survives the loss of a node.
  *
- * @param checkpointInterval How often changed states are copied to other members, for
- * processes that are durable = AUTO. Under load, the copies follow each other more
- * slowly.
- * @param startWithNodes How many nodes should be there before one takes over processes
- * after its start. When all nodes were down, the first one would otherwise start all
- * processes of the database by itself.
- * @param startPatience How long to wait for these nodes.
- * @param whenStoreFails What answers wait for while the store does not answer, for
- * processes that are durable = STORE: for the store, or for a copy of the state on other
- * members. These copies are lost if all nodes go down before the store is back.
- * @param batchSize How many states are saved in the store at a time.
- * @param writers How many threads save states in the store, 4 at most.
- * @param keepRemoved How long the store remembers processes that have ended, so that a
- * node which was cut off cannot bring them back.
+ * @param checkpointInterval How often changed state is checkpointed to other members, for
+ * processes that are durable = AUTO. Under load, checkpoints are taken less often.
+ * @param startWithNodes Number of nodes that a starting node waits for before it takes
+ * over processes. Without this wait, the first node after a full cluster restart would
+ * start all processes in the database by itself.
+ * @param startPatience Maximum time to wait for the number of nodes given by
+ * 'start-with-nodes'.
+ * @param whenStoreFails Behavior of processes that are durable = STORE while the store is
+ * unavailable. Their replies wait either for the store or for a backup of the state on
+ * other members. Such backups are lost if all nodes go down before the store has
+ * recovered.
+ * @param batchSize Maximum number of process states that are written to the store in one
+ * batch.
+ * @param writers Number of threads that write state to the store, 4 at most.
+ * @param keepRemoved How long the store keeps a tombstone for a removed process, so that
+ * a node that was isolated cannot bring the process back.
  * @since 0.1.0
  */
 public record DurabilityProperties(@DefaultValue("1s") Duration checkpointInterval,
@@ -34,17 +36,18 @@ public record DurabilityProperties(@DefaultValue("1s") Duration checkpointInterv
 		@DefaultValue("2") int writers, @DefaultValue("7d") Duration keepRemoved) {
 
 	/**
-	 * What answers wait for while the store does not answer.
+	 * The condition for releasing replies while the store is unavailable.
 	 */
 	public enum WhenStoreFails {
 
 		/**
-		 * Wait for the store.
+		 * Hold replies until the store has saved the state.
 		 */
 		WAIT,
 
 		/**
-		 * Wait for a copy of the state on other members of the cluster.
+		 * Hold replies until the state has been backed up on other members of the
+		 * cluster.
 		 */
 		CLUSTER
 

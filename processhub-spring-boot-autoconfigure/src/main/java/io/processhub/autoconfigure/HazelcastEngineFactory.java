@@ -33,8 +33,8 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.time.HubScheduler;
 
 /**
- * Plugs hubs into the cluster, and closes their ports when the application has stopped
- * them.
+ * Creates hub engines that are connected to the Hazelcast cluster, and closes their
+ * cluster resources after the application has stopped the hubs.
  */
 final class HazelcastEngineFactory implements HubEngineFactory, AutoCloseable {
 

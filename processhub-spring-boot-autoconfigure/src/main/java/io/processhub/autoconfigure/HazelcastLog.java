@@ -14,16 +14,17 @@ import org.springframework.boot.logging.LoggerConfiguration.LevelConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
 
 /**
- * Keeps out of the log what Hazelcast says about a member that is made here, except for
- * problems: the hubs log who is in the cluster. Whoever has chosen a level keeps it.
+ * Limits the logging of an auto-configured Hazelcast member to warnings and errors,
+ * because the hubs log the cluster membership themselves. A log level that the
+ * application has configured is left unchanged.
  */
 final class HazelcastLog {
 
 	private static final String HAZELCAST = "com.hazelcast";
 
 	/**
-	 * Says nothing but that Java keeps some packages from Hazelcast, which works without
-	 * them.
+	 * A logger that only warns that the module system denies Hazelcast access to some JDK
+	 * packages. Hazelcast works without that access.
 	 */
 	private static final String FACTORY = HAZELCAST + ".instance.impl.HazelcastInstanceFactory";
 
@@ -31,8 +32,8 @@ final class HazelcastLog {
 	}
 
 	/**
-	 * Log only problems, if nobody has chosen what to log.
-	 * @param system the logging system
+	 * Raise Hazelcast's log levels, unless the application has set a level for Hazelcast
+	 * or changed the root level from INFO.
 	 */
 	static void quieten(LoggingSystem system) {
 		LevelConfiguration root = level(system, LoggingSystem.ROOT_LOGGER_NAME, ConfigurationScope.INHERITED);

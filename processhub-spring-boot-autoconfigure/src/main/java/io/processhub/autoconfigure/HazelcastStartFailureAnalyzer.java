@@ -11,9 +11,10 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Says where to find out why a member could not join, which Hazelcast tells only the log.
- * For an instance that the application or Spring Boot makes; of one that is made here
- * more is known if the versions differ.
+ * Points the user to the log when a member could not join the cluster, because Hazelcast
+ * logs the reason but does not include it in the exception. This is mainly for an
+ * instance created by the application or by Spring Boot. For the auto-configured member,
+ * a version mismatch is reported in more detail by {@link ClusterStartFailures}.
  */
 class HazelcastStartFailureAnalyzer extends AbstractFailureAnalyzer<IllegalStateException> {
 

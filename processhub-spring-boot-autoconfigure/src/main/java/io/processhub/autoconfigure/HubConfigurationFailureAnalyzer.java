@@ -12,7 +12,8 @@ import org.springframework.core.annotation.Order;
 import io.processhub.context.HubConfigurationException;
 
 /**
- * Prints what a {@link HubConfigurationException} says.
+ * Reports the description and action of a {@link HubConfigurationException} as a failure
+ * analysis.
  */
 @Order(0)
 class HubConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<HubConfigurationException> {

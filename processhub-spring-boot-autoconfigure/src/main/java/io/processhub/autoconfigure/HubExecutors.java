@@ -23,13 +23,13 @@ import io.processhub.work.WorkerPool;
 import io.processhub.work.WorkerThreads;
 
 /**
- * The threads of the hubs. They are no beans of their own, so that the application keeps
- * the task executor that Spring Boot makes for it.
+ * Holds the executors of the hubs. They are not exposed as individual beans, because an
+ * {@code Executor} bean would make Spring Boot's auto-configured task executor back off.
  */
 final class HubExecutors implements AutoCloseable {
 
 	/**
-	 * How many requests the store of processes gets at a time.
+	 * The maximum number of concurrent requests to the process store.
 	 */
 	static final int STORE_THREADS = 4;
 
@@ -73,43 +73,40 @@ final class HubExecutors implements AutoCloseable {
 	}
 
 	/**
-	 * Return what runs user code. Each hub has threads of its own, so that handlers which
-	 * block those of one hub hold up no other.
-	 * @return the executor
+	 * Return the executor for user code. Each hub has its own threads, so that blocking
+	 * handlers in one hub cannot starve another hub.
 	 */
 	Executor workers(String hub) {
 		return this.workers.computeIfAbsent(hub, this.makeWorkers);
 	}
 
 	/**
-	 * Return what runs user code that goes on with answers. Handlers that block all
-	 * workers do not hold it up.
-	 * @return the executor
+	 * Return the executor for user callbacks that run when a reply arrives. It is
+	 * separate from the workers, so that replies are delivered even while all workers are
+	 * blocked.
 	 */
 	Executor continuations(String hub) {
 		return this.continuations.computeIfAbsent(hub, (id) -> this.makeWorkers.apply(id + "-answers"));
 	}
 
 	/**
-	 * Return what runs the work of the hubs themselves, which does not block.
-	 * @return the executor
+	 * Return the executor for the engine's own tasks, which do not block.
 	 */
 	Executor background() {
 		return this.background;
 	}
 
 	/**
-	 * Return what asks the store of processes, which blocks.
-	 * @return the executor
+	 * Return the executor for blocking calls to the process store.
 	 */
 	Executor store() {
 		return this.store;
 	}
 
 	/**
-	 * Return what handles coordination messages, which may block for a short while.
-	 * @param threads how many are handled at a time
-	 * @return the executor, the same each time
+	 * Return the shared executor for coordination messages, whose handlers may block
+	 * briefly.
+	 * @param threads the pool size, which only the first call applies
 	 */
 	synchronized Executor control(int threads) {
 		ExecutorService current = this.control;
@@ -121,8 +118,8 @@ final class HubExecutors implements AutoCloseable {
 	}
 
 	/**
-	 * Return what makes the threads of processes that are loops.
-	 * @return the thread factory
+	 * Return the factory for the dedicated threads of background processes
+	 * ({@code HubRunnable}).
 	 */
 	ThreadFactory loopThreads() {
 		return this.loopThreads;
@@ -146,8 +143,8 @@ final class HubExecutors implements AutoCloseable {
 	}
 
 	/**
-	 * Let no request reach the database of an application that has ended, unless it
-	 * hangs.
+	 * Wait briefly for store requests in flight, so that none reaches the database after
+	 * the application has shut down. A request that hangs is abandoned.
 	 */
 	private void awaitStore() {
 		try {

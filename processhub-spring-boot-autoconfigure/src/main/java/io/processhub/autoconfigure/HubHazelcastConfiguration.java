@@ -67,11 +67,12 @@ import io.processhub.store.ProcessStore;
 import io.processhub.time.HubScheduler;
 
 /**
- * Hubs on Hazelcast: on the instance that the application has, or else on one made here.
- * Outside of the adapter the only place that knows Hazelcast.
+ * Configuration that runs the hubs on Hazelcast, using the application's instance if it
+ * has one and creating a member otherwise. Apart from the adapter in
+ * {@code cluster.hazelcast}, this is the only code that depends on Hazelcast.
  * <p>
- * What joins the cluster is lazy: it is made when the configuration of the hubs is known
- * to be right.
+ * The beans that join the cluster are lazy, so that the node joins only after the hub
+ * configuration has been validated.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingBean(HubEngineFactory.class)
@@ -79,8 +80,8 @@ import io.processhub.time.HubScheduler;
 class HubHazelcastConfiguration {
 
 	/**
-	 * The properties of the cluster, without hyphens, that have an effect with an
-	 * instance of the application, too.
+	 * The cluster properties that also have an effect when the hubs use the application's
+	 * instance. Hyphens are removed from the names.
 	 */
 	private static final Set<String> USED_WITH_ANY_INSTANCE = Set.of("owninstance", "directmessages", "directport",
 			"ssl.bundle", "ssl.mode", "ssl.peername", "zone");
@@ -94,15 +95,16 @@ class HubHazelcastConfiguration {
 	private static final String OWN_INSTANCE = CLUSTER_PROPERTIES + ".own-instance";
 
 	/**
-	 * The name of the bean that is made here.
+	 * The bean name of the auto-configured Hazelcast member.
 	 */
 	private static final String MEMBER = "processHubHazelcastInstance";
 
 	private static final String ENGINES = "processHubEngineFactory";
 
 	/**
-	 * Without a condition: ahead-of-time processing would evaluate that once, and a
-	 * bundle that is named at run time would be ignored.
+	 * Create the TLS configuration, or a null bean if TLS is off. This method has no
+	 * condition because ahead-of-time processing would evaluate it at build time, and a
+	 * bundle that is configured only at run time would be ignored.
 	 */
 	@Bean
 	@Nullable NodeTls processHubTls(ProcessHubProperties properties, ObjectProvider<SslBundles> bundles, HubScheduler scheduler,
@@ -121,7 +123,8 @@ class HubHazelcastConfiguration {
 		boolean own = properties.cluster().ownInstance();
 		HazelcastInstance instance = own ? beanFactory.getBean(MEMBER, HazelcastInstance.class)
 				: hazelcastInstance.getObject();
-		// It was looked up, so Spring does not know that it has to outlive the hubs
+		// The instance was looked up rather than injected, so register the dependency to
+		// have Spring destroy the instance after the hubs
 		Arrays.stream(beanFactory.getBeanNamesForType(HazelcastInstance.class, true, false))
 			.filter((name) -> beanFactory.getSingleton(name) == instance)
 			.forEach((name) -> beanFactory.registerDependentBean(name, ENGINES));
@@ -187,7 +190,8 @@ class HubHazelcastConfiguration {
 	}
 
 	/**
-	 * A hook of Hazelcast's would pull the instance from under the hubs.
+	 * Disable Hazelcast's JVM shutdown hook unless it is configured explicitly. The hook
+	 * would shut down the instance while the hubs still need it.
 	 */
 	private static void leaveShutdownToSpring(Config config) {
 		if (config.getProperty(SHUTDOWN_HOOK) == null) {
@@ -211,14 +215,15 @@ class HubHazelcastConfiguration {
 	}
 
 	/**
-	 * Start a member as the properties say.
-	 * @param changes what is to be changed in its configuration
+	 * Start a Hazelcast member that is configured from the cluster properties.
+	 * @param changes a callback to customize the configuration before the member starts
 	 */
 	private static HazelcastInstance start(ListableBeanFactory beanFactory, ResourceLoader resourceLoader,
 			Consumer<Config> changes) {
 		if (Arrays.stream(beanFactory.getBeanNamesForType(HazelcastInstance.class, true, false))
 			.allMatch(MEMBER::equals)) {
-			// Nobody else uses Hazelcast
+			// Hazelcast's logging can be reduced because the application has no other
+			// instance
 			beanFactory.getBeanProvider(LoggingSystem.class).ifAvailable(HazelcastLog::quieten);
 		}
 		ProcessHubProperties properties = beanFactory.getBean(ProcessHubProperties.class);
@@ -227,7 +232,8 @@ class HubHazelcastConfiguration {
 				ApplicationName.of(beanFactory, beanFactory.getBean(Environment.class)));
 		try {
 			Config config = HazelcastClusterConfig.create(settings);
-			// Messages are made of the classes that the application has
+			// Use the application's class loader, because messages are instances of
+			// application classes
 			config.setClassLoader(resourceLoader.getClassLoader());
 			HazelcastClusterMember.spreadOverZones(config, properties.cluster().zone());
 			changes.accept(config);
@@ -281,7 +287,7 @@ class HubHazelcastConfiguration {
 	}
 
 	/**
-	 * The instance of an application that has none.
+	 * Provides the Hazelcast instance if the application does not define one.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(HazelcastInstance.class)
@@ -303,8 +309,8 @@ class HubHazelcastConfiguration {
 	}
 
 	/**
-	 * The instance of the hubs alone, which the application does not get instead of its
-	 * own.
+	 * Provides a dedicated instance for the hubs. The bean is not a default candidate, so
+	 * it is never injected in place of the application's instance.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnBooleanProperty(name = OWN_INSTANCE)
@@ -320,7 +326,8 @@ class HubHazelcastConfiguration {
 	}
 
 	/**
-	 * What Spring Boot's support for Hazelcast adds.
+	 * Integration with Spring Boot's {@link HazelcastConfigCustomizer}, if it is on the
+	 * classpath.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(HazelcastConfigCustomizer.class)
@@ -340,7 +347,7 @@ class HubHazelcastConfiguration {
 	}
 
 	/**
-	 * Changes a configuration that was made here.
+	 * Callback that customizes the configuration of the auto-configured member.
 	 */
 	@FunctionalInterface
 	interface ConfigChange {

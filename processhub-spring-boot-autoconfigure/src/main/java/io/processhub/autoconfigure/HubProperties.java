@@ -22,35 +22,35 @@ import io.processhub.strategy.ReplicationModel;
 /**
  * Properties of one hub.
  *
- * @param primary Whether this hub is used where none is named. Needed if there are
- * several hubs and none has the id 'default'.
- * @param callTimeout How long a call waits for its answer, unless the caller sets a
+ * @param primary Whether this hub is used when no hub is specified. Required on one hub
+ * if there are several and none has the id 'default'.
+ * @param callTimeout How long a call waits for its reply, unless the caller sets a
  * timeout.
- * @param discoveryInterval How often each node announces itself to the others, or to 32
- * of them in turn if there are more.
- * @param purgeInterval Minimum time for which a node remembers that a process was
- * stopped, so that a late update does not bring it back.
- * @param migrationBaseTimeout How long a node waits until another one has started the
- * processes that moved there. Increase it if processes take long to start.
+ * @param discoveryInterval How often each node announces itself to the other nodes. If
+ * there are more than 32, each announcement goes to the next 32 in round-robin order.
+ * @param purgeInterval Minimum time for which a node keeps the tombstone of a stopped
+ * process, so that a late update does not bring the process back.
+ * @param migrationBaseTimeout How long a node waits for the target node to start the
+ * processes that moved there. Increase it if processes are slow to start.
  * @param deadlockRecoveryTimeout How long the hub waits for the process directory before
- * it logs a warning and goes on, and for the next step of a migration strategy before it
- * gives up the move.
+ * it logs a warning and continues, and for the next step of a migration strategy before
+ * it aborts the move.
  * @param maxConcurrentMigrations Maximum number of processes that move away from this
  * node at the same time.
- * @param maxMoveDelay How long a MoveAware process may put off a move. By default as long
- * as it wants, unless its node shuts down.
+ * @param maxMoveDelay How long a MoveAware process may postpone a move. By default there
+ * is no limit, unless its node shuts down.
  * @param maxConcurrentStarts Maximum number of processes that start on this node at the
  * same time.
- * @param mailboxCapacity Maximum number of messages that wait for one process. Further
- * messages are rejected.
+ * @param mailboxCapacity Maximum number of messages that can be queued for one process.
+ * Further messages are rejected.
  * @param supervisor Restarting and stopping of processes.
- * @param durability States that survive the loss of their node.
+ * @param durability How process state survives the loss of a node.
  * @param processes Processes that start with the hub.
- * @param distribution Nodes that processes run on.
+ * @param distribution Placement of processes on nodes.
  * @param redundancy Number of instances of each process.
- * @param migration Steps in which processes move.
- * @param synchronization Exchange of changes between the nodes.
- * @param partitionTolerance Strategy for a split cluster.
+ * @param migration How processes move between nodes.
+ * @param synchronization How registry changes are propagated between nodes.
+ * @param partitionTolerance Behavior during a network partition.
  * @since 0.1.0
  */
 @ConfigurationPropertiesSource
@@ -69,10 +69,10 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * A process that is started with the hub.
 	 *
 	 * @param id Id of the process, unique in the hub.
-	 * @param type Name of the process type, as in the HubProcess annotation, or else the
-	 * name of its bean.
-	 * @param argument Argument of the process, bound to the class that the process type
-	 * names, or else passed on as it is written.
+	 * @param type Name of the process type, which is the value of the HubProcess
+	 * annotation or, if that is empty, the bean name.
+	 * @param argument Argument of the process. It is bound to the argument class of the
+	 * process type, or passed as written if the type declares none.
 	 * @param tag Tag to find the process by. By default the tag of its type.
 	 * @param metadata Key-value pairs that describe the process.
 	 * @param restart When the process is restarted after it has ended. By default the
@@ -80,9 +80,9 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * @param shutdownTimeout How long the process may take to stop before it is
 	 * interrupted. By default the timeout of its type.
 	 * @param nodes Names of the nodes that the process runs on, one for each instance.
-	 * Required with the distribution strategy 'guided', and refused with any other.
-	 * @param labels Labels that the node of the process must have, besides those of its
-	 * type, each as 'name' or 'name=value'.
+	 * Required with the distribution strategy 'guided', and not allowed with any other.
+	 * @param labels Labels that the node of the process must have, in addition to those
+	 * that its type requires, each as 'name' or 'name=value'.
 	 */
 	@ConfigurationPropertiesSource
 	public record StaticProcess(@Nullable String id, @Nullable String type, @Nullable RawArgument argument,
@@ -91,19 +91,19 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	}
 
 	/**
-	 * Which nodes processes run on.
+	 * Properties of the placement of processes on nodes.
 	 *
 	 * @param strategy Strategy that decides which nodes processes run on: a built-in one,
 	 * or the name of a bean.
-	 * @param properties Options of a strategy of your own.
+	 * @param properties Options of a custom strategy.
 	 * @param virtualNodes Number of points of each node on the hash ring, for
 	 * 'consistent-hashing' and 'sticky'. More points spread processes more evenly, fewer
 	 * are faster in large clusters.
 	 * @param pushInterval How often each node reports its load, for 'load-balanced'.
-	 * @param maxHistorySize Number of load reports that are kept of each node, for
+	 * @param maxHistorySize Number of load reports that are kept per node, for
 	 * 'load-balanced'.
-	 * @param weightDecayFactor Weight of a load report compared to the next one, above 0
-	 * and up to 1, for 'load-balanced'.
+	 * @param weightDecayFactor Weight of a load report relative to the next newer one,
+	 * above 0 and up to 1, for 'load-balanced'.
 	 */
 	public record Distribution(@DefaultValue("consistent-hashing") String strategy,
 			@DefaultValue Map<String, String> properties, @DefaultValue("2048") int virtualNodes,
@@ -117,17 +117,17 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	}
 
 	/**
-	 * How many instances a process has.
+	 * Properties of the number of instances of a process.
 	 *
 	 * @param strategy Strategy that decides how many instances a process has: a built-in
 	 * one, or the name of a bean.
-	 * @param properties Options of a strategy of your own.
+	 * @param properties Options of a custom strategy.
 	 * @param replicationFactor Number of instances of each process, or 'cluster-size' for
 	 * one on every node, for 'replication'.
-	 * @param replicationModel Whether all instances of a process work, or one does while
-	 * the others stand by, for 'replication'.
-	 * @param redundancySignal Roles that RoleAware instances are told when they get them,
-	 * for 'replication'.
+	 * @param replicationModel Whether all instances of a process are active, or one is
+	 * active while the others stand by, for 'replication'.
+	 * @param redundancySignal Roles of which RoleAware instances are notified when they
+	 * assume them, for 'replication'.
 	 */
 	public record Redundancy(@DefaultValue("singularity") String strategy, @DefaultValue Map<String, String> properties,
 			@DefaultValue("2") String replicationFactor,
@@ -141,23 +141,23 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	}
 
 	/**
-	 * In which steps processes move.
+	 * Properties of the migration of processes between nodes.
 	 *
 	 * @param strategy Strategy that decides how processes move to another node: a
 	 * built-in one, or the name of a bean.
-	 * @param properties Options of a strategy of your own.
-	 * @param handover Whether the new instance gets the state of the old one, for
+	 * @param properties Options of a custom strategy.
+	 * @param handover Whether the new instance receives the state of the old one, for
 	 * 'hot-swap'. With 'cold-swap' it always does.
 	 * @param retention How long the old instance and its state are kept after the switch,
 	 * in case the new one fails, for 'hot-swap'.
-	 * @param confirmHandover Whether the old instance is kept until the other node has
+	 * @param confirmHandover Whether the old instance is kept until the target node has
 	 * confirmed that the new one runs with its state, for 'hot-swap'. Requires
 	 * 'handover'.
 	 * @param handoverDataWait How long to wait for the state of a busy instance before
-	 * the move is given up, for 'hot-swap'. Requires 'handover', and must be shorter than
+	 * the move is aborted, for 'hot-swap'. Requires 'handover', and must be shorter than
 	 * 'child-migration-timeout'.
 	 * @param childMigrationTimeout How long the move of a process may take before it is
-	 * given up and the old instance goes on, for 'hot-swap'.
+	 * aborted and the old instance resumes, for 'hot-swap'.
 	 */
 	public record Migration(@DefaultValue("cold-swap") String strategy, @DefaultValue Map<String, String> properties,
 			@DefaultValue("false") boolean handover, @DefaultValue("5s") Duration retention,
@@ -171,16 +171,16 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	}
 
 	/**
-	 * How changes reach the other nodes.
+	 * Properties of the propagation of registry changes to other nodes.
 	 *
-	 * @param strategy Strategy that decides how nodes tell each other about changes: a
+	 * @param strategy Strategy that decides how nodes notify each other of changes: a
 	 * built-in one, or the name of a bean.
-	 * @param properties Options of a strategy of your own.
+	 * @param properties Options of a custom strategy.
 	 * @param syncInterval How often the nodes compare their registries with the process
-	 * directory, to make up for lost updates.
-	 * @param recipients Number of nodes that each node passes a change on to, for
+	 * directory, to recover from lost updates.
+	 * @param recipients Number of nodes that each node forwards a change to, for
 	 * 'gossip'.
-	 * @param restrictedInit Whether only the holder of each part of the process directory
+	 * @param restrictedInit Whether only the owner of each part of the process directory
 	 * starts comparisons, for 'gossip'. If false, every node also compares on its own,
 	 * which costs more requests.
 	 */
@@ -195,24 +195,24 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	}
 
 	/**
-	 * What happens when the cluster is split.
+	 * Properties of the behavior during a network partition (split brain).
 	 *
-	 * @param strategy Strategy that decides which side of a split cluster may work: a
-	 * built-in one, or the name of a bean.
-	 * @param properties Options of a strategy of your own.
+	 * @param strategy Strategy that decides which side of a network partition may keep
+	 * running processes: a built-in one, or the name of a bean.
+	 * @param properties Options of a custom strategy.
 	 * @param quorumSize Number of nodes that 'static-quorum' requires, or percentage that
-	 * 'dynamic-quorum' requires, more than half in both cases. By default there is none,
-	 * and these strategies demand one.
+	 * 'dynamic-quorum' requires, more than half in both cases. By default it is not set,
+	 * but these two strategies require it.
 	 * @param startupConfirm Whether the quorum is required from the start, for
-	 * 'static-quorum'. By default a cluster that has never been that large works with
-	 * fewer nodes.
-	 * @param thresholdTime Time within which several losses of nodes count as one, for
-	 * 'dynamic-quorum'.
+	 * 'static-quorum'. By default a cluster that has never reached the quorum size runs
+	 * with fewer nodes.
+	 * @param thresholdTime Time window within which several node losses are treated as a
+	 * single loss, for 'dynamic-quorum'.
 	 * @param initialClusterSize Minimum number of nodes in the cluster, for
 	 * 'majority-quorum'. Set it to the usual number, so that a node that starts while it
-	 * is cut off does not work alone.
-	 * @param trackMaxSize Whether the largest number of nodes so far counts if it is
-	 * above 'initial-cluster-size', for 'majority-quorum'.
+	 * is isolated does not run processes on its own.
+	 * @param trackMaxSize Whether the majority is based on the largest number of nodes
+	 * seen so far when that exceeds 'initial-cluster-size', for 'majority-quorum'.
 	 */
 	public record PartitionTolerance(@DefaultValue("divergence") String strategy,
 			@DefaultValue Map<String, String> properties, @Nullable Integer quorumSize,

@@ -30,8 +30,9 @@ import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.util.ClassUtils;
 
 /**
- * Says of properties of hubs that cannot be bound what would be valid. Before the
- * analyzers of Spring Boot, which leave that open.
+ * Explains a failure to bind a {@code processhub} property and lists the valid names or
+ * values. Ordered before Spring Boot's analyzers, which do not suggest what would be
+ * valid.
  */
 @Order(1)
 class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException> {

@@ -26,7 +26,7 @@ import io.processhub.engine.HubEngineSettings;
 import io.processhub.supervisor.SupervisorSettings;
 
 /**
- * Checks the properties of a hub, and makes settings of them.
+ * Validates {@link HubProperties} and maps them to {@link HubEngineSettings}.
  */
 final class HubSettingsMapper {
 
@@ -39,9 +39,10 @@ final class HubSettingsMapper {
 	private final StaticArguments arguments;
 
 	/**
-	 * Create a mapper.
-	 * @param guided whether it must be said of each process which node it runs on
-	 * @param arguments the arguments of the processes in the configuration
+	 * Create a mapper for one hub.
+	 * @param guided whether the hub uses manual placement, in which each process must
+	 * name its nodes
+	 * @param arguments the binder for the arguments of the configured processes
 	 */
 	HubSettingsMapper(String hub, boolean guided, StaticArguments arguments) {
 		this.arguments = arguments;
@@ -75,7 +76,8 @@ final class HubSettingsMapper {
 		}
 		Map<String, String> labels = new HashMap<>();
 		cluster.labels().forEach((name, value) -> {
-			// As with a variable that is set on some nodes only
+			// Skip a label with an empty value, which typically comes from an environment
+			// variable that is set on some nodes only
 			if (StringUtils.hasText(value)) {
 				checkLabel("processhub.cluster.labels." + name, name + "=" + value.strip());
 				labels.put(name, value.strip());

@@ -15,7 +15,8 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.StrategyContext;
 
 /**
- * What a strategy of the user's own is made from. The hub is made after it.
+ * The {@link StrategyContext} that is passed to a custom strategy factory. The hub is
+ * created after its strategies, so it is attached later.
  */
 final class HubStrategyContext implements StrategyContext {
 
@@ -51,7 +52,7 @@ final class HubStrategyContext implements StrategyContext {
 	}
 
 	/**
-	 * Return whether the properties were asked for.
+	 * Return whether the strategy factory has called {@link #bind(Class)}.
 	 */
 	synchronized boolean isBound() {
 		return this.bound;

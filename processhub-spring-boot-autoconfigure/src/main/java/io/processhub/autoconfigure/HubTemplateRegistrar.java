@@ -17,8 +17,9 @@ import org.springframework.core.type.AnnotationMetadata;
 import io.processhub.core.ProcessHubTemplate;
 
 /**
- * Makes the template of every hub that is configured a bean that can be injected with the
- * hub id as its qualifier. Without a qualifier only that of the primary hub is injected.
+ * Registers a {@link ProcessHubTemplate} bean for each configured hub, with the hub id as
+ * its qualifier. These beans are not default candidates, so an injection point without a
+ * qualifier receives the template of the primary hub.
  */
 final class HubTemplateRegistrar implements ImportBeanDefinitionRegistrar {
 
@@ -35,7 +36,8 @@ final class HubTemplateRegistrar implements ImportBeanDefinitionRegistrar {
 	@Override
 	public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
 		if (!registry.containsBeanDefinition(HUBS)) {
-			// The application has hubs of its own
+			// The auto-configured hubs have backed off because a ProcessHubs bean already
+			// exists
 			return;
 		}
 		for (String hub : ConfiguredHubs.ids(this.environment)) {

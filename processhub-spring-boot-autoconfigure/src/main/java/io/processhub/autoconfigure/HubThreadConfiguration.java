@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Configuration;
 import io.processhub.time.HubScheduler;
 
 /**
- * The threads and the time of the hubs.
+ * Configuration for the executors and the scheduler of the hubs.
  */
 @Configuration(proxyBeanMethods = false)
 class HubThreadConfiguration {

@@ -22,8 +22,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Refuses hubs that there are only because an environment variable was meant for another
- * one, whose id has characters that variables cannot have.
+ * Rejects a hub that is defined by accident through environment variables. A variable
+ * name cannot express a hub id with hyphens, underscores or upper-case letters, so a
+ * variable that is meant for such a hub would silently define another hub.
  */
 final class HubsOfVariables {
 
@@ -32,7 +33,8 @@ final class HubsOfVariables {
 	private static final String PREFIX = "PROCESSHUB_HUBS_";
 
 	/**
-	 * Ids that people take for ones that variables can have.
+	 * Matches hub ids that look as if an environment variable could address them, but
+	 * contain an upper-case letter, an underscore or a hyphen.
 	 */
 	private static final Pattern WITH_MORE = Pattern.compile("[A-Za-z0-9_-]*[A-Z_-][A-Za-z0-9_-]*");
 
@@ -64,7 +66,8 @@ final class HubsOfVariables {
 	}
 
 	/**
-	 * Return the hubs that nothing but variables speak of, with these.
+	 * Return the names of the environment variables by hub id, for the hubs that no other
+	 * property source mentions.
 	 */
 	private static Map<String, List<String>> variables(Environment environment) {
 		Map<String, List<String>> variables = new LinkedHashMap<>();
@@ -101,7 +104,8 @@ final class HubsOfVariables {
 	}
 
 	/**
-	 * Return whether the first words of a variable are the id of a hub.
+	 * Return whether the leading segments of the variable name, after the prefix, spell
+	 * the hub id when case and separators are ignored.
 	 */
 	private static boolean isMeantFor(String hub, String variable) {
 		String id = hub.toLowerCase(Locale.ROOT).replaceAll("[_-]", "");

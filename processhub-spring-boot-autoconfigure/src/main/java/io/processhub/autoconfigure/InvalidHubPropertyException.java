@@ -21,20 +21,20 @@ public class InvalidHubPropertyException extends HubConfigurationException {
 	private final String property;
 
 	/**
-	 * Create a new {@code InvalidHubPropertyException}.
+	 * Create an exception for an invalid value.
 	 * @param property the name of the property
-	 * @param value its value, as it was read
-	 * @param action what would be valid
+	 * @param value the invalid value, as it was read
+	 * @param action advice to the user that describes the valid values
 	 */
 	public InvalidHubPropertyException(String property, @Nullable Object value, String action) {
 		this(property, "The value '%s' of the property '%s' is not valid.".formatted(value, property), action, null);
 	}
 
 	/**
-	 * Create a new {@code InvalidHubPropertyException}.
+	 * Create an exception with a custom description.
 	 * @param property the name of the property
-	 * @param description what is wrong with it
-	 * @param action what to do
+	 * @param description a description of the problem
+	 * @param action advice to the user on how to fix the problem
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public InvalidHubPropertyException(String property, String description, String action, @Nullable Throwable cause) {
@@ -43,8 +43,8 @@ public class InvalidHubPropertyException extends HubConfigurationException {
 	}
 
 	/**
-	 * Return the property.
-	 * @return the name of the property
+	 * Return the name of the invalid property.
+	 * @return the property name
 	 */
 	public String getProperty() {
 		return this.property;

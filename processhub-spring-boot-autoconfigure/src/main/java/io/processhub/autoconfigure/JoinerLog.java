@@ -14,9 +14,9 @@ import org.springframework.boot.logging.LoggerConfiguration.LevelConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
 
 /**
- * Keeps a stack trace out of the log when the cluster has not let a member in: Hazelcast
- * ends the member while another thread of its own still tries to join, and logs what
- * comes of that.
+ * Temporarily silences Hazelcast's join logger when the cluster rejects this member.
+ * Hazelcast shuts the member down while one of its threads is still trying to join, and
+ * that thread would log a misleading stack trace.
  */
 final class JoinerLog implements AutoCloseable {
 
@@ -27,8 +27,8 @@ final class JoinerLog implements AutoCloseable {
 	private volatile @Nullable Runnable undo;
 
 	/**
-	 * Create a new {@code JoinerLog}.
-	 * @param system the logging system, or {@code null} if Spring Boot has set up none
+	 * Create an instance that changes no log level until {@link #silence()} is called.
+	 * @param system the logging system, or {@code null} if Spring Boot has not set one up
 	 */
 	JoinerLog(@Nullable LoggingSystem system) {
 		this.system = system;
@@ -50,7 +50,7 @@ final class JoinerLog implements AutoCloseable {
 	}
 
 	/**
-	 * Log again what was logged before.
+	 * Restore the previous log level.
 	 */
 	@Override
 	public void close() {

@@ -11,7 +11,7 @@ import java.lang.management.OperatingSystemMXBean;
 import io.processhub.cluster.LoadSource;
 
 /**
- * What this JVM has to do.
+ * {@link LoadSource} that reports the CPU and heap usage of this JVM.
  */
 final class JvmLoadSource implements LoadSource {
 
@@ -31,8 +31,8 @@ final class JvmLoadSource implements LoadSource {
 	}
 
 	/**
-	 * Return a value that can be reckoned with: it is not a number, or negative, while
-	 * the JVM does not know it yet.
+	 * Clamp a value to the range from 0 to 1. The JVM reports NaN or a negative value
+	 * until it has a measurement.
 	 */
 	private static double within(double value) {
 		return (value > 0) ? Math.min(1, value) : 0;

@@ -8,7 +8,8 @@ package io.processhub.autoconfigure;
 import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException;
 
 /**
- * Says what to do when the API of Kubernetes does not tell who the members are.
+ * Builds the advice for the user when members cannot be discovered through the Kubernetes
+ * API.
  */
 final class KubernetesFailures {
 

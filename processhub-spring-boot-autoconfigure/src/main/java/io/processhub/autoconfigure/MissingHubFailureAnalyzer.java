@@ -23,7 +23,8 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.core.ProcessHubs;
 
 /**
- * Says why there is no template to inject: there are no hubs, or none of that name.
+ * Explains why a hub bean could not be injected: either hubs are disabled, or the
+ * qualifier names a hub that is not configured.
  */
 @Order(1)
 class MissingHubFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchBeanDefinitionException> {

@@ -63,7 +63,8 @@ import io.processhub.time.HubScheduler;
  * @since 0.1.0
  */
 @AutoConfiguration(
-		// A member for processes is not to become the application's cache unasked
+		// Run after the cache auto-configuration, so that it does not pick up the hubs'
+		// Hazelcast member as the application's cache provider
 		afterName = { "org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration",
 				"org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration" },
 		beforeName = "org.springframework.boot.hazelcast.autoconfigure.health.HazelcastHealthContributorAutoConfiguration")
@@ -99,11 +100,12 @@ public final class ProcessHubAutoConfiguration {
 				.map(hub, properties.nodeName(), properties.cluster(), beans);
 			checked.put(id, new Checked(hub, settings, resolved, beans));
 		});
-		// Only now is there a member of the cluster
+		// Obtaining the factory joins the cluster, so do it only after all hubs have been
+		// validated
 		HubEngineFactory engines = factories.getObject();
 		for (String name : beanFactory.getBeanNamesForType(HubEngineFactory.class)) {
-			// A provider does not tell Spring that the hubs need it as long as they are
-			// there
+			// A lookup through an ObjectProvider registers no dependency, but the factory
+			// must be destroyed after the hubs
 			beanFactory.registerDependentBean(name, HUBS);
 		}
 		Duration patience = ConfiguredHub.patience(environment);

@@ -24,8 +24,9 @@ import io.processhub.observation.MessageObservationConvention;
 import io.processhub.observation.OperationObservationConvention;
 
 /**
- * Auto-configuration for the observations of hubs. An application that only measures has
- * no use for one of each message, which costs more than a local call.
+ * Auto-configuration for Micrometer observations of hubs. By default it applies only if
+ * the application has a tracer: an observation per message costs more than a local call,
+ * and is of no use to an application that only collects metrics.
  *
  * @since 0.1.0
  */
@@ -33,7 +34,8 @@ import io.processhub.observation.OperationObservationConvention;
 		"org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
 		"org.springframework.boot.micrometer.tracing.brave.autoconfigure.BraveAutoConfiguration",
 		"org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration" },
-		// The tracer that it makes does nothing
+		// Run before the no-op tracer is registered, so that it does not satisfy the
+		// tracer condition
 		beforeName = "org.springframework.boot.micrometer.tracing.autoconfigure.NoopTracerAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "processhub.enabled", matchIfMissing = true)
 @ConditionalOnBean(ObservationRegistry.class)
@@ -54,7 +56,8 @@ public final class ProcessHubObservationAutoConfiguration {
 	}
 
 	/**
-	 * There is a tracer, or observations are switched on.
+	 * Matches if observations are enabled explicitly, or if there is a tracer and they
+	 * are not disabled.
 	 */
 	static class OnDemand extends AnyNestedCondition {
 

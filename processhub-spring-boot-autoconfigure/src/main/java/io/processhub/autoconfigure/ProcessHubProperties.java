@@ -20,21 +20,22 @@ import org.springframework.util.unit.DataSize;
  * Configuration properties for the hubs of an application.
  *
  * @param enabled Whether to create hubs. Set it to false in tests that need none.
- * @param nodeName Readable name of this node, by which processes are placed. It must be
- * unique and stay the same after a restart. By default the address of the node in the
- * cluster.
- * @param acceptProcesses When this node takes processes: once its hubs have started, or
- * once the application is ready. Until then it can start and call them on other nodes.
+ * @param nodeName Readable name of this node, on which the placement of processes is
+ * based. It must be unique and stay the same after a restart. By default the address of
+ * the node in the cluster.
+ * @param acceptProcesses When this node starts to accept processes: once its hubs have
+ * started, or once the application is ready. Until then it can start and call processes
+ * on other nodes.
  * @param readinessFollowsQuorum Whether the readiness probe of the application fails
  * while a hub has no quorum.
- * @param showStates Whether the actuator endpoint and the dashboard show the states of
- * stored processes, with all user data in them, to everyone who can reach these.
+ * @param showStates Whether the actuator endpoint and the dashboard show the state of
+ * stored processes, including any user data, to everyone who can access them.
  * @param cluster Membership of this node in the cluster.
  * @param executor Threads that run processes.
- * @param messages What goes with messages besides themselves.
+ * @param messages Context propagation, retries and memory limit of messages.
  * @param observations Micrometer observations of hubs.
  * @param dashboard Dashboard, which shows the hubs in a browser.
- * @param store Store for processes that survive when all nodes are down.
+ * @param store Store for processes that survive a full cluster restart.
  * @param hubs Hubs by id. By default there is one hub with the id 'default'.
  * @since 0.1.0
  */
@@ -56,10 +57,11 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	/**
 	 * Properties of the threads that processes run on.
 	 *
-	 * @param workerThreads Maximum number of threads for each hub that run process code,
-	 * not counting those that wait for an answer from a hub. While all are busy, each
-	 * process type that has less than a quarter of them gets that many additional ones.
-	 * Ignored with virtual threads. By default four per processor, at least 16.
+	 * @param workerThreads Maximum number of threads per hub that run process code, not
+	 * counting threads that are waiting for a reply from a hub. While all threads are
+	 * busy, a process type that has less than a quarter of them gets a quarter as
+	 * additional threads. Ignored with virtual threads. By default four per processor, at
+	 * least 16.
 	 */
 	public record Executor(@Nullable Integer workerThreads) {
 
@@ -68,27 +70,28 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	/**
 	 * Properties of messages.
 	 *
-	 * @param propagate Names of the values of a thread that go with its messages to the
-	 * handlers: keys of the MDC, or of registered ThreadLocalAccessors.
-	 * @param retry Further attempts at a durable message whose handler has thrown an
-	 * exception.
-	 * @param keepKeys Time for which the key of a durable message is kept after that was
-	 * handled.
-	 * @param memoryLimit Heap that waiting messages, replies and copies of states may
-	 * take on this node, for all hubs together. By default a third of the maximum heap.
+	 * @param propagate Thread-local values that are propagated from the sender of a
+	 * message to its handler, given as MDC keys or as keys of registered
+	 * ThreadLocalAccessors.
+	 * @param retry Retries of a durable message whose handler has thrown an exception.
+	 * @param keepKeys How long the idempotency key of a durable message is kept after the
+	 * message was handled.
+	 * @param memoryLimit Maximum heap that queued messages, replies and state snapshots
+	 * may use on this node, for all hubs together. By default a third of the maximum
+	 * heap.
 	 */
 	public record Messages(@DefaultValue List<String> propagate, @DefaultValue Retry retry,
 			@DefaultValue("1d") Duration keepKeys, @Nullable DataSize memoryLimit) {
 	}
 
 	/**
-	 * Properties of further attempts at durable messages.
+	 * Properties of the retries of durable messages.
 	 *
 	 * @param maxAttempts Number of attempts, including the first, after which a durable
-	 * message is kept as failed.
-	 * @param initialDelay Pause after the first attempt.
-	 * @param multiplier Factor by which each further pause is longer.
-	 * @param maxDelay Longest pause between two attempts.
+	 * message is kept as failed (a dead letter).
+	 * @param initialDelay Delay before the first retry.
+	 * @param multiplier Factor by which the delay grows with each further retry.
+	 * @param maxDelay Maximum delay between two attempts.
 	 * @since 0.1.0
 	 */
 	public record Retry(@DefaultValue("20") int maxAttempts, @DefaultValue("1s") Duration initialDelay,
@@ -106,13 +109,14 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	}
 
 	/**
-	 * Properties of the page that shows the hubs in a browser.
+	 * Properties of the dashboard, a page that shows the hubs in a browser.
 	 *
 	 * @param enabled Whether to serve the dashboard, which shows the hubs in a browser.
-	 * It has no login of its own.
+	 * It has no authentication of its own.
 	 * @param path Path of the dashboard, relative to the context path.
-	 * @param readOnly Whether the dashboard only shows the hubs. If not, everyone who can
-	 * reach it can also move processes, drain nodes, and repeat or drop durable messages.
+	 * @param readOnly Whether the dashboard is read-only. If not, everyone who can access
+	 * it can also move processes, drain nodes, and repeat (redrive) or drop durable
+	 * messages.
 	 */
 	public record Dashboard(@DefaultValue("false") boolean enabled, @DefaultValue("/processhub") String path,
 			@DefaultValue("true") boolean readOnly) {
@@ -120,17 +124,19 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	}
 
 	/**
-	 * From when on a node takes processes.
+	 * The point during startup at which a node begins to accept processes.
 	 */
 	public enum AcceptProcesses {
 
 		/**
-		 * As soon as its hubs run, before anything that uses them begins.
+		 * As soon as the hubs have started, which is before the beans that use them
+		 * start.
 		 */
 		HUB_STARTED,
 
 		/**
-		 * When the application is ready to service requests, after its runners.
+		 * When the application is ready to service requests, after its runners have been
+		 * called.
 		 */
 		APPLICATION_READY
 

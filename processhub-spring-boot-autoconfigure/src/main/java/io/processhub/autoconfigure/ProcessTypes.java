@@ -31,8 +31,8 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Checks whether a hub can do what its process types ask for, and prepares them for
- * saving their states.
+ * Validates process types against the configuration of their hub, and attaches the JSON
+ * serializers for their state.
  */
 final class ProcessTypes {
 
@@ -45,7 +45,7 @@ final class ProcessTypes {
 			String property = "processhub.hubs." + hub + ".redundancy.strategy";
 			throw new InvalidHubPropertyException(property,
 					("The property '%s' gives each process several instances, but the states of the types %s are saved "
-							+ "before answers, which is possible with one instance only.")
+							+ "before replies are sent, which is possible with one instance only.")
 						.formatted(property, savedFirst),
 					"Use 'singularity', or move these types to another hub with 'hub' in the @HubProcess annotation.",
 					null);
@@ -63,7 +63,7 @@ final class ProcessTypes {
 		if (!onDemand.isEmpty() && strategies.distribution().isGuided()) {
 			String property = "processhub.hubs." + hub + ".distribution.strategy";
 			throw new InvalidHubPropertyException(property,
-					("With the value 'guided' of the property '%s', whoever starts a process chooses its node, but "
+					("With the value 'guided' of the property '%s', the caller that starts a process chooses its node, but "
 							+ "processes of the types %s start on demand.")
 						.formatted(property, onDemand),
 					"Use another strategy, or remove 'onDemand' from the @HubProcess annotations.", null);
@@ -75,10 +75,11 @@ final class ProcessTypes {
 	}
 
 	/**
-	 * Return the process types with the forms of their states.
-	 * @param beans the process types
-	 * @param codec stores states, or {@code null} if there is no store
-	 * @param beanFactory has the upgrades of earlier states
+	 * Return the process types with a JSON serializer attached to each type that has
+	 * state.
+	 * @param codec the codec that converts state to JSON, or {@code null} if there is
+	 * none
+	 * @param beanFactory the bean factory in which to look for {@link StateUpgrade} beans
 	 */
 	static Map<String, ProcessType> withForms(HubProcesses beans, @Nullable StoreCodec codec,
 			ListableBeanFactory beanFactory) {
@@ -105,8 +106,8 @@ final class ProcessTypes {
 	}
 
 	/**
-	 * Report the parts of a state or an argument that could not be read back from JSON,
-	 * which would otherwise be found when a process moves.
+	 * Fail at startup if a part of the state or the argument could not be read back from
+	 * JSON. Otherwise the problem would only surface when a process moves.
 	 */
 	private static void checkJsonTypes(ProcessType type) {
 		JsonStateSerializer json = type.states().json();
@@ -138,7 +139,8 @@ final class ProcessTypes {
 	}
 
 	/**
-	 * Describe a failure without the remedy of a refusal, because an action follows.
+	 * Describe a failure without the advice that a {@link ValueRefusedException} includes
+	 * in its message, because the caller appends its own advice.
 	 */
 	private static String describe(RuntimeException failure) {
 		return (failure instanceof ValueRefusedException refusal) ? "'%s' (%s) is refused because %s."
@@ -146,8 +148,9 @@ final class ProcessTypes {
 	}
 
 	/**
-	 * Return the bean that upgrades earlier states. It is made when it is needed first,
-	 * for it may need a hub.
+	 * Return a delegate to the {@link StateUpgrade} bean for a state type, or
+	 * {@code null} if there is no such bean. The bean is resolved on first use, because
+	 * it may itself depend on a hub.
 	 */
 	private static @Nullable StateUpgrade<?> upgrade(Type state, ListableBeanFactory beanFactory) {
 		Type upgraded = (state instanceof NamedValues fields) ? fields.owner() : state;

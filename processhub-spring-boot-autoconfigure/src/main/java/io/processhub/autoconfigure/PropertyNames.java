@@ -23,19 +23,20 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.ResolvableType;
 
 /**
- * The names of the properties that a class is bound from.
+ * The property names that are valid at one level of a bound class, for use in error
+ * messages.
  *
- * @param parent what the names stand under
- * @param valid the names, empty if any is valid
- * @param list whether the parent is a list, whose entries have numbers rather than names
+ * @param parent the common prefix of the names
+ * @param valid the valid names, or an empty set if the parent has no fixed names
+ * @param list whether the parent is a list, whose entries have indexes rather than names
  */
 record PropertyNames(ConfigurationPropertyName parent, Set<String> valid, boolean list) {
 
 	/**
-	 * Find out which names are valid in place of one that is not.
-	 * @param root the name of the properties that a class is bound from
-	 * @param type the class
-	 * @param unknown the name of a property below, which does not exist
+	 * Find the names that would have been valid in place of an unknown property.
+	 * @param root the prefix from which the class is bound
+	 * @param type the class that is bound
+	 * @param unknown the name of the unknown property, which is below {@code root}
 	 */
 	static PropertyNames inPlaceOf(ConfigurationPropertyName root, ResolvableType type,
 			ConfigurationPropertyName unknown) {
@@ -55,7 +56,7 @@ record PropertyNames(ConfigurationPropertyName parent, Set<String> valid, boolea
 	}
 
 	/**
-	 * Return the names of the properties of a class.
+	 * Return the bindable property names of a class, in dashed form.
 	 */
 	static Collection<String> of(ResolvableType type) {
 		return names(type).keySet();

@@ -11,9 +11,9 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindin
 import org.springframework.core.convert.converter.Converter;
 
 /**
- * The argument of a process in the configuration: anything, so that it is not taken for
- * an unknown property before its class is known. It is bound later, by
- * {@link StaticArguments}, from where it stands.
+ * Placeholder for the argument of a configured process. It accepts any content, so that
+ * the binder does not report unknown properties while the argument class is not yet
+ * known. {@link StaticArguments} later binds the real argument from the property source.
  *
  * @since 0.1.0
  */
@@ -22,7 +22,8 @@ public final class RawArgument extends LinkedHashMap<String, Object> {
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * Takes a single value for an argument.
+	 * Converter that lets an argument be a scalar value. The value is discarded here and
+	 * bound later.
 	 */
 	@ConfigurationPropertiesBinding
 	static final class OfValue implements Converter<Object, RawArgument> {

@@ -12,10 +12,10 @@ import org.springframework.core.Ordered;
 import io.processhub.context.ManagedProcessHubs;
 
 /**
- * Lets the hubs take processes when the application is ready, if they do not yet. Comes
- * before listeners of the application, which may want to start some.
+ * Lets the hubs accept processes once the application is ready, if they do not already.
+ * Ordered before the application's own listeners, which may start processes.
  *
- * @param hubs the hubs
+ * @param hubs the hubs of the application
  */
 record ReadyListener(ManagedProcessHubs hubs) implements ApplicationListener<ApplicationReadyEvent>, Ordered {
 

@@ -23,8 +23,9 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * The argument of a process that someone wants to start from outside: bound as if it
- * stood in the configuration, where nothing else does.
+ * The argument of a process that is started through the actuator endpoint. The text is
+ * converted to properties and bound like the argument of a configured process, in an
+ * environment that contains no other properties.
  */
 final class RequestedArgument {
 
@@ -42,10 +43,9 @@ final class RequestedArgument {
 	}
 
 	/**
-	 * Return the argument.
-	 * @param type the class that it is to be of
+	 * Bind the text to the given argument class.
 	 * @return the argument, or {@code null} if there is none
-	 * @throws IllegalArgumentException if the text does not fit the class
+	 * @throws IllegalArgumentException if the text cannot be bound to the class
 	 */
 	@Nullable Object bind(Class<?> type) {
 		try {
@@ -64,7 +64,8 @@ final class RequestedArgument {
 		if (analysis == null) {
 			return String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 		}
-		// Where it comes from is clear
+		// Remove the origin from the description, because the value always comes from the
+		// request
 		return analysis.getDescription().replaceAll("\\s+Origin: .*", "") + " " + analysis.getAction();
 	}
 
@@ -104,7 +105,7 @@ final class RequestedArgument {
 	}
 
 	/**
-	 * An environment that knows nothing but what was asked for.
+	 * An environment whose only property source holds the values of the request.
 	 */
 	private static final class Request extends StandardEnvironment {
 

@@ -20,8 +20,9 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Warns of keys that Spring Boot shortens: without brackets it drops all characters but
- * letters from a to z, digits, hyphens and underscores.
+ * Warns about map keys from which Spring Boot's binder drops characters. Unless a key is
+ * enclosed in brackets, the binder keeps only ASCII letters, digits, hyphens and
+ * underscores.
  */
 final class ShortenedKeys {
 
@@ -30,12 +31,13 @@ final class ShortenedKeys {
 	private static final Pattern DROPPED = Pattern.compile("[^A-Za-z0-9._-]");
 
 	/**
-	 * The parts of a name, of which one in brackets is complete.
+	 * Matches one element of a property name. Text in brackets is a single element, even
+	 * if it contains dots.
 	 */
 	private static final Pattern PART = Pattern.compile("\\[[^\\]]*\\]|[^.\\[]+");
 
 	/**
-	 * What stands before keys that may have dots.
+	 * Matches the prefix of a string-valued map, whose keys may contain dots.
 	 */
 	private static final Pattern TEXTS = Pattern.compile(".*\\.(metadata|properties)");
 
@@ -43,7 +45,8 @@ final class ShortenedKeys {
 	}
 
 	/**
-	 * Log which keys of hubs are shortened, and how to write them.
+	 * Log a warning with the bracket notation for each key under {@code processhub.hubs}
+	 * that loses characters.
 	 */
 	static void warn(Environment environment) {
 		Set<String> warnings = new LinkedHashSet<>();

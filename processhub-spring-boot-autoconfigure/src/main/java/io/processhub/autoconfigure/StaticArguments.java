@@ -32,10 +32,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The arguments of the processes in the configuration of one hub.
+ * Binds the arguments of the processes that are configured for one hub.
  * <p>
- * A list of properties comes from one source as a whole, the first that has it; so do the
- * arguments, lest one belong to another process.
+ * Spring Boot binds a list entirely from the first property source that contains it.
+ * Arguments are read from that same source only, because the same index in another source
+ * could refer to a different process.
  */
 final class StaticArguments {
 
@@ -67,9 +68,9 @@ final class StaticArguments {
 	}
 
 	/**
-	 * Return the argument of a process.
-	 * @param index which of the processes
-	 * @param type the class that the argument is to be of
+	 * Bind the argument of a configured process.
+	 * @param index the position of the process in the {@code processes} list
+	 * @param type the argument class of the process type
 	 * @return the argument, or {@code null} if there is none
 	 */
 	@Nullable Object bind(int index, Class<?> type) {
@@ -85,10 +86,10 @@ final class StaticArguments {
 	}
 
 	/**
-	 * Return the argument of a process that a bean asks for.
-	 * @param processType the name of its type
-	 * @param type the class that the argument is to be of
-	 * @return an argument with defaults, or {@code null} if the class has no properties
+	 * Create the argument of a process that is declared by the {@code id} attribute of
+	 * {@code @HubProcess} and therefore has no configured argument.
+	 * @return an instance of the argument class with its default values, or {@code null}
+	 * if the class has no bindable properties
 	 */
 	@Nullable Object ofBean(String id, String processType, Class<?> type) {
 		try {
@@ -137,7 +138,8 @@ final class StaticArguments {
 	}
 
 	/**
-	 * Return whether a text is an empty map in yml: nobody has written the text.
+	 * Return whether a property stands for an empty YAML map. The YAML loader represents
+	 * such a map as an empty string that has no origin in the file.
 	 */
 	private boolean isEmptyMap(ConfigurationPropertyName part) {
 		ConfigurationPropertySource source = this.source;

@@ -16,7 +16,8 @@ import io.processhub.autoconfigure.HubProperties.StaticProcess;
 import io.processhub.context.HubProcesses;
 
 /**
- * Checks which nodes the static processes of a hub are to run on.
+ * Validates and collects the node names to which the configured processes of a hub are
+ * pinned.
  */
 final class StaticMapping {
 

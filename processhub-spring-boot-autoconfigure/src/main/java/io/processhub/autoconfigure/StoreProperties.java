@@ -12,25 +12,24 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Properties of the store for processes that are durable = STORE.
  *
- * @param type Store that the processes are kept in. A bean of type ProcessStore replaces
- * it.
- * @param application Name of the application that the processes belong to. Set it to the
- * old name when you rename an application. By default it is 'spring.application.name', or
- * the class of the application.
+ * @param type Type of the process store. A bean of type ProcessStore takes precedence.
+ * @param application Name of the application that owns the stored processes. Set it to
+ * the old name when you rename an application. By default 'spring.application.name', or
+ * the name of the application class.
  * @param jdbc Store in a relational database.
  * @since 0.1.0
  */
 public record StoreProperties(@DefaultValue("none") Type type, @Nullable String application, @DefaultValue Jdbc jdbc) {
 
 	/**
-	 * A relational database.
+	 * Properties of the store in a relational database.
 	 *
 	 * @param initializeSchema When to create the tables. With 'never', create them with
 	 * Flyway or Liquibase.
-	 * @param schema Location of the script that creates the table of processes.
-	 * @param platform Database that '@@platform@@' in the location stands for: 'h2',
-	 * 'postgresql', 'mariadb' or 'mysql'. By default it is detected.
-	 * @param tablePrefix Prefix of the names of the tables.
+	 * @param schema Location of the script that creates the process table.
+	 * @param platform Value of the '@@platform@@' placeholder in the script location:
+	 * 'h2', 'postgresql', 'mariadb' or 'mysql'. By default it is detected.
+	 * @param tablePrefix Prefix of the table names.
 	 */
 	public record Jdbc(@DefaultValue("embedded") SchemaInitialization initializeSchema,
 			@DefaultValue("classpath:io/processhub/store/jdbc/schema-@@platform@@.sql") String schema,
@@ -38,39 +37,39 @@ public record StoreProperties(@DefaultValue("none") Type type, @Nullable String 
 	}
 
 	/**
-	 * When the table is created.
+	 * When the tables of the store are created.
 	 */
 	public enum SchemaInitialization {
 
 		/**
-		 * At every start, unless it is there.
+		 * Create missing tables at every startup.
 		 */
 		ALWAYS,
 
 		/**
-		 * As ALWAYS, in an embedded database only.
+		 * Create missing tables at startup, but only in an embedded database.
 		 */
 		EMBEDDED,
 
 		/**
-		 * By the application's own migrations.
+		 * Never create tables, leaving that to the application's own migrations.
 		 */
 		NEVER
 
 	}
 
 	/**
-	 * The kinds of stores.
+	 * The built-in types of process store.
 	 */
 	public enum Type {
 
 		/**
-		 * No store, unless there is a bean.
+		 * No store, unless the application defines a ProcessStore bean.
 		 */
 		NONE,
 
 		/**
-		 * The database of the application.
+		 * Store processes in the application's database.
 		 */
 		JDBC
 

@@ -25,8 +25,8 @@ import io.processhub.context.ManagedHub;
 import io.processhub.strategy.StrategyFactory;
 
 /**
- * Finds a strategy by its name: a bean of the name that is one, or makes one, if there is
- * such a bean, or else one of our own.
+ * Looks up a strategy by name. A strategy bean or {@link StrategyFactory} bean of that
+ * name takes precedence over the built-in strategy.
  */
 final class StrategyBeans {
 
@@ -67,7 +67,8 @@ final class StrategyBeans {
 	}
 
 	/**
-	 * Return whether a strategy is a bean of the application, or made by one.
+	 * Return whether the name refers to a custom strategy, that is, to a strategy bean or
+	 * a {@link StrategyFactory} bean.
 	 */
 	boolean isOwn(String name, Class<?> type) {
 		return isBean(name, type) || isBean(name, StrategyFactory.class);
@@ -114,7 +115,7 @@ final class StrategyBeans {
 	}
 
 	/**
-	 * Let the strategies of a hub see it.
+	 * Attach a newly created hub to the contexts of its custom strategies.
 	 */
 	void attach(String hub, ManagedHub managed) {
 		this.contexts.getOrDefault(hub, List.of()).forEach((context) -> context.attach(managed));

@@ -9,7 +9,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The names of our own strategies, which may be written as the constants of an enum are.
+ * Normalizes the names of built-in strategies, which may also be written in the style of
+ * enum constants, such as {@code HOT_SWAP}.
  */
 final class StrategyNames {
 
@@ -21,8 +22,7 @@ final class StrategyNames {
 	}
 
 	/**
-	 * Return the name of one of our strategies as it is documented, and any other as it
-	 * is.
+	 * Return the canonical name of a built-in strategy, or any other name unchanged.
 	 */
 	static String of(String name) {
 		String dashed = name.strip().replace('_', '-');

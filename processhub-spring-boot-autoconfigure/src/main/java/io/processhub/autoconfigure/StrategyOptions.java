@@ -20,9 +20,9 @@ import org.springframework.core.env.Environment;
 import io.processhub.context.HubConfigurationException;
 
 /**
- * Knows which options belong to which of our own strategies, and which of them an
- * application has set. One that the chosen strategy does not have would do nothing, so it
- * is refused.
+ * Maps options to the built-in strategies that support them, and detects which options
+ * the application has set. An option that the selected strategy does not support is
+ * rejected, because it would silently have no effect.
  */
 final class StrategyOptions {
 
@@ -51,10 +51,11 @@ final class StrategyOptions {
 	}
 
 	/**
-	 * Refuse the options that are set and have no effect with a strategy.
-	 * @param kind the kind of the strategy
-	 * @param strategy the name of the strategy
-	 * @param own whether it is a bean of the application, which has none of them
+	 * Reject the options that are set but have no effect with the selected strategy.
+	 * @param kind the strategy kind, such as {@code distribution}
+	 * @param strategy the name of the selected strategy
+	 * @param own whether it is a custom strategy, which supports none of the built-in
+	 * options
 	 */
 	void check(String hub, String kind, String strategy, boolean own) {
 		String prefix = "processhub.hubs." + hub + "." + kind + ".";
@@ -82,7 +83,8 @@ final class StrategyOptions {
 	}
 
 	/**
-	 * Return whether the application has set an option, even if to its default.
+	 * Return whether the application has set an option explicitly, even if to its default
+	 * value.
 	 */
 	boolean isSet(String hub, String kind, String option) {
 		return find(hub, kind, option) != null;
@@ -100,7 +102,7 @@ final class StrategyOptions {
 	}
 
 	/**
-	 * Options that the same strategies have.
+	 * A group of options and the built-in strategies that support them.
 	 */
 	record Group(String kind, List<String> options, List<String> strategies) {
 

@@ -17,7 +17,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.env.Environment;
 
 /**
- * The properties that are given to the strategy of one kind of a hub.
+ * Binds the options of a custom strategy, which are configured under
+ * {@code processhub.hubs.<hub>.<kind>.properties}.
  */
 final class StrategyProperties {
 
@@ -36,15 +37,12 @@ final class StrategyProperties {
 		this.name = TypedBinder.name(environment, hub).append(kind).append("properties");
 	}
 
-	/**
-	 * Return what the names of the properties begin with.
-	 */
 	String prefix() {
 		return this.prefix;
 	}
 
 	/**
-	 * Return the full names of the properties that are given.
+	 * Return the fully qualified names of the properties that are set.
 	 */
 	Collection<String> names() {
 		return this.binder.bind(this.name, Bindable.mapOf(String.class, String.class))

@@ -37,8 +37,8 @@ import io.processhub.strategy.synchronization.PubSub;
 import io.processhub.strategy.synchronization.ReplicatedMap;
 
 /**
- * Finds the strategies of a hub by their names, and makes those of our own from the
- * properties of the hub.
+ * Resolves the strategies of a hub by name, creating the built-in ones from the hub's
+ * properties.
  */
 final class StrategyResolver {
 
@@ -68,7 +68,7 @@ final class StrategyResolver {
 		if (onAllNodes && strategies.distribution().isGuided()) {
 			throw new InvalidHubPropertyException(property(hub, "redundancy.replication-factor"),
 					properties.redundancy().replicationFactor(),
-					"Use a whole number: with a distribution strategy that is told the nodes of each process, their "
+					"Use a whole number: with a guided distribution strategy, each process names its nodes, so their "
 							+ "number is fixed.");
 		}
 		if (strategies.redundancy() instanceof Replication && strategies.migration() instanceof HotSwap) {

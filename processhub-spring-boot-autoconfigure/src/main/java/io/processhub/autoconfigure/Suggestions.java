@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Suggestions for misspelled names.
+ * Formats name lists and "Did you mean" suggestions for error messages.
  */
 final class Suggestions {
 

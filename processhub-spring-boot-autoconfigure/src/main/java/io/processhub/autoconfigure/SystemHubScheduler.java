@@ -24,7 +24,7 @@ import io.processhub.time.Durations;
 import io.processhub.time.HubScheduler;
 
 /**
- * The time of the system, and one thread for what is to happen later.
+ * {@link HubScheduler} backed by the system clock and a single timer thread.
  */
 final class SystemHubScheduler implements HubScheduler, AutoCloseable {
 
@@ -63,7 +63,8 @@ final class SystemHubScheduler implements HubScheduler, AutoCloseable {
 			return () -> future.cancel(false);
 		}
 		catch (RejectedExecutionException ex) {
-			// Nothing happens any more once the hubs have stopped
+			// The scheduler is closed after the hubs have stopped, so the task can be
+			// dropped
 			return () -> {
 			};
 		}

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * What libraries of the application bind to a thread. User code that does not take its
- * own away again must not leave it to the next handler on the same thread.
+ * Clears well-known thread-local state, such as the MDC and the security context, from a
+ * worker thread. This keeps values that user code failed to remove from leaking to the
+ * next handler on the same thread.
  */
 final class ThreadBindings implements Runnable {
 
@@ -36,13 +37,13 @@ final class ThreadBindings implements Runnable {
 					.findStatic(ClassUtils.forName(holder, classLoader), method, MethodType.methodType(void.class)));
 			}
 			catch (ReflectiveOperationException | LinkageError ex) {
-				// The application does not have that library
+				// The library is not on the classpath
 			}
 		});
 	}
 
 	/**
-	 * Clear what is bound to this thread.
+	 * Clear the thread-local state of the current thread.
 	 */
 	@Override
 	public void run() {

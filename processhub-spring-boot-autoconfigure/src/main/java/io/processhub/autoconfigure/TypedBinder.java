@@ -25,13 +25,15 @@ import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * How properties of a hub are bound to classes of the user's own: as properties of the
- * application are, with its validators, and nothing may be left over.
+ * Support for binding hub properties to application classes, such as process arguments
+ * and strategy options. The application's validators apply as they do for
+ * {@code @ConfigurationProperties}, and unknown properties are rejected.
  */
 final class TypedBinder {
 
 	/**
-	 * The validator of an application that has Bean Validation.
+	 * The name of the validator bean that Spring Boot defines when Bean Validation is
+	 * available.
 	 */
 	private static final String DEFAULT_VALIDATOR = "defaultValidator";
 
@@ -44,8 +46,9 @@ final class TypedBinder {
 	}
 
 	/**
-	 * Return the name of a hub's properties. An id in brackets stands for itself only,
-	 * and one without may be written in several ways.
+	 * Return the property prefix of a hub in the notation that the configuration uses.
+	 * The two notations differ: an id in brackets must match exactly, whereas a plain id
+	 * is subject to relaxed binding.
 	 */
 	static ConfigurationPropertyName name(Environment environment, String hub) {
 		ConfigurationPropertyName plain = ConfigurationPropertyName.adapt(HUBS + "." + hub, '.');
@@ -65,7 +68,8 @@ final class TypedBinder {
 	}
 
 	/**
-	 * Return what takes part in binding to a class.
+	 * Return a bind handler that validates instances of the given class and rejects
+	 * unknown properties.
 	 */
 	BindHandler handler(Class<?> type, BindHandler parent) {
 		BindHandler handler = new NoUnboundElementsBindHandler(new ValueBindHandler(parent),

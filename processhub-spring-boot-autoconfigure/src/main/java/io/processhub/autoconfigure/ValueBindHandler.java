@@ -23,16 +23,21 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.ConverterNotFoundException;
 
 /**
- * Names values that do not fit, where Spring Boot does not: a number with a decimal point
- * in place of a whole one, of which it takes what is before the point, so that 10.000
- * becomes 10; a value in place of properties; and what Kubernetes says of a service.
+ * Bind handler that reports mistakes which Spring Boot accepts or does not explain:
+ * <ul>
+ * <li>a decimal number for an integer property, which would be truncated so that 10.000
+ * becomes 10</li>
+ * <li>a scalar value where nested properties are expected</li>
+ * <li>a Kubernetes service link variable whose name collides with a property</li>
+ * </ul>
  */
 final class ValueBindHandler extends AbstractBindHandler {
 
 	private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of(ProcessHubProperties.PREFIX);
 
 	/**
-	 * What Kubernetes says of each service in a variable whose name ends with PORT.
+	 * Matches the value of the environment variable, ending in {@code _PORT}, that
+	 * Kubernetes sets for each service.
 	 */
 	private static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://\\S+:\\d+");
 

@@ -14,7 +14,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Says which YAML file of the configuration is not in UTF-8.
+ * Reports which YAML configuration file is not encoded in UTF-8.
  */
 class YamlEncodingFailureAnalyzer extends AbstractFailureAnalyzer<CharacterCodingException> {
 
@@ -32,7 +32,8 @@ class YamlEncodingFailureAnalyzer extends AbstractFailureAnalyzer<CharacterCodin
 	}
 
 	/**
-	 * Goes along with the failure, which does not know the file.
+	 * Carries the file name as a suppressed exception, because the original failure does
+	 * not include it.
 	 */
 	static final class YamlFileNotInUtf8Exception extends RuntimeException {
 

@@ -26,8 +26,8 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import io.processhub.autoconfigure.YamlEncodingFailureAnalyzer.YamlFileNotInUtf8Exception;
 
 /**
- * Looks for the YAML file of the configuration that is not in UTF-8 when an application
- * has failed to read one, so that the failure can be explained.
+ * Finds the YAML configuration file that is not valid UTF-8 after startup has failed with
+ * an encoding error, so that {@link YamlEncodingFailureAnalyzer} can name the file.
  */
 class YamlEncodingListener implements ApplicationListener<ApplicationFailedEvent> {
 
@@ -86,7 +86,7 @@ class YamlEncodingListener implements ApplicationListener<ApplicationFailedEvent
 			}
 		}
 		catch (IOException ex) {
-			// There are others
+			// Skip an unreadable location and let the caller try the next one
 		}
 		return null;
 	}

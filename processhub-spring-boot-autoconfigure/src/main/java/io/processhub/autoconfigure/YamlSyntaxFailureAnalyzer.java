@@ -15,8 +15,8 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Shows where the YAML of the configuration is broken. Other YAML that an application
- * reads is none of its business.
+ * Reports the position of a syntax error in a YAML configuration file. Errors in other
+ * YAML that the application reads are not analyzed.
  */
 class YamlSyntaxFailureAnalyzer extends AbstractFailureAnalyzer<MarkedYAMLException> {
 

@@ -4,7 +4,7 @@
  */
 
 /**
- * Auto-configuration for hubs, their properties and the analysis of failures.
+ * Auto-configuration for hubs, with their configuration properties and failure analyzers.
  */
 @NullMarked
 package io.processhub.autoconfigure;

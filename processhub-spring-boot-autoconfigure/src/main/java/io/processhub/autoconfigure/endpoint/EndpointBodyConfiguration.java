@@ -22,8 +22,9 @@ import io.processhub.actuate.endpoint.JsonBodyFilter;
 import io.processhub.actuate.endpoint.ProcessHubEndpoint;
 
 /**
- * What reads the bodies of requests to the {@link ProcessHubEndpoint}, on whichever port
- * it is.
+ * Configuration that lets request bodies for the {@link ProcessHubEndpoint} contain
+ * nested JSON. It is a management context configuration so that it also applies on a
+ * separate management port.
  */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnAvailableEndpoint(ProcessHubEndpoint.class)

@@ -4,8 +4,8 @@
  */
 
 /**
- * Auto-configuration for the actuator endpoint of the hubs, and for what they add to the
- * information about the application.
+ * Auto-configuration for the {@code processhub} actuator endpoint and the info
+ * contributor.
  */
 @NullMarked
 package io.processhub.autoconfigure.endpoint;

@@ -28,8 +28,8 @@ import io.processhub.health.ProcessStoreHealthIndicator;
 import io.processhub.store.ProcessStore;
 
 /**
- * Auto-configuration for the health of the hubs and their stores, one contributor for
- * each.
+ * Auto-configuration for the health contributors of the hubs and of the process store,
+ * each with one indicator per hub.
  *
  * @since 0.1.0
  */
@@ -46,8 +46,9 @@ public final class ProcessHubHealthContributorAutoConfiguration {
 	}
 
 	/**
-	 * Not a part of the hubs' health, which readiness follows: nodes that are cut off
-	 * from their database can do other work.
+	 * Create the health contributor of the store. It is separate from the hub
+	 * contributor, which is included in the readiness probe, because a node that cannot
+	 * reach its database can still do other work.
 	 */
 	@Bean
 	@ConditionalOnBean(ProcessStore.class)

@@ -17,13 +17,13 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndp
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration that lets the readiness of the application follow the quorum of its
- * hubs: they take part in the readiness probe, unless the application says itself what
- * does.
+ * Auto-configuration that adds the hubs to the {@code readiness} health group, so that
+ * the readiness probe fails while a hub has no quorum. The group is left unchanged if the
+ * application configures it explicitly.
  *
  * @since 0.1.0
  */
-// The post processor must come after that which makes the group
+// The post-processor must run after Spring Boot's, which creates the readiness group
 @AutoConfiguration(
 		after = { AvailabilityProbesAutoConfiguration.class, ProcessHubHealthContributorAutoConfiguration.class })
 @ConditionalOnClass({ AdditionalPathsMapper.class, HealthEndpointGroupsPostProcessor.class,

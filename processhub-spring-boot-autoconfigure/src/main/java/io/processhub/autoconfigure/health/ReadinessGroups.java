@@ -21,7 +21,7 @@ import org.springframework.boot.health.actuate.endpoint.HttpCodeStatusMapper;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 
 /**
- * The groups of the health endpoint, with the hubs in that of the readiness probe.
+ * {@link HealthEndpointGroups} decorator that adds the hubs to the readiness group.
  */
 final class ReadinessGroups implements HealthEndpointGroups, AdditionalPathsMapper {
 
@@ -56,9 +56,9 @@ final class ReadinessGroups implements HealthEndpointGroups, AdditionalPathsMapp
 	}
 
 	/**
-	 * A group that has the hubs, too.
+	 * A health group that also includes the hub indicators.
 	 *
-	 * @param group the group without them
+	 * @param group the original group
 	 */
 	private record WithHubs(HealthEndpointGroup group) implements HealthEndpointGroup {
 

@@ -4,7 +4,7 @@
  */
 
 /**
- * Auto-configuration for the health of hubs.
+ * Auto-configuration for the health indicators of the hubs.
  */
 @NullMarked
 package io.processhub.autoconfigure.health;

@@ -31,8 +31,9 @@ import io.processhub.observation.HubMonitorFactory;
 public final class ProcessHubMetricsAutoConfiguration {
 
 	/**
-	 * Make the metrics. The registry is not asked for before the hubs run: by then it has
-	 * its filters, and whatever it is made of may know the hubs.
+	 * Create the metrics. The registry is resolved only when a hub starts, so that its
+	 * meter filters are in place by then and its own dependencies can depend on the hubs
+	 * without a cycle.
 	 */
 	@Bean
 	@ConditionalOnMissingBean(HubMonitorFactory.class)

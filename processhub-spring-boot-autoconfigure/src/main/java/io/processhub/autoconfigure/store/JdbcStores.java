@@ -32,7 +32,8 @@ import io.processhub.logging.ErrorText;
 import io.processhub.store.jdbc.JdbcProcessStore;
 
 /**
- * Creates stores in databases that are ready for it.
+ * Creates the {@link JdbcProcessStore} after checking that the database and its tables
+ * are usable.
  */
 final class JdbcStores {
 
@@ -43,7 +44,7 @@ final class JdbcStores {
 	private static final String PREFIX = "processhub.store.jdbc.table-prefix";
 
 	/**
-	 * Names that need no quotes, or have some.
+	 * Matches table names that either need no quoting or are already quoted.
 	 */
 	private static final Pattern NAME = Pattern.compile("[\\w.$]+|.*[\"`].*");
 
@@ -54,8 +55,8 @@ final class JdbcStores {
 	}
 
 	/**
-	 * Check that the database is there, before anything is asked of it.
-	 * @param dataSource the database
+	 * Fail with a clear message if the database is unreachable. Called before any
+	 * statement is executed.
 	 */
 	static void reach(DataSource dataSource) {
 		try (Connection connection = dataSource.getConnection()) {
@@ -110,7 +111,9 @@ final class JdbcStores {
 	}
 
 	/**
-	 * An application that sends no durable messages starts without their table.
+	 * Return the reason why durable messages are unavailable, or {@code null} if the
+	 * message table is readable. A missing table does not fail startup, because the
+	 * application may not use durable messages.
 	 */
 	private static @Nullable String whyNoMessages(DataSource dataSource, StoreProperties.Jdbc properties) {
 		String table = properties.tablePrefix() + "MESSAGE";
@@ -152,8 +155,8 @@ final class JdbcStores {
 	}
 
 	/**
-	 * H2 loses the commits of its last half second when it is killed, unless it is told
-	 * to write at once.
+	 * Make H2 write each commit to disk immediately. By default it loses the commits of
+	 * the last half second if the JVM is killed.
 	 */
 	private static void flushAtCommit(JdbcTemplate jdbc) {
 		String product = jdbc.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());

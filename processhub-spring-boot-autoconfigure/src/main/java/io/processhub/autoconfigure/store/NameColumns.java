@@ -31,8 +31,8 @@ import io.processhub.autoconfigure.ProcessHubProperties;
 import io.processhub.logging.ErrorText;
 
 /**
- * Checks that the table can hold the names of the hub and the node, which each row has.
- * Otherwise no process could be stored.
+ * Checks at startup that the hub ids and the node name fit into their columns of the
+ * process table. Every row contains both, so no process could be stored otherwise.
  */
 final class NameColumns {
 
@@ -51,10 +51,9 @@ final class NameColumns {
 	}
 
 	/**
-	 * Check names.
-	 * @param properties has them
-	 * @param hubs the ids of the hubs that have stored processes
-	 * @throws InvalidHubPropertyException if one does not fit
+	 * Check the node name and the given hub ids.
+	 * @param hubs the ids of the hubs that have stored process types
+	 * @throws InvalidHubPropertyException if a name does not fit into its column
 	 */
 	void check(ProcessHubProperties properties, Set<String> hubs) {
 		if (hubs.isEmpty()) {
@@ -82,7 +81,8 @@ final class NameColumns {
 	}
 
 	/**
-	 * Write the name and take it back, for the column may have any character set.
+	 * Test a non-ASCII node name by inserting it and rolling back, because the character
+	 * set of the column is unknown.
 	 */
 	private void checkCharacters(String node) {
 		if (StandardCharsets.US_ASCII.newEncoder().canEncode(node)) {
@@ -91,8 +91,8 @@ final class NameColumns {
 		try {
 			this.transaction.executeWithoutResult((status) -> {
 				status.setRollbackOnly();
-				// A row of its own, so that nodes that start together do not wait for
-				// each other
+				// Use a unique key, so that nodes that start at the same time do not
+				// block each other
 				TableOwner.insert(this.jdbc, this.table, " node " + UUID.randomUUID(), node, new byte[0], 0);
 			});
 		}
@@ -105,10 +105,8 @@ final class NameColumns {
 	}
 
 	/**
-	 * Return the ids of the hubs that have stored processes.
-	 * @param properties the hubs
-	 * @param beanFactory has the process types
-	 * @param environment resolves what their annotations say
+	 * Return the ids of the hubs that have at least one {@code durable = STORE} process
+	 * type.
 	 */
 	static Set<String> storedHubs(ProcessHubProperties properties, ListableBeanFactory beanFactory,
 			Environment environment) {

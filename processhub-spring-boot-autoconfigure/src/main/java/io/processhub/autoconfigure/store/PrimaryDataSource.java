@@ -32,9 +32,8 @@ final class PrimaryDataSource extends DelegatingDataSource {
 	}
 
 	/**
-	 * Return the primary behind a data source.
-	 * @param dataSource the data source of the application
-	 * @return that data source itself unless it routes
+	 * Return a data source that always connects to the primary database. A data source
+	 * that does not route is returned unchanged.
 	 */
 	static DataSource of(DataSource dataSource) {
 		return routes(dataSource) ? new PrimaryDataSource(dataSource) : dataSource;
@@ -70,7 +69,9 @@ final class PrimaryDataSource extends DelegatingDataSource {
 	private Connection connect() throws SQLException {
 		Connection connection = super.getConnection();
 		try {
-			// A lazy proxy would otherwise be routed at its first statement
+			// Make a lazy connection proxy fetch its target now. Otherwise it would be
+			// routed at its first statement, outside the simulated read-write
+			// transaction.
 			DataSourceUtils.getTargetConnection(connection);
 			return connection;
 		}

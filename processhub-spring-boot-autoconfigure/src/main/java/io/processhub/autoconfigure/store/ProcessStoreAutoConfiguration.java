@@ -44,7 +44,8 @@ import io.processhub.store.StoreCodec;
 import io.processhub.store.jackson.JacksonStoreCodec;
 
 /**
- * Auto-configuration for the store of processes that survive when all nodes are down.
+ * Auto-configuration for the process store, in which processes survive a full cluster
+ * restart.
  *
  * @since 0.1.0
  */
@@ -68,7 +69,7 @@ public final class ProcessStoreAutoConfiguration {
 	}
 
 	/**
-	 * The store in a relational database.
+	 * Configuration for the JDBC process store.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ JdbcTemplate.class, DependsOnDatabaseInitialization.class })
@@ -114,7 +115,8 @@ public final class ProcessStoreAutoConfiguration {
 	}
 
 	/**
-	 * What is needed for states in transactions of the application, whatever the store.
+	 * Configuration that lets process state be saved in the application's transactions.
+	 * Applies to any type of store.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ConfigurableTransactionManager.class)

@@ -33,14 +33,15 @@ import io.processhub.autoconfigure.StoreProperties;
 import io.processhub.logging.StartupWatchdog;
 
 /**
- * Creates the tables of the store, unless they are there.
+ * Creates the tables of the process store if they do not exist.
  */
 final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 
 	private static final String DEFAULT_PREFIX = "PROCESSHUB_";
 
 	/**
-	 * The name of the table, or the beginning of those of its indexes.
+	 * Matches the default prefix in a script. Group 1 is present for a table name and
+	 * absent for an index name.
 	 */
 	private static final Pattern NAMES = Pattern.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b)?");
 
@@ -49,8 +50,9 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	private final String tablePrefix;
 
 	/**
-	 * Several nodes may create the table at the same time, so errors count only once it
-	 * is known to be missing.
+	 * Whether script errors are thrown. They are ignored at first, because several nodes
+	 * may create the tables concurrently, and thrown only once the table is known to be
+	 * missing.
 	 */
 	private boolean strict;
 
@@ -68,15 +70,16 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	}
 
 	/**
-	 * Return the location of the script for the table of messages, which only some
-	 * databases have.
+	 * Return the location of the script that creates the message table. The script exists
+	 * for some databases only.
 	 */
 	static String messagesScript(DataSource dataSource, StoreProperties.Jdbc properties) {
 		try {
 			return resolve(dataSource, properties, MESSAGES);
 		}
 		catch (IllegalStateException ex) {
-			// Spring Boot does not know the database
+			// Spring Boot cannot detect the database platform, so leave the placeholder
+			// unresolved
 			return MESSAGES;
 		}
 	}
@@ -92,7 +95,7 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	}
 
 	/**
-	 * The driver of MySQL takes MariaDB for MySQL.
+	 * Detect MariaDB by the server version, because the MySQL driver reports it as MySQL.
 	 */
 	private static boolean isMariadb(DataSource dataSource) {
 		String version = new JdbcTemplate(dataSource)
@@ -101,8 +104,10 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	}
 
 	/**
-	 * Try again to create the table, which is missing.
-	 * @return why that fails, or {@code null} if it is not to be created at the start
+	 * Run the scripts again without ignoring errors, to find out why the table is
+	 * missing.
+	 * @return the script error, or {@code null} if the scripts succeed or schema
+	 * initialization is disabled
 	 */
 	@Nullable ScriptException failure() {
 		this.strict = true;
@@ -135,8 +140,8 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 			return script;
 		}
 		try {
-			// Indexes are in the schema of their table, which must not be a part of their
-			// names
+			// Strip the schema from the prefix for index names. An index belongs to the
+			// schema of its table, and its name must not be qualified.
 			String indexPrefix = this.tablePrefix.substring(this.tablePrefix.lastIndexOf('.') + 1);
 			String text = NAMES.matcher(script.getContentAsString(StandardCharsets.UTF_8))
 				.replaceAll((name) -> Matcher

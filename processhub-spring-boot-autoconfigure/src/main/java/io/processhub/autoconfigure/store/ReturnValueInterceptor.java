@@ -56,7 +56,8 @@ final class ReturnValueInterceptor implements MethodInterceptor {
 	private final Consumer<Consumer<TransactionListener>> publisher;
 
 	/**
-	 * The advisor that was added last, which the next proxy can usually share.
+	 * The most recently created advisor, cached because the next proxy can usually share
+	 * it.
 	 */
 	private volatile @Nullable PointcutAdvisor advisor;
 

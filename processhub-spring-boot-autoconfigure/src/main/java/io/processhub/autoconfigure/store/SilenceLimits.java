@@ -10,7 +10,8 @@ import com.zaxxer.hikari.HikariConfig;
 import org.springframework.boot.jdbc.DatabaseDriver;
 
 /**
- * Limits for connections that go silent where {@link java.sql.Connection} has none.
+ * Configures database-specific timeouts for unresponsive connections, in the cases that
+ * the network timeout of {@link java.sql.Connection} does not cover.
  */
 final class SilenceLimits {
 
@@ -20,11 +21,14 @@ final class SilenceLimits {
 	}
 
 	/**
-	 * Have the server end a transaction whose client is silent. For hours, its locks
-	 * would keep the processes from being saved. On PostgreSQL the store sets that limit
-	 * in each transaction instead, so that a pooler does not pass it on.
-	 * @param config the pool, in which the application may have set other limits
-	 * @param seconds how long the server may be silent; for clients it is twice as long
+	 * Make the server abort a transaction whose client has become unresponsive. Its locks
+	 * would otherwise block the saving of processes for hours. On PostgreSQL the store
+	 * sets that timeout per transaction instead, so that a connection pooler cannot leak
+	 * it to other clients.
+	 * @param config the pool configuration, in which the application's own timeouts and
+	 * init SQL take precedence
+	 * @param seconds how long the server may be unresponsive; a client may be
+	 * unresponsive for twice as long
 	 */
 	static void set(HikariConfig config, long seconds) {
 		String url = config.getJdbcUrl();
@@ -34,12 +38,15 @@ final class SilenceLimits {
 		switch (DatabaseDriver.fromJdbcUrl(url)) {
 			case POSTGRESQL -> {
 
-				// This driver alone has no limit for the greeting of the server
+				// Only this driver has no default timeout for the initial handshake with
+				// the server
 				if (!url.contains(SOCKET_TIMEOUT) && !config.getDataSourceProperties().containsKey(SOCKET_TIMEOUT)) {
 					config.setJdbcUrl(url + (url.contains("?") ? "&" : "?") + SOCKET_TIMEOUT + "=" + seconds);
 				}
 			}
-			// Only MariaDB reads the comment. MySQL limits all idle connections
+			// Only MariaDB executes the versioned SQL comment. MySQL has no idle
+			// transaction timeout, so it relies on wait_timeout, which applies to all
+			// idle connections.
 			case MARIADB, MYSQL ->
 				begin(config, "SET SESSION wait_timeout = %d /*M!100300 , idle_transaction_timeout = %d */"
 					.formatted(12 * seconds, 2 * seconds));

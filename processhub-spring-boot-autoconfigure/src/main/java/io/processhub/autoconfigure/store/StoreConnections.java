@@ -28,27 +28,28 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.util.ClassUtils;
 
 /**
- * The connections of the store. Threads of the application that have a transaction open
- * may wait for a process whose state is to be saved: if they had all connections, none of
- * them could go on. So the store has a pool of its own, like that of the application.
+ * Provides the connections of the process store from a dedicated pool that is configured
+ * like the application's. Sharing a pool could deadlock: application threads could hold
+ * all connections in open transactions while they wait for a process that needs a
+ * connection to save its state.
  */
 final class StoreConnections implements Closeable {
 
 	private static final Log logger = LogFactory.getLog(StoreConnections.class);
 
 	/**
-	 * As many as there are threads that ask the store.
+	 * The pool size, which equals the number of threads that access the store.
 	 */
 	static final int SIZE = 4;
 
 	/**
-	 * How long the database may be silent while it is asked for something. A connection
-	 * that a firewall has forgotten would be silent for ever.
+	 * How long to wait for the database to respond to a request. Without a timeout, a
+	 * connection that a firewall has silently dropped would block forever.
 	 */
 	private static final Duration SILENCE = Duration.ofSeconds(10);
 
 	/**
-	 * How long it may take to find out whether a connection still works.
+	 * The timeout for validating a pooled connection.
 	 */
 	private static final Duration VALIDATION = Duration.ofSeconds(2);
 
@@ -65,9 +66,9 @@ final class StoreConnections implements Closeable {
 	}
 
 	/**
-	 * Return connections to the database of the application. Where its pool is of a kind
-	 * that cannot be made again, they come from there.
-	 * @param table the table of processes
+	 * Create the connections to the application's database. If the application's pool is
+	 * not a plain Hikari pool that can be copied, the store shares that pool.
+	 * @param table the name of the process table
 	 */
 	static StoreConnections to(DataSource application, String table) {
 		return to(application, table, SILENCE);
@@ -91,8 +92,8 @@ final class StoreConnections implements Closeable {
 	}
 
 	/**
-	 * Connections that fail when the database is silent for too long, unless the
-	 * application has set a limit of its own.
+	 * Sets a network timeout on each connection, unless the application has configured
+	 * one.
 	 */
 	private static final class Watched extends DelegatingDataSource {
 
@@ -112,8 +113,8 @@ final class StoreConnections implements Closeable {
 				}
 			}
 			catch (SQLException ex) {
-				// Then there is none, or the connection is of no use, as its pool will
-				// learn
+				// Either the driver does not support network timeouts, or the connection
+				// is broken, which the pool will detect
 			}
 			return connection;
 		}
@@ -121,7 +122,7 @@ final class StoreConnections implements Closeable {
 	}
 
 	/**
-	 * Only used where HikariCP is there.
+	 * Nested class that is only loaded if HikariCP is on the classpath.
 	 */
 	private static final class Pools {
 
@@ -137,7 +138,8 @@ final class StoreConnections implements Closeable {
 			HikariConfig config = new HikariConfig();
 			current.copyStateTo(config);
 			HikariCredentialsProvider provider = current.getCredentialsProvider();
-			// They may be changed while the application runs
+			// Read the credentials from the application's pool each time, because they
+			// may be rotated at run time
 			config.setCredentialsProvider((provider != null) ? provider : current::getCredentials);
 			config.setPoolName("processhub-store");
 			config.setMaximumPoolSize(SIZE);
@@ -145,20 +147,21 @@ final class StoreConnections implements Closeable {
 			config.setIdleTimeout(Duration.ofMinutes(1).toMillis());
 			config.setValidationTimeout(Math.min(config.getValidationTimeout(), VALIDATION.toMillis()));
 			config.setTransactionIsolation(String.valueOf(isolation(current)));
-			// A transaction that a test query has begun cannot change its isolation
+			// Roll back after the connection test query, because the isolation level
+			// cannot be changed in the transaction that the query has begun
 			config.setIsolateInternalQueries(true);
 			config.setExceptionOverride(evictingReadOnly(current.getExceptionOverride()));
 			SilenceLimits.set(config, Math.max(1, silence.toSeconds()));
-			// A database that is away is no reason not to start
+			// Do not fail startup if the database is temporarily unavailable
 			config.setInitializationFailTimeout(-1);
 			return new HikariDataSource(config);
 		}
 
 		/**
-		 * Return the isolation level for the pool. Without one, the pool asks its first
-		 * connection, and never works if that is lost. On PostgreSQL it is the level that
-		 * the application has anyway, because a pooler would pass any other on to the
-		 * application.
+		 * Return an explicit isolation level for the pool. Without one, Hikari reads the
+		 * default level from its first connection and never recovers if that connection
+		 * is lost. On PostgreSQL the application's own level is used, because a
+		 * connection pooler would leak a different level to the application's sessions.
 		 */
 		private static int isolation(DataSource application) {
 			try (Connection connection = application.getConnection()) {

@@ -18,9 +18,9 @@ import org.springframework.transaction.support.TransactionOperations;
 import io.processhub.autoconfigure.InvalidHubPropertyException;
 
 /**
- * Keeps applications from taking each other's processes: the table of processes has a row
- * with the name of the application that it belongs to. No hub and no process is called
- * like this row.
+ * Prevents two applications from sharing a process table and taking over each other's
+ * processes. A marker row in the table holds the name of the owning application. Its key
+ * begins with a space, so it cannot collide with a hub id or process id.
  */
 final class TableOwner {
 
@@ -32,26 +32,22 @@ final class TableOwner {
 	}
 
 	/**
-	 * Note whose table this is, if nobody has.
-	 * @param jdbc the database
-	 * @param transaction begins transactions there
-	 * @param table the name of the table
-	 * @param application the name of this application
-	 * @param clock the source of the time
-	 * @throws InvalidHubPropertyException if it is the table of another application
+	 * Record this application as the owner of the table if it has none, and otherwise
+	 * verify the owner.
+	 * @throws InvalidHubPropertyException if the table belongs to another application
 	 */
 	static void check(JdbcTemplate jdbc, TransactionOperations transaction, String table, String application,
 			Clock clock) {
 		String owner = find(jdbc, table);
 		if (owner == null) {
 			try {
-				// Connections may not commit by themselves
+				// Use a transaction, because auto-commit may be disabled
 				transaction.executeWithoutResult((status) -> insert(jdbc, table, ROW, "",
 						application.getBytes(StandardCharsets.UTF_8), clock.millis()));
 				return;
 			}
 			catch (DuplicateKeyException ex) {
-				// Another node has started at the same time
+				// Another node has inserted the row concurrently
 				owner = find(jdbc, table);
 			}
 		}
@@ -67,7 +63,7 @@ final class TableOwner {
 	}
 
 	/**
-	 * Insert a row that belongs to no hub.
+	 * Insert a marker row that belongs to no hub.
 	 */
 	static void insert(JdbcTemplate jdbc, String table, String row, String node, byte[] spec, long now) {
 		jdbc.update(

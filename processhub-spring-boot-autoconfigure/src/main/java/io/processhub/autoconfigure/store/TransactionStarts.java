@@ -30,9 +30,10 @@ import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.TransactionListener;
 
 /**
- * Passes the begin and the commit of read-write transactions to the hubs, so that the
- * state of a stored process can take part in them. Each transaction manager is registered
- * when it is created, which may be late.
+ * Notifies the hubs when a read-write transaction begins, commits or rolls back, so that
+ * the state of a stored process can be saved in that transaction. As a post-processor,
+ * this listener registers itself with each transaction manager, including those that are
+ * created late.
  */
 final class TransactionStarts implements BeanPostProcessor, SmartInitializingSingleton, TransactionExecutionListener {
 
@@ -50,15 +51,16 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 	}
 
 	/**
-	 * Listen to a transaction manager, before it gets a proxy, which may not pass on its
-	 * final methods.
+	 * Register with a transaction manager before it is proxied, because a class-based
+	 * proxy does not delegate final methods to its target.
 	 */
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
-		// Spring Boot adds it to the managers that it makes
+		// Spring Boot has already added this listener to the managers that it
+		// auto-configures
 		if (bean instanceof ConfigurableTransactionManager manager
 				&& !manager.getTransactionExecutionListeners().contains(this)) {
-			// Those that are set may not be modifiable
+			// Copy the listeners, because the existing collection may be unmodifiable
 			List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
 			listeners.add(this);
 			manager.setTransactionExecutionListeners(listeners);
@@ -97,8 +99,9 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 	}
 
 	/**
-	 * Unlike a synchronization, this callback follows all other {@code beforeCommit}
-	 * callbacks, which may still change the state or send messages.
+	 * Notify the hubs of the commit. Unlike a transaction synchronization, this callback
+	 * runs after all other {@code beforeCommit} callbacks, which may still change the
+	 * state or send messages.
 	 */
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
@@ -106,7 +109,8 @@ final class TransactionStarts implements BeanPostProcessor, SmartInitializingSin
 			publish(transaction, TransactionListener::beforeCommit);
 		}
 		catch (TransactionException ex) {
-			// The manager would take this type for a failed commit, and not roll back
+			// The transaction manager would treat a TransactionException as a failed
+			// commit and not roll back
 			throw new IllegalStateException("The state cannot be written in the transaction: " + ex.getMessage(), ex);
 		}
 	}

@@ -42,10 +42,10 @@ final class WritableConnections extends DelegatingDataSource {
 	private final String table;
 
 	/**
-	 * Create a new {@code WritableConnections}.
+	 * Create a data source that verifies the connections of the given pool.
 	 * @param pool a pool that evicts connections after {@linkplain #isReadOnlyError
 	 * read-only errors}
-	 * @param table the table of processes
+	 * @param table the name of the process table
 	 */
 	WritableConnections(DataSource pool, String table) {
 		super(pool);
@@ -61,7 +61,7 @@ final class WritableConnections extends DelegatingDataSource {
 	}
 
 	/**
-	 * Execute an update that matches no row.
+	 * Check that a connection can write, by executing an update that matches no row.
 	 * @throws SQLException if the server is read-only, or the connection is lost
 	 */
 	static void verify(Connection connection, String table) throws SQLException {

@@ -4,7 +4,7 @@
  */
 
 /**
- * Auto-configuration of the store of processes.
+ * Auto-configuration for the process store.
  */
 @NullMarked
 package io.processhub.autoconfigure.store;

@@ -21,12 +21,13 @@ import io.processhub.web.ReactiveHubExceptionHandler;
 import io.processhub.web.ServletHubExceptionHandler;
 
 /**
- * Auto-configuration for what web applications answer when a hub fails them. Tests of
- * controllers have it, too, whose hubs are mocks.
+ * Auto-configuration for the exception handlers that map hub exceptions to HTTP
+ * responses. It also applies to controller slice tests, in which the hubs are mocks.
  *
  * @since 0.1.0
  */
-// Only the application's own handling of exceptions is there by now
+// Run before Spring Boot registers its exception resolvers, so that the conditions below
+// only see those that the application defines
 @AutoConfiguration(beforeName = { "org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration",
 		"org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration",
 		"org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration",
