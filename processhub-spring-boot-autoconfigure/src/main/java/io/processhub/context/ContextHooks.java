@@ -17,9 +17,10 @@ import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 
 /**
- * The hooks of the hubs for the beans of one application context. If the hubs belong to a
- * parent, the beans are told until their own context closes, and their ids end with its
- * id: the parent may have the same beans.
+ * Registers hook handlers on behalf of one application context. If the hubs belong to a
+ * parent context, the handlers are cancelled when the child context closes, and the
+ * context id is appended to their ids because the parent may define beans with the same
+ * names.
  */
 final class ContextHooks {
 
@@ -47,7 +48,8 @@ final class ContextHooks {
 	}
 
 	/**
-	 * Cancel the hooks that a parent would keep.
+	 * Cancel the handlers that were registered with the hubs of a parent context, which
+	 * outlive this context.
 	 */
 	void cancel() {
 		this.cancellations.forEach(Runnable::run);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.support.CronExpression;
 
 /**
- * The times of cron expressions, as Spring has them for {@code @Scheduled}.
+ * Evaluates cron expressions with the same syntax as Spring's {@code @Scheduled}.
  *
  * @since 0.1.0
  */
@@ -24,11 +24,11 @@ public final class CronTimes {
 	}
 
 	/**
-	 * Return the next time of an expression.
-	 * @param expression the expression, with six fields
-	 * @param zone the time zone that it is meant in
-	 * @param after what the next time is after
-	 * @return the time, or {@code null} if there is none
+	 * Return the next time that matches a cron expression.
+	 * @param expression the cron expression, with six fields
+	 * @param zone the time zone in which to evaluate the expression
+	 * @param after the instant after which to search
+	 * @return the next matching time, or {@code null} if there is none
 	 * @throws IllegalArgumentException if the expression is not valid
 	 */
 	public static @Nullable Instant next(String expression, ZoneId zone, Instant after) {

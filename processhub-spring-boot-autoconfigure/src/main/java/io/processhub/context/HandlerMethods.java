@@ -32,11 +32,12 @@ import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 /**
- * The message handlers of a process bean, whose instances may be proxies.
+ * Introspects and validates the class of a process bean, whose instances may be proxies.
  *
  * @param beanName the name of the bean
- * @param userClass the class that the methods are declared in
- * @param exposedClass the class of the instances, that of a proxy if they are proxied
+ * @param userClass the user-defined class that declares the handler methods
+ * @param exposedClass the runtime class of the instances, which is the proxy class if
+ * they are proxied
  */
 record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass) {
 
@@ -79,7 +80,8 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	/**
-	 * Refuse a process that listens to events of its application.
+	 * Reject a process class that listens for application events. Spring would deliver
+	 * each event to a new prototype instance instead of to a running process.
 	 */
 	void rejectListeners(String hub) {
 		String listener = ApplicationListener.class.isAssignableFrom(this.userClass) ? "is an ApplicationListener"
@@ -98,9 +100,11 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	/**
-	 * Return how durable the state of a process is. One without a state has nothing to
-	 * copy, and cannot be more durable. One that merges the states of both sides of a
-	 * split would count twice what a copy contains.
+	 * Return the effective durability of the process type. A stateless process has
+	 * nothing to persist, so it gets {@code NONE} and may not request {@code CLUSTER} or
+	 * {@code STORE}. For a {@link ConflictAware} process, {@code AUTO} becomes
+	 * {@code NONE}, because merging state after a network partition would apply the
+	 * changes in a restored checkpoint twice.
 	 */
 	Durability durability(String hub, Durability wanted, @Nullable StateFields fields) {
 		if (fields != null || HandoverAware.class.isAssignableFrom(this.userClass)) {
@@ -118,28 +122,28 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	/**
-	 * Refuse to let processes sleep that would lose something: their states, or the work
-	 * of their loops.
+	 * Reject passivation for a process that would lose its state, and for a background
+	 * process, whose work it would interrupt.
 	 */
 	void checkSleep(String hub, Durability durability, @Nullable StateFields fields) {
 		if (HubRunnable.class.isAssignableFrom(this.userClass)) {
 			throw new HubConfigurationException(hub,
-					"The @HubProcess bean '%s' is idle at times, but is a loop, which always works.".formatted(
+					"The @HubProcess bean '%s' sets 'idle', but is a HubRunnable, which is never idle.".formatted(
 							this.beanName),
 					"Remove 'idle', or let timers and reminders do the work of the loop.");
 		}
 		boolean stateful = fields != null || HandoverAware.class.isAssignableFrom(this.userClass);
 		if (stateful && durability != Durability.STORE) {
 			throw new HubConfigurationException(hub,
-					"The @HubProcess bean '%s' is idle at times, but would lose its state when it sleeps."
+					"The @HubProcess bean '%s' sets 'idle', but would lose its state when it is passivated."
 						.formatted(this.beanName),
 					"Set 'durable' to Durability.STORE, or remove 'idle'.");
 		}
 	}
 
 	/**
-	 * Return the type of the state of a process, {@code Object} if it has none or nobody
-	 * can tell.
+	 * Return the type of the process state, or {@code Object} if the process is stateless
+	 * or the type cannot be resolved.
 	 */
 	Type stateType(@Nullable StateFields fields) {
 		return (fields != null) ? fields.type()
@@ -147,7 +151,8 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	/**
-	 * Return a type without variables, which have no meaning outside their class.
+	 * Return the type with all type variables resolved, because they have no meaning
+	 * outside their declaring class.
 	 */
 	static Type resolve(ResolvableType type) {
 		if (type.isArray()) {

@@ -24,15 +24,15 @@ import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 
 /**
- * Publishes what happens in the hubs of an application as events of its context. Events
- * without a listener are not published.
+ * Publishes the hook payloads of the hubs as application events. Only the hooks for which
+ * the context has a listener are published.
  *
  * @since 0.1.0
  */
 public final class HookEventPublisher implements SmartInitializingSingleton, DisposableBean {
 
 	/**
-	 * The id of the handlers that publish the events.
+	 * The id of the hook handlers that publish the events.
 	 */
 	public static final String HANDLER_ID = "processhub.events";
 
@@ -42,11 +42,6 @@ public final class HookEventPublisher implements SmartInitializingSingleton, Dis
 
 	private final ContextHooks hooks;
 
-	/**
-	 * Create a new {@code HookEventPublisher}.
-	 * @param context where the events are published
-	 * @param hubs the hubs
-	 */
 	public HookEventPublisher(ApplicationContext context, ManagedProcessHubs hubs) {
 		this.context = context;
 		this.hubs = hubs;
@@ -69,7 +64,8 @@ public final class HookEventPublisher implements SmartInitializingSingleton, Dis
 
 	private void register(HookOperations hooks, HookKey key) {
 		if (key == HookKey.CHILD_DATA_ALTER) {
-			// The event comes after all that alter
+			// The built-in priority publishes the event after the application's alterers
+			// have run
 			ChildDataAlterer publisher = (data) -> {
 				publish(data);
 				return data;
@@ -84,7 +80,8 @@ public final class HookEventPublisher implements SmartInitializingSingleton, Dis
 
 	private void publish(HookPayload payload) {
 		if (this.hooks.areInherited()) {
-			// The parent publishes its own
+			// Multicast in this context only. publishEvent() would also notify the parent
+			// context, which publishes the same event itself.
 			this.context
 				.getBean(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
 						ApplicationEventMulticaster.class)

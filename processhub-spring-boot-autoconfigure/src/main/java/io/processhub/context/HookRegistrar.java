@@ -36,8 +36,8 @@ import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 
 /**
- * Registers the beans and the methods of beans that handle what happens in the hubs of an
- * application, before any of them starts.
+ * Registers {@link HookHandler} beans, {@link ChildDataAlterer} beans and
+ * {@link ProcessHubHook} methods with the hubs before any hub starts.
  *
  * @since 0.1.0
  */
@@ -49,12 +49,6 @@ public final class HookRegistrar implements SmartInitializingSingleton, Disposab
 
 	private final ContextHooks hooks;
 
-	/**
-	 * Create a new {@code HookRegistrar}.
-	 * @param beanFactory where the beans are
-	 * @param context the context of these beans
-	 * @param hubs the hubs
-	 */
 	public HookRegistrar(ConfigurableListableBeanFactory beanFactory, ApplicationContext context,
 			ManagedProcessHubs hubs) {
 		this.beanFactory = beanFactory;

@@ -25,14 +25,14 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 
 /**
- * Gives the hubs of an application their place in the order in which Spring starts, stops
- * and destroys beans: hubs start before the beans that use them and stop after these, and
- * the beans that processes need are available as long as processes run.
+ * Controls when Spring starts, stops and destroys the hubs relative to other beans. Hubs
+ * start before the beans that use them and stop after those beans, and the beans that
+ * processes depend on stay available as long as processes run.
  * <p>
- * When the context closes, processes move to other nodes before anything else is stopped.
- * The hubs continue without them, so that beans that stop later can still call processes.
- * The processes of the last node stay until all beans that use the hubs have been
- * destroyed.
+ * When the context closes, processes move to other nodes before any bean is stopped. The
+ * hubs keep running without local processes, so that beans that stop later can still make
+ * calls. On the last node of the cluster, processes keep running until all beans that use
+ * the hubs have been destroyed.
  *
  * @since 0.1.0
  */
@@ -40,8 +40,10 @@ public final class HubBeanOrder
 		implements SmartInitializingSingleton, ApplicationListener<ContextClosedEvent>, Ordered {
 
 	/**
-	 * What stops before the web server has answered its last request is not waited for by
-	 * processes, for requests may need these.
+	 * A lifecycle phase just below that of web servers. Beans in this phase or a higher
+	 * one keep their normal order even if processes depend on them. They may stop before
+	 * the web server has completed its last request, and stopping the processes first
+	 * would fail the requests that call them.
 	 */
 	private static final int WEB_SERVERS = SmartLifecycle.DEFAULT_PHASE - 4096;
 
@@ -55,12 +57,6 @@ public final class HubBeanOrder
 
 	private final HubBeanRelations relations;
 
-	/**
-	 * Create a new {@code HubBeanOrder}.
-	 * @param beanFactory where the beans are
-	 * @param context the context that the hubs end with
-	 * @param hubs the hubs
-	 */
 	public HubBeanOrder(DefaultListableBeanFactory beanFactory, ApplicationContext context, ManagedProcessHubs hubs) {
 		this.beanFactory = beanFactory;
 		this.context = context;
@@ -80,7 +76,8 @@ public final class HubBeanOrder
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		// Spring would start all others for the hubs, too
+		// Consider only auto-startup beans. Spring would start any other Lifecycle bean
+		// as well if it were registered as a dependency of the hubs.
 		orderLifecycles((bean) -> bean instanceof SmartLifecycle smart && smart.isAutoStartup());
 	}
 
@@ -88,15 +85,17 @@ public final class HubBeanOrder
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
 			orderLifecycles(Lifecycle::isRunning);
-			// What was registered last is destroyed first
+			// Disposable beans are destroyed in reverse order of registration, so this
+			// callback runs first
 			this.beanFactory.registerDisposableBean(LAST, this::destroyHubs);
 			this.hubs.end();
 		}
 	}
 
 	/**
-	 * Have Spring start what processes need before the hubs, and stop it after them,
-	 * whatever its phase. With what uses the hubs it is the other way round.
+	 * Register bean dependencies so that, regardless of their phase, the lifecycle beans
+	 * that processes depend on start before the hubs and stop after them. The lifecycle
+	 * beans that use the hubs start after the hubs and stop before them.
 	 */
 	private void orderLifecycles(Predicate<Lifecycle> concerned) {
 		String name = this.relations.hubs();
@@ -123,8 +122,9 @@ public final class HubBeanOrder
 	}
 
 	/**
-	 * Destroy first what uses the hubs, with the executors, which may wait for tasks that
-	 * do; then the hubs, and only then what processes need.
+	 * Destroy the beans that use the hubs first, together with the executors, which may
+	 * wait for tasks that use the hubs. Then destroy the hubs. Spring destroys the beans
+	 * that processes depend on afterwards.
 	 */
 	private void destroyHubs() {
 		Set<String> needs = this.relations.needs();

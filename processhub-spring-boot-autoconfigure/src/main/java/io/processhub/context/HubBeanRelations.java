@@ -24,8 +24,8 @@ import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
 
 /**
- * Knows which beans use the hubs of an application, and which ones processes need,
- * directly or through others. Goes by what is injected.
+ * Determines from the injection points which beans use the hubs and which beans the
+ * processes depend on, directly or transitively.
  */
 final class HubBeanRelations {
 
@@ -39,15 +39,16 @@ final class HubBeanRelations {
 	}
 
 	/**
-	 * Return the name of the bean that is the hubs.
+	 * Return the name of the {@link ManagedProcessHubs} bean.
 	 */
 	String hubs() {
 		return this.beanFactory.getBeanNamesForType(ManagedProcessHubs.class, false, false)[0];
 	}
 
 	/**
-	 * Return the beans that use the hubs. What a configuration class makes does not, only
-	 * because the class does.
+	 * Return the names of the beans that depend on the hubs, directly or transitively. A
+	 * bean is not included merely because the configuration class that declares it
+	 * depends on the hubs.
 	 */
 	Set<String> users() {
 		String hubs = hubs();
@@ -58,8 +59,9 @@ final class HubBeanRelations {
 	}
 
 	/**
-	 * Return the beans that get the hubs only when they use them, and so unknown to
-	 * Spring.
+	 * Return the names of the singletons that have an injection point for a hub. This
+	 * includes lazy ones such as an {@code ObjectProvider}, for which Spring records no
+	 * dependency.
 	 */
 	List<String> lateUsers() {
 		return Arrays.stream(this.beanFactory.getSingletonNames())
@@ -79,7 +81,8 @@ final class HubBeanRelations {
 	}
 
 	/**
-	 * Return the beans that processes need, and those that the hubs need themselves.
+	 * Return the names of the beans that the processes or the hubs depend on, directly or
+	 * transitively.
 	 */
 	Set<String> needs() {
 		String hubs = hubs();
@@ -89,7 +92,8 @@ final class HubBeanRelations {
 		Set<String> needs = closure(needing, (bean) -> {
 			Set<String> needed = new LinkedHashSet<>(List.of(this.beanFactory.getDependenciesForBean(bean)));
 			if (processes.contains(bean)) {
-				// There may have been no instance yet
+				// Spring records the dependencies of a prototype only once an instance
+				// has been created, so inspect the class as well
 				needed.addAll(this.injected.names(bean));
 			}
 			return needed;
@@ -99,7 +103,7 @@ final class HubBeanRelations {
 	}
 
 	/**
-	 * Return the beans that are processes.
+	 * Return the names of the {@link HubProcess} beans.
 	 */
 	static List<String> processes(ConfigurableListableBeanFactory beanFactory) {
 		return Arrays.stream(beanFactory.getBeanDefinitionNames())

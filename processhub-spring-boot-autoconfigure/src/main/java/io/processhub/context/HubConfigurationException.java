@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessHubException;
 
 /**
- * Thrown at startup when the hubs of an application cannot be what its beans or
- * properties say. Carries in words what is wrong and what to do.
+ * Thrown at startup when the beans or properties that configure the hubs are invalid.
+ * Carries a description of the problem and a suggested action for the failure analysis.
  *
  * @since 0.1.0
  */
@@ -27,9 +27,9 @@ public class HubConfigurationException extends ProcessHubException {
 
 	/**
 	 * Create a new {@code HubConfigurationException} without a cause.
-	 * @param hub the hub id, or an empty string if it is about no single hub
-	 * @param description what is wrong
-	 * @param action what to do
+	 * @param hub the hub id, or an empty string if the problem is not specific to one hub
+	 * @param description a description of the problem
+	 * @param action advice to the user on how to fix the problem
 	 */
 	public HubConfigurationException(String hub, String description, String action) {
 		this(hub, description, action, null);
@@ -37,9 +37,9 @@ public class HubConfigurationException extends ProcessHubException {
 
 	/**
 	 * Create a new {@code HubConfigurationException}.
-	 * @param hub the hub id, or an empty string if it is about no single hub
-	 * @param description what is wrong
-	 * @param action what to do
+	 * @param hub the hub id, or an empty string if the problem is not specific to one hub
+	 * @param description a description of the problem
+	 * @param action advice to the user on how to fix the problem
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public HubConfigurationException(String hub, String description, String action, @Nullable Throwable cause) {
@@ -49,11 +49,10 @@ public class HubConfigurationException extends ProcessHubException {
 	}
 
 	/**
-	 * Return the exception for an annotation that names a hub which the application does
-	 * not have.
-	 * @param hub the hub id that is not known
-	 * @param what what names the hub
-	 * @param known the ids of the hubs that there are
+	 * Return the exception for an annotation that refers to a hub that is not configured.
+	 * @param hub the unknown hub id
+	 * @param what a description of the annotated bean or method
+	 * @param known the ids of the configured hubs
 	 */
 	static HubConfigurationException unknownHub(String hub, String what, Collection<String> known) {
 		return new HubConfigurationException(hub,
@@ -62,16 +61,16 @@ public class HubConfigurationException extends ProcessHubException {
 	}
 
 	/**
-	 * Return what is wrong.
-	 * @return a sentence
+	 * Return the description of the problem.
+	 * @return the description
 	 */
 	public String getDescription() {
 		return this.description;
 	}
 
 	/**
-	 * Return what to do.
-	 * @return a sentence
+	 * Return the advice on how to fix the problem.
+	 * @return the suggested action
 	 */
 	public String getAction() {
 		return this.action;

@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Starts and stops one hub, one step after the other, however many ask at the same time.
+ * Serializes the lifecycle operations of one hub, so that concurrent requests to start or
+ * stop it run one after the other.
  */
 final class HubLifecycle {
 

@@ -16,8 +16,8 @@ import org.springframework.util.ClassUtils;
 import io.processhub.annotation.HubProcess;
 
 /**
- * Sees to it that what is done by reflection with {@link HubProcess} beans, and with what
- * they send each other, can be done in a native image.
+ * Registers the runtime hints that a native image needs for reflection on
+ * {@link HubProcess} beans and on their messages.
  */
 final class HubProcessAotProcessor implements BeanRegistrationAotProcessor {
 

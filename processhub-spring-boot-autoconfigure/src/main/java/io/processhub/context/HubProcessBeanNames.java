@@ -23,9 +23,10 @@ import org.springframework.core.annotation.AnnotationAttributes;
 import io.processhub.annotation.HubProcess;
 
 /**
- * Names beans as Spring does by default, but lets two hubs have a process type of the
- * same name each: the second one that a component scan finds has its hub in its bean
- * name. Leaves an application alone that has a generator of its own.
+ * {@link BeanNameGenerator} that follows Spring's defaults, but allows two hubs to have
+ * process types with the same name. The second such bean that a component scan finds gets
+ * its hub id appended to the bean name. Backs off if the application has registered its
+ * own generator.
  *
  * @since 0.1.0
  */
@@ -43,7 +44,8 @@ public final class HubProcessBeanNames
 	@Override
 	public String generateBeanName(BeanDefinition definition, BeanDefinitionRegistry registry) {
 		if (!(definition instanceof ScannedGenericBeanDefinition scanned)) {
-			// What is imported
+			// Imported configuration classes get fully qualified names, as they do by
+			// default
 			return FullyQualifiedAnnotationBeanNameGenerator.INSTANCE.generateBeanName(definition, registry);
 		}
 		String name = AnnotationBeanNameGenerator.INSTANCE.generateBeanName(definition, registry);

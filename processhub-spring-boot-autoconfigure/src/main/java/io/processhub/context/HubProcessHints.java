@@ -24,8 +24,8 @@ import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 
 /**
- * The hints for the class of a process: its handlers, the interfaces that it may be
- * called through, and what goes from node to node.
+ * Registers the runtime hints for a process class: its handler methods, the interfaces
+ * through which it can be called, and the types that are sent between nodes.
  */
 final class HubProcessHints {
 

@@ -34,8 +34,8 @@ import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Finds the process beans of an application by their definitions, checks them, and makes
- * process types of them. No bean is instantiated.
+ * Finds the {@link HubProcess} bean definitions of an application, validates them and
+ * converts them to process types. No bean is instantiated.
  *
  * @since 0.1.0
  */
@@ -61,22 +61,24 @@ public final class HubProcessScanner {
 	}
 
 	/**
-	 * Let process classes take their contexts, and others know why they get none.
-	 * @param beanFactory makes the beans
+	 * Make {@code ProcessContext} injectable into process classes. Any other bean that
+	 * asks for it fails with an explanatory message.
+	 * @param beanFactory the bean factory that creates the process instances
 	 */
 	public static void prepare(ConfigurableListableBeanFactory beanFactory) {
 		InjectedContext.register(beanFactory);
 	}
 
 	/**
-	 * Scan the bean definitions.
-	 * @param beanFactory where the beans are defined
+	 * Scan the bean definitions for process types.
+	 * @param beanFactory the bean factory to scan
 	 * @param hubIds the ids of all hubs
-	 * @param primary the id of the primary hub, which gets the types that name no hub
-	 * @param durationParser parses what an annotation says; throws an
-	 * {@link IllegalArgumentException} if it cannot
-	 * @return what was found for each hub
-	 * @throws HubConfigurationException if a bean cannot be a process type
+	 * @param primary the id of the primary hub, to which the types that name no hub are
+	 * assigned
+	 * @param durationParser the parser for duration attributes, which throws an
+	 * {@link IllegalArgumentException} for an invalid value
+	 * @return the process types by hub id
+	 * @throws HubConfigurationException if a bean is not a valid process type
 	 */
 	public static Map<String, HubProcesses> scan(ConfigurableListableBeanFactory beanFactory, Set<String> hubIds,
 			String primary, Function<String, Duration> durationParser) {
@@ -198,7 +200,7 @@ public final class HubProcessScanner {
 		}
 		if (pattern == null) {
 			throw new HubConfigurationException(hub,
-					"The @HubProcess bean '%s' is idle at times, but no message would wake its processes."
+					"The @HubProcess bean '%s' sets 'idle' without 'onDemand', so no message would reactivate its processes."
 						.formatted(methods.beanName()),
 					"Set 'onDemand' to the ids of these processes, such as \"room-*\", or remove 'idle'.");
 		}

@@ -13,21 +13,21 @@ import io.processhub.ProcessSpec;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * What the process beans of an application give to one hub.
+ * The result of scanning the process beans for one hub.
  *
  * @param types the process types by name
- * @param arguments the classes of the arguments that processes take, by the name of the
- * type; {@code Object} for any
- * @param states the types of the states of processes that are stored or could be, by the
- * name of the type
- * @param processes what is to be started with the hub
+ * @param arguments the argument class by type name, which is {@code Object} if any
+ * argument is accepted
+ * @param states the state type by type name, for the process types whose state type is
+ * known
+ * @param processes the processes to start with the hub
  * @since 0.1.0
  */
 public record HubProcesses(Map<String, ProcessType> types, Map<String, Class<?>> arguments, Map<String, Type> states,
 		List<ProcessSpec> processes) {
 
 	/**
-	 * Nothing.
+	 * The result for a hub without process beans.
 	 */
 	public static final HubProcesses NONE = new HubProcesses(Map.of(), Map.of(), Map.of(), List.of());
 

@@ -15,8 +15,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Refuses processes in an application context whose hubs belong to a parent. These run
- * already, and know only the processes of the parent.
+ * Rejects process beans in a child context whose hubs belong to a parent context. Those
+ * hubs are already running and know only the process types of the parent.
  *
  * @since 0.1.0
  */
@@ -25,8 +25,9 @@ public final class InheritedHubsCheck implements SmartInitializingSingleton {
 	private final ConfigurableListableBeanFactory beanFactory;
 
 	/**
-	 * Create a new {@code InheritedHubsCheck}.
-	 * @param beanFactory where there may be processes, but are no hubs
+	 * Create a check for a child context.
+	 * @param beanFactory the bean factory of the child context, which has no hubs of its
+	 * own
 	 */
 	public InheritedHubsCheck(ConfigurableListableBeanFactory beanFactory) {
 		this.beanFactory = beanFactory;
@@ -42,7 +43,8 @@ public final class InheritedHubsCheck implements SmartInitializingSingleton {
 			parent = factory.getParentBeanFactory();
 		}
 		for (String bean : HubBeanRelations.processes(this.beanFactory)) {
-			// A component scan may find the same classes again
+			// Tolerate classes that the parent also has, because the component scan of
+			// the child may find them again
 			if (!known.contains(AutoProxyUtils.determineTargetClass(this.beanFactory, bean))) {
 				throw new HubConfigurationException("",
 						("The @HubProcess bean '%s' is in a child context, but the hubs belong to its parent, "

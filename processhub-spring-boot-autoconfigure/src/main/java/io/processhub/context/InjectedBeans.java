@@ -31,8 +31,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds what is injected into beans by their classes. Spring knows it only when it has
- * made an instance, and never what an {@code ObjectProvider} gives.
+ * Finds the dependencies of a bean by inspecting its injection points. Spring records
+ * dependencies only once it has created an instance, and never for an
+ * {@code ObjectProvider}.
  */
 final class InjectedBeans {
 
@@ -48,7 +49,8 @@ final class InjectedBeans {
 	}
 
 	/**
-	 * Return the names of all beans that fit where something is injected into a bean.
+	 * Return the names of all beans whose type matches an injection point of the given
+	 * bean.
 	 */
 	Set<String> names(String beanName) {
 		Set<String> names = new LinkedHashSet<>();
@@ -58,7 +60,8 @@ final class InjectedBeans {
 	}
 
 	/**
-	 * Return the types of what is injected into a bean, as far as its class tells.
+	 * Return the types of the injection points of a bean, as far as its class and factory
+	 * method reveal them.
 	 */
 	List<ResolvableType> types(String beanName) {
 		List<ResolvableType> types = new ArrayList<>();

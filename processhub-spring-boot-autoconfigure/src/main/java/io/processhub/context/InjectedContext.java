@@ -15,8 +15,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import io.processhub.process.ProcessContext;
 
 /**
- * Lets the constructor of a process class, and that of a prototype bean which it needs,
- * take the {@link ProcessContext} of the instance that is being made.
+ * Makes the {@link ProcessContext} of the instance being created injectable into the
+ * constructor of the process class, and into the prototype beans that it depends on.
  */
 final class InjectedContext {
 
@@ -26,8 +26,7 @@ final class InjectedContext {
 	}
 
 	/**
-	 * Let beans take a context.
-	 * @param beanFactory makes the beans
+	 * Register {@link ProcessContext} as a resolvable dependency.
 	 */
 	static void register(ConfigurableListableBeanFactory beanFactory) {
 		beanFactory.registerResolvableDependency(ProcessContext.class,
@@ -43,8 +42,9 @@ final class InjectedContext {
 	}
 
 	/**
-	 * Make an instance.
-	 * @param context its context, or {@code null} if that is not there yet
+	 * Call the factory while the given context is bound to the current thread.
+	 * @param context the context of the new instance, or {@code null} if it does not
+	 * exist yet
 	 */
 	static Object make(@Nullable ProcessContext context, Callable<Object> factory) throws Exception {
 		ProcessContext before = CURRENT.get();
@@ -63,16 +63,17 @@ final class InjectedContext {
 	}
 
 	/**
-	 * Thrown when something takes a context that is not there.
+	 * Thrown when a {@link ProcessContext} is requested while none is bound to the
+	 * thread.
 	 */
 	static final class MissingContextException extends HubConfigurationException {
 
 		private static final long serialVersionUID = 1L;
 
 		MissingContextException() {
-			super("", "A ProcessContext is wanted where no process is being made.",
-					"Take it in the constructor of a @HubProcess class, or of a prototype bean that is made for it, and not "
-							+ "by an ObjectProvider later: each process has its own.");
+			super("", "A ProcessContext was requested, but no process is being created.",
+					"Inject it into the constructor of a @HubProcess class, or of a prototype bean that is created for it, and "
+							+ "do not obtain it from an ObjectProvider later: each process has its own.");
 		}
 
 	}

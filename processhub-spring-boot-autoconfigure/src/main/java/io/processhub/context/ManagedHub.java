@@ -22,64 +22,62 @@ import io.processhub.supervisor.TransactionListener;
 public interface ManagedHub {
 
 	/**
-	 * Return the operations of the hub, which are available before it runs.
+	 * Return the template of the hub, which can be obtained before the hub has started.
 	 */
 	ProcessHubTemplate template();
 
 	/**
-	 * Return what this node sees of the hub now.
-	 * @return the view, or nothing while the hub does not run
+	 * Return this node's current view of the hub.
+	 * @return the view, or empty while the hub is not running
 	 */
 	default Optional<HubView> view() {
 		return Optional.empty();
 	}
 
 	/**
-	 * Start the hub. Not called while it runs.
-	 * @return completes when the hub runs
+	 * Start the hub. Never called while the hub is running.
+	 * @return a stage that completes when the hub is running
 	 */
 	CompletionStage<Void> start();
 
 	/**
-	 * Take processes from now on, if the hub was to run without any until the application
-	 * is ready. Called whether or not it runs.
-	 * @return completes when this node takes processes
+	 * Start accepting processes, if the hub was configured to wait until the application
+	 * is ready. May be called whether or not the hub is running.
+	 * @return a stage that completes when this node accepts processes
 	 */
 	default CompletionStage<Void> takeProcesses() {
 		return CompletableFuture.completedFuture(null);
 	}
 
 	/**
-	 * Move the processes of this node to others and take no more, as long as there are
-	 * others, because the application ends. The hub is used until it is stopped. Called
-	 * only while it runs.
-	 * @return completes when nothing is left to be moved, or it takes too long to wait
-	 * for it
+	 * Prepare for application shutdown by moving the local processes to other nodes and
+	 * accepting no new ones, provided that other nodes exist. The hub remains usable
+	 * until it is stopped. Called only while the hub is running.
+	 * @return a stage that completes when no process is left to move, or the wait has
+	 * timed out
 	 */
 	default CompletionStage<Void> stepAside() {
 		return CompletableFuture.completedFuture(null);
 	}
 
 	/**
-	 * Return the listener for the transactions that the handlers of the hub open.
-	 * @return the listener
+	 * Return the listener for the transactions that the hub's message handlers open.
 	 */
 	default TransactionListener transactions() {
 		return TransactionListener.NONE;
 	}
 
 	/**
-	 * Return the diagnosis of the hub.
-	 * @return the diagnosis
-	 * @throws io.processhub.HubNotRunningException if the hub does not run on this node
+	 * Return the diagnostics of the hub.
+	 * @throws io.processhub.HubNotRunningException if the hub is not running on this node
 	 */
 	default HubDiagnostics diagnostics() {
 		throw new IllegalStateException("This hub has no diagnostics");
 	}
 
 	/**
-	 * Stop the hub. Called only while it runs.
-	 * @return completes when nothing of the hub runs here any more
+	 * Stop the hub. Called only while the hub is running.
+	 * @return a stage that completes when the hub has fully stopped on this node
 	 */
 	CompletionStage<Void> stop();
 

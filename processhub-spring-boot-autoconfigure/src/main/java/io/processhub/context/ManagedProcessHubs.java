@@ -32,11 +32,12 @@ import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.supervisor.TransactionListener;
 
 /**
- * The hubs of an application, which run as long as its context does.
+ * {@link ProcessHubs} implementation that ties the hubs to the lifecycle of the
+ * application context.
  * <p>
- * They are started before the other beans that have a lifecycle, and stopped after them:
- * when their context closes, only as the beans are destroyed, if there is a
- * {@link HubBeanOrder}. All hubs start, and stop, at the same time.
+ * The hubs start before the other lifecycle beans and stop after them. If a
+ * {@link HubBeanOrder} is present, closing the context defers the stop until beans are
+ * destroyed. All hubs start and stop concurrently.
  *
  * @since 0.1.0
  */
@@ -55,14 +56,15 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	private final HubLifecycle primary;
 
 	/**
-	 * Whether beans that processes need are about to stop.
+	 * Reports whether lifecycle beans that processes depend on are still running, and
+	 * will therefore be stopped right after the hubs.
 	 */
 	private volatile BooleanSupplier losing = () -> false;
 
 	private volatile boolean ending;
 
 	/**
-	 * Create the hubs, none of which runs yet.
+	 * Create the hubs without starting them.
 	 * @param hubs the hubs by id
 	 * @param primary the id of the primary hub
 	 */
@@ -122,7 +124,8 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	@Override
 	public void stop(Runnable callback) {
 		if (this.losing.getAsBoolean() && (!this.ending || hasProcesses())) {
-			// Spring does not wait for the callback before it stops them
+			// Stop synchronously, because Spring stops the beans that processes depend on
+			// without waiting for the callback
 			stop();
 			callback.run();
 		}
@@ -140,16 +143,17 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	}
 
 	/**
-	 * Do not let processes run without the beans that they need.
-	 * @param losing tells whether such beans are about to stop
+	 * Make the hubs stop before the lifecycle beans that processes depend on.
+	 * @param losing reports whether any of those beans is still running and thus about to
+	 * be stopped
 	 */
 	void stopBefore(BooleanSupplier losing) {
 		this.losing = losing;
 	}
 
 	/**
-	 * Let this node take processes in all hubs, if it does not yet: see
-	 * {@link ManagedHub#takeProcesses()}.
+	 * Let this node accept processes in all hubs, if it does not already.
+	 * @see ManagedHub#takeProcesses()
 	 */
 	public void takeProcesses() {
 		all(this.hubs.values().stream().map(HubLifecycle::takeProcesses).toList()).join();
@@ -157,15 +161,15 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 
 	/**
 	 * Pass an event of the calling thread's transaction to all hubs.
-	 * @param event calls the listener of a hub
+	 * @param event the callback to invoke with the transaction listener of each hub
 	 */
 	public void onTransaction(Consumer<TransactionListener> event) {
 		this.hubs.values().forEach((hub) -> event.accept(hub.hub().transactions()));
 	}
 
 	/**
-	 * Move processes to other nodes, because the application ends, and continue until the
-	 * bean is destroyed.
+	 * Begin the application shutdown by moving the local processes to other nodes. The
+	 * hubs keep running until this bean is destroyed.
 	 */
 	void end() {
 		this.ending = true;

@@ -21,8 +21,9 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.core.ResolvableType;
 
 /**
- * The hints for what goes from node to node: it is read by its fields, or the components
- * of a record, and made by a constructor. What a type is made of goes along with it.
+ * Registers the reflection hints for a type that is sent between nodes. Such a type is
+ * serialized through its fields or record components and instantiated through a
+ * constructor. The types that it refers to are registered recursively.
  */
 final class PayloadHints {
 
@@ -36,7 +37,8 @@ final class PayloadHints {
 
 	void register(ResolvableType type) {
 		for (ResolvableType generic : type.getGenerics()) {
-			// What a variable stands for is registered where it is said
+			// Skip type variables, because the actual type argument is registered where
+			// it is specified
 			if (!(generic.getType() instanceof TypeVariable<?>)) {
 				register(generic);
 			}

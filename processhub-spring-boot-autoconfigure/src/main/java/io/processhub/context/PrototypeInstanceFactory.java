@@ -18,7 +18,8 @@ import io.processhub.supervisor.ProcessType.InstanceFactory;
 import io.processhub.supervisor.handler.DeclaredValue;
 
 /**
- * Makes each instance of a process type a new bean, and destroys it as one.
+ * {@link InstanceFactory} that creates each process instance as a prototype bean, and
+ * runs the bean's destruction callbacks when the instance is destroyed.
  */
 final class PrototypeInstanceFactory implements InstanceFactory {
 
@@ -31,7 +32,8 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	private final List<DeclaredValue> declaredValues;
 
 	/**
-	 * Whether the class is known to need its context.
+	 * Whether creating the bean is known to require a {@link ProcessContext}, in which
+	 * case an instance cannot be prepared in advance.
 	 */
 	private volatile boolean contextual;
 
@@ -77,7 +79,8 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 
 	@Override
 	public void destroy(Object instance) {
-		// Callbacks may be private, and those of a proxy would see none of the fields
+		// Destroy the target rather than the proxy. A private destroy method would run on
+		// the proxy itself, whose fields are not initialized.
 		this.beanFactory.destroyBean(this.beanName, ProxyTargets.target(instance));
 	}
 

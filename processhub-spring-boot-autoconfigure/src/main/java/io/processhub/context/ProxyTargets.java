@@ -27,21 +27,23 @@ import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.Receivers;
 
 /**
- * Reaches the methods of processes behind proxies that are subclasses. Such a proxy has
- * none of the fields, and cannot override all methods: final ones, and package-private
- * ones of other packages, would run on the proxy itself. They are called on the target.
+ * Invokes the methods of a process bean that may be a CGLIB proxy. Such a proxy cannot
+ * override final methods, nor package-private methods declared in another package. Those
+ * methods would run on the proxy itself, whose fields are not initialized, so this class
+ * invokes them on the target instead.
  */
 final class ProxyTargets implements Receivers, MethodInterceptor {
 
 	private final Class<?> userClass;
 
 	/**
-	 * The interfaces by which the hub talks to the process.
+	 * The callback interfaces that the process class implements, such as
+	 * {@link ProcessLifecycle}.
 	 */
 	private final Class<?>[] callbacks;
 
 	/**
-	 * Their methods that proxies do not override.
+	 * The callback methods that a CGLIB proxy cannot override.
 	 */
 	private final Set<Method> hidden;
 
@@ -58,9 +60,10 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	}
 
 	/**
-	 * Return what the hub uses as the instance of a process.
+	 * Return the object that the hub uses as the process instance.
 	 * @param bean the bean, which may be a proxy
-	 * @return the bean, or another proxy if the bean does not pass on all callbacks
+	 * @return the bean itself, or an additional JDK proxy if the bean would not delegate
+	 * all callback methods to its target
 	 */
 	Object instance(Object bean) {
 		if (this.hidden.isEmpty() || !AopUtils.isCglibProxy(bean)) {
@@ -73,7 +76,7 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	}
 
 	/**
-	 * Give the hints for a native image.
+	 * Register the runtime hints that this class needs in a native image.
 	 */
 	void register(RuntimeHints hints) {
 		for (Class<?> type = this.userClass; type != null; type = type.getSuperclass()) {
@@ -109,9 +112,8 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	}
 
 	/**
-	 * Return what a method is to be called on.
-	 * @param bean a bean, which may be a proxy
-	 * @return the bean, or its target if the bean would not pass on the call
+	 * Return the object on which to invoke a method: the bean itself, or its target if
+	 * the bean is a proxy that would not delegate the call.
 	 */
 	static Object receiver(Object bean, Method method) {
 		return isOverridable(method, ClassUtils.getUserClass(bean)) ? bean : behind(bean);
@@ -122,9 +124,8 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	}
 
 	/**
-	 * Return what is behind all proxies.
-	 * @param instance an object, which may be a proxy
-	 * @return the object itself if it is none
+	 * Return the ultimate target behind any number of proxies, or the object itself if it
+	 * is not a proxy.
 	 */
 	static Object target(Object instance) {
 		Object target = AopProxyUtils.getSingletonTarget(instance);
@@ -144,8 +145,9 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	}
 
 	/**
-	 * Return the method that a call through an interface arrives at. With type variables,
-	 * that is one which the compiler has added, and which is never final.
+	 * Return the method that a call through the given interface method is dispatched to.
+	 * For a generic interface this is the compiler-generated bridge method, which is
+	 * never final.
 	 */
 	private static Method implementation(Method method, Class<?> userClass) {
 		for (Class<?> type = userClass; type != null; type = type.getSuperclass()) {

@@ -14,8 +14,8 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Checks that other nodes could get the arguments of the processes that start with their
- * hub, and says which part of an argument is to blame.
+ * Checks that the arguments of the processes that start with a hub can be serialized for
+ * other nodes, and reports which part of an argument cannot.
  *
  * @since 0.1.0
  */
@@ -25,11 +25,11 @@ public final class SendableArguments {
 	}
 
 	/**
-	 * Check the arguments of processes.
+	 * Check the arguments of the given processes.
 	 * @param hub the hub id
 	 * @param processes the processes that start with the hub
-	 * @param codec serializes as the hub does
-	 * @throws HubConfigurationException if one of them cannot be serialized
+	 * @param codec the hub's codec
+	 * @throws HubConfigurationException if an argument cannot be serialized
 	 */
 	public static void check(String hub, Collection<ProcessSpec> processes, PayloadCodec codec) {
 		for (ProcessSpec process : processes) {
@@ -56,7 +56,7 @@ public final class SendableArguments {
 	}
 
 	/**
-	 * Return a path within an argument as it is written in the configuration.
+	 * Convert a field path within an argument to the corresponding property name.
 	 */
 	private static String propertyName(String path) {
 		String dashed = path.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);

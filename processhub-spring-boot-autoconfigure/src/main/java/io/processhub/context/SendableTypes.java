@@ -25,8 +25,8 @@ import io.processhub.supervisor.handler.DeclaredValue;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Warns at startup about declared types that can never be sent between nodes. That is no
- * error, because such types work on one node.
+ * Warns at startup about declared types that can never be sent between nodes. This is
+ * only a warning, because such types work on a single node.
  *
  * @since 0.1.0
  */
@@ -43,7 +43,7 @@ public final class SendableTypes {
 	 * Check the arguments, state, parameters, replies and stream items of process types.
 	 * @param hub the hub id
 	 * @param types the process types
-	 * @param codec serializes as the hub does
+	 * @param codec the hub's codec
 	 */
 	public static void check(String hub, Collection<ProcessType> types, PayloadCodec codec) {
 		for (ProcessType type : types) {
@@ -65,7 +65,8 @@ public final class SendableTypes {
 	}
 
 	/**
-	 * Return the argument and the state of a process type, unless they are JSON.
+	 * Return the declared argument and state of a process type, omitting those that are
+	 * serialized as JSON instead of with the hub's codec.
 	 */
 	static List<DeclaredValue> ofInstances(HubProcess annotation, Type state) {
 		if (annotation.durable() == Durability.STORE) {
@@ -77,7 +78,8 @@ public final class SendableTypes {
 	}
 
 	/**
-	 * Replace type variables, whose bounds may refer to the variables themselves.
+	 * Replace type variables with their bounds. The depth is limited because a bound may
+	 * refer to its own variable.
 	 */
 	private static ResolvableType resolve(ResolvableType type, int nesting) {
 		if (type.isArray() || !type.hasGenerics() || nesting >= MAX_NESTING) {

@@ -39,7 +39,8 @@ import io.processhub.store.NamedValues;
 import io.processhub.value.SortedContainers;
 
 /**
- * The fields of a process class that are its state.
+ * {@link StateAccess} that captures and restores the {@link ProcessState} fields of a
+ * process class.
  */
 final class StateFields implements StateAccess {
 
@@ -53,12 +54,14 @@ final class StateFields implements StateAccess {
 	private final Map<String, Field> fields;
 
 	/**
-	 * The earlier names of fields, with the present ones.
+	 * Maps the former names of fields, declared with {@code @JsonAlias}, to their current
+	 * names.
 	 */
 	private final Map<String, String> aliases = new HashMap<>();
 
 	/**
-	 * The containers that new instances have in their fields.
+	 * The collection, map and comparator classes with which new instances initialize
+	 * their fields.
 	 */
 	private final Set<InitialClasses> initialContainers = ConcurrentHashMap.newKeySet();
 
@@ -76,8 +79,8 @@ final class StateFields implements StateAccess {
 	}
 
 	/**
-	 * Return the fields of a process class.
-	 * @return the fields, or {@code null} if it has none
+	 * Find and validate the state fields of a process class.
+	 * @return the fields, or {@code null} if the class has none
 	 */
 	static @Nullable StateFields of(Class<?> userClass, String beanName, String hub) {
 		Map<String, Field> fields = new LinkedHashMap<>();
@@ -96,7 +99,8 @@ final class StateFields implements StateAccess {
 	}
 
 	/**
-	 * Return the marked fields of a class, before those of its superclasses.
+	 * Return the {@link ProcessState} fields of a class, followed by those of its
+	 * superclasses.
 	 */
 	static List<Field> marked(Class<?> userClass) {
 		List<Field> marked = new ArrayList<>();
@@ -106,7 +110,8 @@ final class StateFields implements StateAccess {
 
 	private static @Nullable Problem problem(Field field, Class<?> userClass, Map<String, Field> others) {
 		if (HandoverAware.class.isAssignableFrom(userClass)) {
-			return new Problem("is of no use, for the class hands over its state itself, as it is HandoverAware",
+			return new Problem(
+					"has no effect, because the class implements HandoverAware and hands over its state itself",
 					"Remove either HandoverAware or @ProcessState");
 		}
 		if (Modifier.isStatic(field.getModifiers()) || Modifier.isTransient(field.getModifiers())) {
@@ -118,7 +123,7 @@ final class StateFields implements StateAccess {
 		}
 		if (Modifier.isFinal(field.getModifiers()) && !isFilled(field)) {
 			return new Problem(
-					"is final, so it could not get the state of the instance before; only collections and maps are filled",
+					"is final, so its state cannot be restored; only collections and maps can be restored in place",
 					"Remove 'final' (Kotlin: use 'var')");
 		}
 		return others.containsKey(field.getName())
@@ -134,9 +139,6 @@ final class StateFields implements StateAccess {
 		return Collection.class.isAssignableFrom(field.getType()) || Map.class.isAssignableFrom(field.getType());
 	}
 
-	/**
-	 * Return the type of the state.
-	 */
 	NamedValues type() {
 		Map<String, Type> types = new LinkedHashMap<>();
 		this.fields.forEach((name, field) -> types.put(name,
@@ -150,8 +152,8 @@ final class StateFields implements StateAccess {
 	}
 
 	/**
-	 * Make sure that what is final can be filled, before there is anything to fill it
-	 * with.
+	 * Verify that each final field holds a modifiable collection or map, so that a
+	 * mistake is reported before any state has to be restored.
 	 */
 	@Override
 	public void check(Object instance) {
@@ -169,12 +171,12 @@ final class StateFields implements StateAccess {
 				else if (filled instanceof Collection<?> collection) {
 					collection.addAll(List.of());
 				}
-				Assert.state(filled != null, "It is null");
+				Assert.state(filled != null, "The field is null");
 			}
 			catch (RuntimeException ex) {
 				throw new IllegalStateException(
-						("The @ProcessState field '%s' of %s is final and cannot be filled. Begin "
-								+ "with a collection that can, such as a new ArrayList")
+						("The @ProcessState field '%s' of %s is final and cannot be filled. Initialize it "
+								+ "with a modifiable collection, such as a new ArrayList")
 							.formatted(name, field.getDeclaringClass().getName()),
 						ex);
 			}
@@ -200,7 +202,7 @@ final class StateFields implements StateAccess {
 	}
 
 	/**
-	 * The values of one instance.
+	 * Adapts the state fields of one instance to {@link HandoverAware}.
 	 */
 	private final class Values implements HandoverAware<Object> {
 
@@ -239,9 +241,9 @@ final class StateFields implements StateAccess {
 		}
 
 		/**
-		 * Return the parts of a state, which may be from before the class had fields for
-		 * it: a record whose components are the fields now, or the value of the only
-		 * field.
+		 * Return the values of a state by field name. The state may date from before the
+		 * class used state fields. In that case it is either a record whose components
+		 * correspond to the fields, or the value of the only field.
 		 */
 		private Map<?, ?> values(Object state) {
 			if (state instanceof NamedValues.Values known) {

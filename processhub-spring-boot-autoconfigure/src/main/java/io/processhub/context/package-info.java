@@ -4,7 +4,8 @@
  */
 
 /**
- * The hubs in a Spring application context: process beans and lifecycle.
+ * Integration of hubs with a Spring application context: discovery of process beans, hook
+ * registration and lifecycle management. This package does not depend on Spring Boot.
  */
 @NullMarked
 package io.processhub.context;
