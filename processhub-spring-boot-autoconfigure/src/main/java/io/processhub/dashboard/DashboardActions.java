@@ -14,13 +14,14 @@ import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 
 /**
- * What the page can do to a hub, if the application allows it.
+ * Executes the move, drain and undrain actions of the dashboard, which are available
+ * unless it is read-only.
  */
 final class DashboardActions {
 
 	/**
-	 * The page sends this header. A page of another site cannot, unless this server
-	 * allows it to.
+	 * The header that the dashboard sends with each action, as CSRF protection. A page
+	 * from another origin cannot send it unless the server allows that through CORS.
 	 */
 	static final String HEADER = "X-ProcessHub";
 
@@ -30,10 +31,9 @@ final class DashboardActions {
 	}
 
 	/**
-	 * Do something.
-	 * @param path what to do
-	 * @param id the process, if it is done to one
-	 * @return what to tell the user, or nothing if there is no such action
+	 * Run the action that a request path identifies.
+	 * @param id the process id, which only a move uses
+	 * @return the result to show to the user, or empty if there is no such action
 	 */
 	static Optional<Answer> run(ProcessHubOperations hub, String path, String id, String node) {
 		try {
@@ -52,8 +52,8 @@ final class DashboardActions {
 	private static Answer await(CompletableFuture<Void> action) {
 		try {
 			return action.thenApply((done) -> new Answer(true, "Done."))
-				.completeOnTimeout(new Answer(true, "This takes longer, and goes on."), PATIENCE_SECONDS,
-						TimeUnit.SECONDS)
+				.completeOnTimeout(new Answer(true, "Still in progress. The action continues in the background."),
+						PATIENCE_SECONDS, TimeUnit.SECONDS)
 				.join();
 		}
 		catch (CompletionException ex) {
@@ -65,10 +65,11 @@ final class DashboardActions {
 	}
 
 	/**
-	 * What has come of an action.
+	 * The result of an action.
 	 *
-	 * @param done whether it is done, or goes on
-	 * @param text says so, or why not
+	 * @param done whether the action has succeeded or is still in progress, as opposed to
+	 * having failed
+	 * @param text the message to show to the user
 	 */
 	record Answer(boolean done, String text) {
 

@@ -26,9 +26,12 @@ import io.processhub.core.ProcessHubs;
 import io.processhub.logging.RateLimitedLog;
 
 /**
- * Sends changes to all open dashboard pages of this node. While there are none, it does
- * nothing and has no thread. Ends before the web server waits for open requests.
- * Thread-safe: one lock, which no callback of the web server asks for.
+ * Pushes hub changes as server-sent events to all dashboard pages that are connected to
+ * this node. The polling thread exists only while a page is connected. The feed stops
+ * before the web server's graceful shutdown waits for open requests.
+ * <p>
+ * This class is thread-safe. It uses a single lock, which is never acquired from a web
+ * server callback.
  *
  * @since 0.1.0
  */
@@ -42,15 +45,16 @@ public final class DashboardFeed implements SmartLifecycle {
 	private static final long INTERVAL_NANOS = 500_000_000;
 
 	/**
-	 * So much longer than it takes to look at the hubs, nobody does; but not for longer
-	 * than {@link #MAX_INTERVAL_NANOS}.
+	 * The delay before the next update, as a multiple of the time that the last update
+	 * took. This limits the cost of polling large hubs. The delay is capped at
+	 * {@link #MAX_INTERVAL_NANOS}.
 	 */
 	private static final int REST = 10;
 
 	private static final long MAX_INTERVAL_NANOS = 2_000_000_000;
 
 	/**
-	 * How often viewers hear something, because otherwise they consider the node lost.
+	 * The heartbeat interval. Without heartbeats, a page would consider the node lost.
 	 */
 	private static final long BEAT_NANOS = 5_000_000_000L;
 
@@ -66,17 +70,15 @@ public final class DashboardFeed implements SmartLifecycle {
 
 	private volatile boolean running;
 
-	/**
-	 * Create a new {@code DashboardFeed}.
-	 * @param hubs the hubs of the application
-	 */
 	public DashboardFeed(ProcessHubs hubs) {
 		this.hubs = hubs;
 	}
 
 	/**
-	 * Show a hub to a viewer, from now until one of them ends.
-	 * @return whether there was room for it
+	 * Send the current snapshot of a hub to a viewer and subscribe it to updates, until
+	 * it disconnects or the feed stops.
+	 * @return {@code false} if the viewer limit has been reached or the feed is not
+	 * running
 	 */
 	synchronized boolean add(Viewer viewer) {
 		this.viewers.removeIf(Viewer::isGone);
@@ -96,8 +98,8 @@ public final class DashboardFeed implements SmartLifecycle {
 	}
 
 	/**
-	 * Return what viewers of a hub see at the moment.
-	 * @return the picture
+	 * Return the snapshot that the viewers of a hub currently see, or a new one if the
+	 * hub has no viewers.
 	 */
 	synchronized HubPicture picture(String hub) {
 		HubPicture shown = this.pictures.get(hub);

@@ -26,14 +26,16 @@ import org.springframework.web.server.WebHandler;
 import io.processhub.core.ProcessHubs;
 
 /**
- * Serves the dashboard in a WebFlux application, behind its filters.
+ * Serves the dashboard in a WebFlux application, so that the application's web filters
+ * apply to it.
  *
  * @since 0.1.0
  */
 public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 
 	/**
-	 * Before the Actuator endpoints, one of which may have the same path.
+	 * Ordered before the mapping of the actuator endpoints, one of which may have the
+	 * same path.
 	 */
 	private static final int ORDER = -101;
 
@@ -47,12 +49,12 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 
 	/**
 	 * Create a new {@code DashboardHandlerMapping}.
-	 * @param context the context whose web server serves the page
-	 * @param feed sends changes to the page
-	 * @param readOnly whether the page can change nothing
-	 * @param showStates whether the page shows the states of stored processes
-	 * @param path the path of the page
-	 * @param shared whether the Actuator endpoint has the same path
+	 * @param context the context whose web server serves the dashboard
+	 * @param feed the feed that pushes changes to open pages
+	 * @param readOnly whether actions are disabled
+	 * @param showStates whether the dashboard shows the state of stored processes
+	 * @param path the path of the dashboard
+	 * @param shared whether the actuator endpoint has the same path
 	 */
 	public DashboardHandlerMapping(ApplicationContext context, DashboardFeed feed, boolean readOnly, boolean showStates,
 			String path, boolean shared) {
@@ -71,7 +73,8 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 	public Mono<Object> getHandler(ServerWebExchange exchange) {
 		ServerHttpRequest request = exchange.getRequest();
 		String address = request.getPath().pathWithinApplication().value();
-		// The server on a management port also finds the mappings of its parent context
+		// Ignore requests to a separate management server, which also detects the handler
+		// mappings of its parent context
 		if (exchange.getApplicationContext() != this.context
 				|| !(address.equals(this.path) || address.startsWith(this.path + "/"))) {
 			return Mono.empty();

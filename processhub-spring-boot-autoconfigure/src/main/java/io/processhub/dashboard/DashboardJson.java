@@ -26,7 +26,7 @@ import io.processhub.StateProblems;
 import io.processhub.core.ProcessHubs;
 
 /**
- * What the page is told, as JSON.
+ * Writes the JSON that is sent to the dashboard page.
  */
 final class DashboardJson {
 
@@ -53,7 +53,7 @@ final class DashboardJson {
 		members.add("nodeId", ProcessInstance::node).as(HubNode::id);
 		members.add("role", ProcessInstance::role).as(Enum::name);
 		members.add("state", ProcessInstance::state).as(Enum::name);
-		// Too long for a number of JavaScript
+		// Write a string, because the value exceeds the precision of a JavaScript number
 		members.add("epoch", ProcessInstance::epoch).as(String::valueOf);
 		members.add("restarts", ProcessInstance::restarts);
 	});
@@ -61,7 +61,8 @@ final class DashboardJson {
 	private static final JsonWriter<StateInfo> SAVED = JsonWriter.of((members) -> {
 		members.add("saves", StateInfo::saves);
 		members.add("size", StateInfo::size);
-		// In whole seconds, or it would be news each time
+		// Truncate to whole seconds, or the computed time would look like a change in
+		// every response
 		members.add("time", StateInfo::age).as((age) -> Instant.now().minus(age).getEpochSecond() * 1000);
 	});
 
@@ -87,9 +88,10 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write what has changed since another picture.
-	 * @param known the picture that the reader has, or {@code null} if it has none
-	 * @return the JSON
+	 * Write a snapshot of a hub, omitting the cells and events that have not changed
+	 * since the previous snapshot.
+	 * @param known the snapshot that the page already has, or {@code null} to write
+	 * everything
 	 */
 	static String write(HubPicture picture, @Nullable HubPicture known) {
 		JsonWriter<NodePicture> node = JsonWriter.of((members) -> {
@@ -121,10 +123,9 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write which hubs there are.
-	 * @param open whether the page can do something to them
-	 * @param states whether it can show states
-	 * @return the JSON
+	 * Write the list of hubs and the features that are enabled.
+	 * @param open whether the page may run actions
+	 * @param states whether the page may show stored state
 	 */
 	static String write(ProcessHubs hubs, boolean open, boolean states) {
 		return JsonWriter.<ProcessHubs>of((members) -> {
@@ -136,17 +137,16 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write the ids of some of the cells of a node.
+	 * Write the process ids for one batch of a node's cells.
 	 * @param from the index of the first cell
-	 * @return the JSON
 	 */
 	static String writeNames(NodePicture node, int from) {
 		return LIST.writeToString(node.cells().stream().skip(from).limit(MAX_NAMES).map(DrawnInstance::id).toList());
 	}
 
 	/**
-	 * Write which cell a process has on each node, or would have if it was there.
-	 * @return the JSON
+	 * Write the index of a process's cell on each node. For a node that does not host the
+	 * process, this is the index at which the cell would be inserted.
 	 */
 	static String writePlaces(HubPicture picture, String id) {
 		Map<String, Integer> places = new LinkedHashMap<>();
@@ -155,17 +155,15 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write which processes have ids that begin with a text: the first of them, and the
-	 * cells of all.
-	 * @param prefix the text
-	 * @return the JSON
+	 * Write the result of a search by id prefix: the number of matches, the first few
+	 * matching ids, and the range of matching cells on each node.
 	 */
 	static String writeMatches(HubPicture picture, String prefix) {
 		SortedMap<String, String> first = new TreeMap<>(DrawnInstance.ORDER);
 		Map<String, List<Integer>> cells = new LinkedHashMap<>();
 		picture.nodes().forEach((id, node) -> {
 			List<DrawnInstance> matches = node.startingWith(prefix);
-			// The first of all are among the first of each node
+			// The first matches overall must be among the first matches of each node
 			matches.stream()
 				.limit(MAX_MATCHES)
 				.forEach((cell) -> first.merge(cell.id(), node.node().name(), "%s, %s"::formatted));

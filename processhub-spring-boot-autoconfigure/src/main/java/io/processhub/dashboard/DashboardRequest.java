@@ -11,19 +11,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of the page, independent of the web stack.
+ * A dashboard request, independent of the web stack.
  *
  * @param method the HTTP method
  * @param mapping the path to which the dashboard is mapped
  * @param path the rest of the path, which is empty or begins with a slash
  * @param parameters returns a query parameter, or {@code null} if it is missing
- * @param fromPage whether the request has the header that only the page can send
+ * @param fromPage whether the request has the CSRF protection header, which only the
+ * dashboard page can send
  */
 record DashboardRequest(String method, String mapping, String path, Function<String, @Nullable String> parameters,
 		boolean fromPage) {
 
 	/**
-	 * Return a parameter, which is empty if it is missing.
+	 * Return a query parameter, or an empty string if it is missing.
 	 */
 	String parameter(String name) {
 		return Objects.requireNonNullElse(this.parameters.apply(name), "");

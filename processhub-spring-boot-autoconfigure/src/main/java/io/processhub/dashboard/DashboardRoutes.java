@@ -23,13 +23,15 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.core.ProcessHubs;
 
 /**
- * Answers the requests of the page, for both web stacks. Only reads, unless the
- * application allows more. Methods may block.
+ * Handles dashboard requests for both the servlet and the reactive stack. Requests that
+ * change a hub are rejected if the dashboard is read-only. The methods of this class may
+ * block.
  */
 final class DashboardRoutes {
 
 	/**
-	 * The page can only load what comes with it, and makes no markup of text.
+	 * The headers of every response. The content security policy lets the page load only
+	 * its own resources and forbids creating markup from strings.
 	 */
 	static final Map<String, String> HEADERS = Map.of("Content-Security-Policy",
 			"default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
@@ -41,8 +43,8 @@ final class DashboardRoutes {
 			"X-Accel-Buffering", "no");
 
 	/**
-	 * Everything that is below the page. A name here hides the hub of that name in an
-	 * Actuator endpoint with the same path.
+	 * The names of all resources below the dashboard path. If the actuator endpoint has
+	 * the same path, each of these names shadows a hub with that id.
 	 */
 	static final List<String> PARTS = List.of("actions.js", "cells.js", "charts.js", "columns.js", "dashboard.css",
 			"dashboard.js", "details.js", "elements.js", "icon.svg", "listing.js", "overview.css", "overview.js",
@@ -76,9 +78,9 @@ final class DashboardRoutes {
 	}
 
 	/**
-	 * Return whether a request for the path of the page is meant for the Actuator
-	 * endpoint with the same path.
-	 * @param accept the header of that name
+	 * Return whether a request for the dashboard's root path is meant for the actuator
+	 * endpoint that has the same path.
+	 * @param accept the value of the {@code Accept} header
 	 */
 	static boolean isForEndpoint(@Nullable String accept) {
 		return accept != null && accept.contains("json") && !accept.contains("text/html");
@@ -89,7 +91,8 @@ final class DashboardRoutes {
 	}
 
 	/**
-	 * Return whether a request needs a {@link Viewer} instead of a reply.
+	 * Return whether a request opens the event stream, and so needs a {@link Viewer}
+	 * instead of a single response.
 	 */
 	boolean isStream(DashboardRequest request) {
 		return request.method().equals("GET") && request.path().equals("/events")
@@ -123,8 +126,9 @@ final class DashboardRoutes {
 	}
 
 	/**
-	 * Return the page. Its files are beside it or below it, depending on whether the
-	 * address ends with a slash. A proxy may have added any prefix.
+	 * Return the HTML page with a base URL that lets it find its resources whether or not
+	 * the request URL ends with a slash. The base URL is relative, because a reverse
+	 * proxy may have added a prefix.
 	 */
 	private static DashboardReply page(DashboardRequest request) throws IOException {
 		String address = request.mapping() + request.path();

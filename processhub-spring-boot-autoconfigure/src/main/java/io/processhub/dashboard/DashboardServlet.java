@@ -38,12 +38,13 @@ public final class DashboardServlet extends HttpServlet {
 	/**
 	 * Create a new {@code DashboardServlet}.
 	 * @param hubs the hubs of the application
-	 * @param feed tells the page what changes in them
-	 * @param readOnly whether the page can change nothing
-	 * @param showStates whether it shows the states of stored processes
-	 * @param path the path of the page if the Actuator endpoint has the same, with
-	 * {@linkplain #mappings(String) mappings} that leave other paths below it to that;
-	 * otherwise empty
+	 * @param feed the feed that pushes changes to open pages
+	 * @param readOnly whether actions are disabled
+	 * @param showStates whether the dashboard shows the state of stored processes
+	 * @param path the dashboard path if the actuator endpoint has the same path,
+	 * otherwise an empty string. With a shared path, register the servlet with the
+	 * {@linkplain #mappings(String) exact mappings}, which leave all other sub-paths to
+	 * the endpoint.
 	 */
 	public DashboardServlet(ProcessHubs hubs, DashboardFeed feed, boolean readOnly, boolean showStates, String path) {
 		this.routes = new DashboardRoutes(hubs, feed, readOnly, showStates);
@@ -51,9 +52,10 @@ public final class DashboardServlet extends HttpServlet {
 	}
 
 	/**
-	 * Return what to map the servlet to.
-	 * @param path the path of the page
-	 * @return the path, and those of the parts of the page
+	 * Return the exact servlet mappings to use when the dashboard shares its path with
+	 * the actuator endpoint.
+	 * @param path the path of the dashboard
+	 * @return the dashboard path and the paths of all its resources
 	 */
 	public static String[] mappings(String path) {
 		return Stream
@@ -63,7 +65,7 @@ public final class DashboardServlet extends HttpServlet {
 
 	@Override
 	public void service(ServletRequest request, ServletResponse response) throws ServletException, IOException {
-		// The Actuator endpoint may have the same path
+		// Forward JSON requests to the actuator endpoint if it has the same path
 		RequestDispatcher application = isForEndpoint((HttpServletRequest) request)
 				? getServletContext().getNamedDispatcher("dispatcherServlet") : null;
 		if (application != null) {

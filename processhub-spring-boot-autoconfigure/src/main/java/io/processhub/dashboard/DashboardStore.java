@@ -34,8 +34,8 @@ import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.ReportJson;
 
 /**
- * Serves the pages that need the database: the overview, durable messages and stored
- * processes.
+ * Handles the dashboard requests that access the database: the overview, durable messages
+ * and stored processes.
  */
 final class DashboardStore {
 
@@ -44,7 +44,8 @@ final class DashboardStore {
 	private static final int PAGE_SIZE = 50;
 
 	private static final JsonWriter<MessageInfo> MESSAGE = JsonWriter.of((members) -> {
-		// May be too long for a number of JavaScript
+		// Write a string, because the value may exceed the precision of a JavaScript
+		// number
 		members.add("id", MessageInfo::id).as(String::valueOf);
 		members.add("process", MessageInfo::processId);
 		members.add("name", MessageInfo::name);
@@ -79,9 +80,9 @@ final class DashboardStore {
 	}
 
 	/**
-	 * Answer a request that only reads.
-	 * @param parameters returns a parameter of the request, empty if it is missing
-	 * @return the reply, or nothing if the path is not about the store
+	 * Handle a read-only request.
+	 * @param parameters returns a request parameter, or an empty string if it is missing
+	 * @return the response, or empty if the path does not refer to the store
 	 */
 	Optional<DashboardReply> read(ProcessHubOperations hub, String path, UnaryOperator<String> parameters) {
 		return switch (path) {
@@ -95,8 +96,8 @@ final class DashboardStore {
 	}
 
 	/**
-	 * Repeat or drop a message.
-	 * @return the reply, or nothing if the path is not about the store
+	 * Redrive or drop a durable message.
+	 * @return the response, or empty if the path does not refer to the store
 	 */
 	Optional<DashboardReply> change(ProcessHubOperations hub, String path, String id) {
 		return switch (path) {
@@ -172,7 +173,7 @@ final class DashboardStore {
 			return DashboardReply.text(HttpURLConnection.HTTP_BAD_REQUEST, ex.getMessage());
 		}
 		catch (IllegalStateException ex) {
-			// There is no store, or no table of messages
+			// No store is configured, or the message table does not exist
 			return DashboardReply.text(HttpURLConnection.HTTP_NOT_FOUND, ex.getMessage());
 		}
 		catch (ProcessHubException ex) {

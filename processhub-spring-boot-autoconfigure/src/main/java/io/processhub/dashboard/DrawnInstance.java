@@ -12,19 +12,23 @@ import io.processhub.ProcessRole;
 import io.processhub.ProcessState;
 
 /**
- * An instance of a process as the page draws it.
+ * A process instance as the dashboard draws it, which is one cell in the grid of its
+ * node.
  *
- * @param id the id of the process
- * @param first whether it is the first instance of its process, of which each has one
- * @param letter what state and role it has: [r]unning, [p]assive, [f]ailed or [w]aiting
- * @param restarts how often it was restarted
- * @param news what became of it last
- * @param newsAt when that was, by a monotonic clock
+ * @param id the process id
+ * @param first whether this is the first instance of its process, which allows each
+ * process to be counted once
+ * @param letter the code for the state and role: [r]unning, [p]assive, [f]ailed or
+ * [w]aiting
+ * @param restarts the number of restarts
+ * @param news the most recent change to highlight
+ * @param newsAt the time of that change, in nanoseconds of a monotonic clock
  */
 record DrawnInstance(String id, boolean first, char letter, int restarts, News news, long newsAt) {
 
 	/**
-	 * Order of ids that ignores case first, so that ids that begin alike are together.
+	 * Sorts ids case-insensitively first, so that the matches of a case-insensitive
+	 * prefix search are adjacent.
 	 */
 	static final Comparator<String> ORDER = (one, other) -> {
 		int order = one.compareToIgnoreCase(other);
@@ -51,7 +55,7 @@ record DrawnInstance(String id, boolean first, char letter, int restarts, News n
 	}
 
 	/**
-	 * Something that the page points out for a while.
+	 * A recent change that the dashboard highlights for a few seconds.
 	 */
 	enum News {
 

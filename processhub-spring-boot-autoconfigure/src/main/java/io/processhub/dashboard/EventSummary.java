@@ -16,13 +16,17 @@ import io.processhub.HubNode;
 /**
  * A {@link HubEvent} with the number of its processes in place of their ids.
  *
- * @param time when it began
- * @param kind what happened
- * @param node where the processes run since then; or the node that it is about
- * @param from where the processes ran before, or {@code null} if they have not moved
- * @param count the number of processes
- * @param process the id of the process, or {@code null} if it is not about a single one
- * @param withoutState how many of them began without their state
+ * @param time when the event began
+ * @param kind the kind of event
+ * @param node the node that the processes run on after the event, or the node that the
+ * event is about
+ * @param from the node that the processes ran on before, or {@code null} if they did not
+ * move
+ * @param count the number of affected processes
+ * @param process the process id if exactly one process is affected, otherwise
+ * {@code null}
+ * @param withoutState the number of processes that were started without their previous
+ * state
  */
 record EventSummary(Instant time, HubEvent.Kind kind, HubNode node, @Nullable HubNode from, int count,
 		@Nullable String process, int withoutState) {

@@ -21,16 +21,15 @@ import io.processhub.StateProblems;
 import io.processhub.dashboard.DrawnInstance.News;
 
 /**
- * What a hub looks like at one moment, as this node knows it.
+ * A snapshot of a hub as seen from this node.
  *
- * @param local the node that has taken the picture, or {@code null} if the hub does not
- * run on it
- * @param partitioned whether it is without quorum
+ * @param local this node, or {@code null} if the hub is not running on it
+ * @param partitioned whether this node has no quorum
  * @param problems the processes of this node whose state cannot be handed over
- * @param nodes the nodes by id, the oldest first, and those that are gone but have
- * processes
- * @param events the recent events, the latest first
- * @param takenAt when it was taken, by a monotonic clock
+ * @param nodes the nodes by id, oldest first, followed by departed nodes that still have
+ * processes assigned
+ * @param events the recent events, newest first
+ * @param takenAt the time of the snapshot, in nanoseconds of a monotonic clock
  */
 record HubPicture(@Nullable HubNode local, boolean partitioned, StateProblems problems, Map<String, NodePicture> nodes,
 		List<EventSummary> events, long takenAt) {
@@ -54,7 +53,8 @@ record HubPicture(@Nullable HubNode local, boolean partitioned, StateProblems pr
 		cells.forEach((node, of) -> {
 			NodePicture before = (last != null) ? last.nodes.get(node.id()) : null;
 			boolean there = current.contains(node);
-			// The name of a node is forgotten with it
+			// The hub forgets the name of a departed node, so take it from the previous
+			// snapshot
 			HubNode named = (there || before == null) ? node : before.node();
 			nodes.put(node.id(),
 					NodePicture.take(named, there, there && !hub.takesProcesses(node), of, before, whenNew, now));
@@ -65,9 +65,8 @@ record HubPicture(@Nullable HubNode local, boolean partitioned, StateProblems pr
 	}
 
 	/**
-	 * Return whether someone who knows another picture would see a difference.
-	 * @param last the other picture, from which this one was made
-	 * @return whether there is news
+	 * Return whether the page must be updated.
+	 * @param last the previous snapshot, from which this one was derived
 	 */
 	boolean differsFrom(HubPicture last) {
 		return !Objects.equals(this.local, last.local) || this.partitioned != last.partitioned

@@ -14,14 +14,14 @@ import io.processhub.HubNode;
 import io.processhub.dashboard.DrawnInstance.News;
 
 /**
- * What a node runs at one moment.
+ * A snapshot of the process instances on one node.
  *
  * @param node the node
- * @param present whether the hub has this node; if not, its processes wait to be taken
- * over
- * @param drained whether it is there and takes no processes
- * @param cells the instances of the node, by process id
- * @param changed whether they look different from the last picture
+ * @param present whether the node is still in the hub; if not, its processes are awaiting
+ * failover
+ * @param drained whether the node is present but accepts no processes
+ * @param cells the instances on the node, sorted by process id
+ * @param changed whether anything visible has changed since the previous snapshot
  */
 record NodePicture(HubNode node, boolean present, boolean drained, List<DrawnInstance> cells, boolean changed) {
 
@@ -31,13 +31,12 @@ record NodePicture(HubNode node, boolean present, boolean drained, List<DrawnIns
 	private static final long NEWS_NANOS = 8_000_000_000L;
 
 	/**
-	 * Take a picture.
-	 * @param present whether the hub has this node
-	 * @param drained whether it takes no processes though it is there
-	 * @param cells its instances, in any order; sorted here
-	 * @param last the last picture of this node, or {@code null} if there is none
-	 * @param whenNew what to point out of a cell that the last picture does not have
-	 * @param now the time, by a monotonic clock
+	 * Take a snapshot, and mark the instances that have arrived or restarted since the
+	 * previous one.
+	 * @param cells the instances in any order; the list is sorted and modified in place
+	 * @param last the previous snapshot of this node, or {@code null} if there is none
+	 * @param whenNew the highlight for an instance that is not in the previous snapshot
+	 * @param now the current time, in nanoseconds of a monotonic clock
 	 */
 	static NodePicture take(HubNode node, boolean present, boolean drained, List<DrawnInstance> cells,
 			@Nullable NodePicture last, News whenNew, long now) {
@@ -69,11 +68,12 @@ record NodePicture(HubNode node, boolean present, boolean drained, List<DrawnIns
 	}
 
 	/**
-	 * Return the cells in a short form: for each run of equal ones their number, if there
-	 * are several, and a letter. The letter is a capital for those that have arrived
-	 * recently, and {@code x} for those that were restarted recently.
-	 * @param now the time, by a monotonic clock
-	 * @return the text, such as {@code 1200r3Rf}
+	 * Return the cells in run-length encoding. Each run is written as its length, omitted
+	 * if it is 1, followed by the letter of its cells. The letter is upper case for
+	 * instances that arrived recently, and {@code x} for running instances that were
+	 * restarted recently.
+	 * @param now the current time, in nanoseconds of a monotonic clock
+	 * @return the encoded cells, such as {@code 1200r3Rf}
 	 */
 	String text(long now) {
 		StringBuilder text = new StringBuilder();
@@ -107,8 +107,9 @@ record NodePicture(HubNode node, boolean present, boolean drained, List<DrawnIns
 	}
 
 	/**
-	 * Return the index of the first cell whose process id is not before a text.
-	 * @param order the order of ids, which may take some of them for equal
+	 * Return the index of the first cell whose process id is greater than or equal to the
+	 * given text.
+	 * @param order the order of ids, which may treat distinct ids as equal
 	 */
 	int indexOf(String text, Comparator<String> order) {
 		int low = 0;
@@ -126,12 +127,12 @@ record NodePicture(HubNode node, boolean present, boolean drained, List<DrawnIns
 	}
 
 	/**
-	 * Return the cells whose process ids begin with a text, in capitals or not.
-	 * @param prefix the text
-	 * @return the cells, which are beside each other
+	 * Return the contiguous range of cells whose process ids start with the given prefix,
+	 * ignoring case.
 	 */
 	List<DrawnInstance> startingWith(String prefix) {
-		// No character is after this one
+		// Appending the highest character gives an upper bound for all ids with the
+		// prefix
 		return this.cells.subList(indexOf(prefix, String.CASE_INSENSITIVE_ORDER),
 				indexOf(prefix + Character.MAX_VALUE, String.CASE_INSENSITIVE_ORDER));
 	}

@@ -22,12 +22,13 @@ import io.processhub.ProcessSpec;
 import io.processhub.StateInfo;
 
 /**
- * One process, and its history.
+ * The details that the dashboard shows for one process.
  *
  * @param process the process
- * @param spec what was asked for, or {@code null} if it cannot be read here
- * @param saved what is known of its saved state, or {@code null} if nothing is
- * @param history its recent events, the latest first
+ * @param spec the spec that the process was started with, or {@code null} if it cannot be
+ * deserialized on this node
+ * @param saved information about the saved state, or {@code null} if none is available
+ * @param history the recent events of the process, newest first
  */
 record ProcessDetails(ProcessInfo process, @Nullable ProcessSpec spec, @Nullable StateInfo saved,
 		List<EventSummary> history) {
@@ -59,15 +60,15 @@ record ProcessDetails(ProcessInfo process, @Nullable ProcessSpec spec, @Nullable
 			return process.spec();
 		}
 		catch (ProcessHubException ex) {
-			// Its argument may be of a class that this application does not have
+			// The class of the argument may be missing on this node
 			logger.debug("The spec of process '" + process.id() + "' cannot be read", ex);
 			return null;
 		}
 	}
 
 	/**
-	 * Return what kind of argument the process has. Its value may be secret.
-	 * @return the name of the class
+	 * Return the simple class name of the argument. The value itself is not shown,
+	 * because it may be secret.
 	 */
 	@Nullable String argumentType() {
 		return (this.spec != null && this.spec.argument() != null) ? this.spec.argument().getClass().getSimpleName()

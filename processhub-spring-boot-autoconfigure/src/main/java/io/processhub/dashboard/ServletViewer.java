@@ -17,9 +17,9 @@ import jakarta.servlet.WriteListener;
 /**
  * A page that receives its events through a servlet container.
  * <p>
- * No lock is held when the container is called, because it holds locks of its own when it
- * calls back. A thread that finds the stream in use leaves the work to the one that uses
- * it.
+ * No lock is held while calling the container, because the container holds its own locks
+ * when it calls back. If another thread is already writing, a thread only signals that
+ * there is more work, and the writing thread performs it.
  */
 final class ServletViewer implements Viewer, WriteListener {
 
@@ -34,7 +34,8 @@ final class ServletViewer implements Viewer, WriteListener {
 	private final AtomicInteger waitingCount = new AtomicInteger();
 
 	/**
-	 * How often {@link #write()} was asked for since it was last done.
+	 * The number of {@link #write()} calls that have not been processed yet. The thread
+	 * that raises it from zero does the writing.
 	 */
 	private final AtomicInteger demand = new AtomicInteger();
 
@@ -53,14 +54,14 @@ final class ServletViewer implements Viewer, WriteListener {
 	}
 
 	/**
-	 * Let the container say when the stream can be written to.
+	 * Register for the container's notification that the stream is writable.
 	 */
 	void open() {
 		try {
 			this.output.setWriteListener(this);
 		}
 		catch (IllegalStateException ex) {
-			// Ended in the meantime
+			// The request has already been completed
 			end();
 		}
 	}
@@ -112,7 +113,8 @@ final class ServletViewer implements Viewer, WriteListener {
 				writeWaiting();
 			}
 			catch (IOException | RuntimeException ex) {
-				// The browser has gone; Tomcat may throw a NullPointerException then
+				// The browser has disconnected, in which case Tomcat may also throw a
+				// NullPointerException
 				this.ended = true;
 			}
 			if (this.ended && !this.completed) {
@@ -146,7 +148,7 @@ final class ServletViewer implements Viewer, WriteListener {
 			this.request.complete();
 		}
 		catch (IllegalStateException ex) {
-			// The container has ended the request already
+			// The container has already completed the request
 		}
 	}
 

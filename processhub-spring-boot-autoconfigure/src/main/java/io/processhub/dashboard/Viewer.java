@@ -11,7 +11,7 @@ package io.processhub.dashboard;
 interface Viewer {
 
 	/**
-	 * The number of events that may wait before a slow viewer is disconnected.
+	 * The number of events that may be queued before a slow viewer is disconnected.
 	 */
 	int MAX_WAITING = 32;
 
@@ -21,7 +21,7 @@ interface Viewer {
 
 	/**
 	 * Send an event.
-	 * @param message the text in UTF-8, which viewers may share
+	 * @param message the event in UTF-8; the array may be shared between viewers
 	 */
 	void send(byte[] message);
 

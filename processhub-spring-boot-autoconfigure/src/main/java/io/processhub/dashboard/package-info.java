@@ -4,7 +4,7 @@
  */
 
 /**
- * The live page that shows the hubs of a cluster in a browser.
+ * The dashboard, a web page that shows the hubs of a cluster and updates live.
  */
 @NullMarked
 package io.processhub.dashboard;

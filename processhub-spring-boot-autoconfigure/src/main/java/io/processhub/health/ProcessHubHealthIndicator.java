@@ -19,10 +19,10 @@ import io.processhub.StateProblems;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
- * The health of one hub on this node: up while it may work, down without a quorum. If the
- * hub was stopped on purpose, its health is unknown, which does not affect the health of
- * the application. Answers from local memory, in the same time for any number of
- * processes.
+ * Health indicator for one hub on this node. The status is {@code UP} while the hub has a
+ * quorum and {@code DOWN} otherwise. A hub that was stopped deliberately is
+ * {@code UNKNOWN}, which does not affect the overall health. The check reads only local
+ * memory, and its cost does not depend on the number of processes.
  *
  * @since 0.1.0
  */
@@ -41,9 +41,9 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 	}
 
 	/**
-	 * Create a new {@code ProcessHubHealthIndicator} that also shows the TLS of the node.
+	 * Create a new {@code ProcessHubHealthIndicator} that also reports TLS details.
 	 * @param hub the hub
-	 * @param tls the TLS, or {@code null} if there is none
+	 * @param tls the TLS configuration of this node, or {@code null} if TLS is off
 	 */
 	public ProcessHubHealthIndicator(ProcessHubOperations hub, @Nullable NodeTls tls) {
 		super("The health of hub '" + hub.hubId() + "' could not be read");
@@ -68,7 +68,8 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("failed", this.hub.failed())
 			.withDetail("locked", this.hub.isLocked())
 			.withDetail("partitioned", partitioned);
-		// No other status: restarting the node would lose exactly these states
+		// State problems do not affect the status. A DOWN status could get the node
+		// restarted, which would lose exactly the state that cannot be handed over.
 		StateProblems problems = this.hub.stateProblems();
 		if (problems.count() > 0) {
 			builder.withDetail("stateProblems", Map.of("unserializable", problems.unserializable(), "unreadable",

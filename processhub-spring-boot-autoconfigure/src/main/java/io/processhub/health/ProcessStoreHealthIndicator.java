@@ -13,8 +13,9 @@ import org.springframework.boot.health.contributor.Health;
 import io.processhub.ProcessHubOperations;
 
 /**
- * The health of the store that a hub keeps its processes in: down when it has not
- * answered for ten seconds. It is not asked for this, so an idle hub does not notice.
+ * Health indicator for the process store of a hub. The status is {@code DOWN} when a
+ * request has been waiting for the store for more than ten seconds. The check does not
+ * query the store, so an idle hub does not detect an outage.
  *
  * @since 0.1.0
  */

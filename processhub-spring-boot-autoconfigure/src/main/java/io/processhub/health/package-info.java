@@ -4,7 +4,7 @@
  */
 
 /**
- * The health of hubs.
+ * Health indicators for hubs and the process store.
  */
 @NullMarked
 package io.processhub.health;

@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Something for each constant of an enum, such as a meter for each value of a tag.
+ * An immutable table with one value for each constant of an enum, such as one meter for
+ * each value of a tag.
  *
- * @param <E> the enum
- * @param <T> what there is for each
+ * @param <E> the enum type
+ * @param <T> the value type
  */
 final class ByValue<E extends Enum<E>, T> {
 

@@ -14,22 +14,22 @@ import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 
 /**
- * What came of a call.
+ * The outcome of a call, used as a tag value.
  */
 enum CallOutcome {
 
 	/**
-	 * There is an answer.
+	 * A reply was received.
 	 */
 	ANSWERED,
 
 	/**
-	 * The handler threw, or there was none for the message.
+	 * The handler threw an exception, no handler matched, or serialization failed.
 	 */
 	FAILED,
 
 	/**
-	 * There was no answer in time.
+	 * No reply was received before the timeout.
 	 */
 	TIMEOUT,
 

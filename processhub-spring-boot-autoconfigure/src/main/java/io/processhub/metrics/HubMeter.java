@@ -11,14 +11,14 @@ import io.micrometer.core.instrument.docs.MeterDocumentation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of a hub. Each node measures itself.
+ * The meters of a hub. Each node reports its own values.
  *
  * @since 0.1.0
  */
 public enum HubMeter implements MeterDocumentation {
 
 	/**
-	 * The instances of this node.
+	 * The process instances on this node.
 	 */
 	PROCESSES("processhub.processes", Meter.Type.GAUGE, null, "Instances of processes on this node", HubTag.TYPE,
 			HubTag.ROLE, HubTag.STATE),
@@ -30,7 +30,7 @@ public enum HubMeter implements MeterDocumentation {
 			"Processes in the registry of this node, wherever they run. Normally the same on all nodes", HubTag.STATE),
 
 	/**
-	 * How far the registry is behind.
+	 * How far the registry lags behind the directory.
 	 */
 	REGISTRY_LAG("processhub.registry.lag", Meter.Type.GAUGE, "seconds",
 			"How long the registry of this node has differed from the directory; 0 if it does not"),
@@ -41,16 +41,16 @@ public enum HubMeter implements MeterDocumentation {
 	NODES("processhub.nodes", Meter.Type.GAUGE, null, "Nodes of the hub that this node sees, including itself"),
 
 	/**
-	 * Nodes that may be down.
+	 * Nodes that are suspected to be down.
 	 */
 	SUSPECTED_NODES("processhub.nodes.suspected", Meter.Type.GAUGE, null,
 			"Nodes whose heartbeats this node misses. Only a hub with a quorum sends heartbeats"),
 
 	/**
-	 * Whether the hub may work.
+	 * Whether the hub has a quorum.
 	 */
 	QUORUM("processhub.quorum", Meter.Type.GAUGE, null,
-			"1 if this side of the cluster may work, 0 if it has no quorum and all its processes are stopped"),
+			"1 if this side of the cluster has a quorum, 0 if it has none and all its processes are stopped"),
 
 	/**
 	 * Starts of instances.
@@ -59,7 +59,7 @@ public enum HubMeter implements MeterDocumentation {
 			"Starts of instances on this node. The outcome is `started` or `failed`", HubTag.CAUSE, HubTag.OUTCOME),
 
 	/**
-	 * States that were handed over.
+	 * Instances that were started with the state of their predecessor.
 	 */
 	HANDOVERS("processhub.handovers", Meter.Type.COUNTER, null,
 			"Instances that were started on this node with the state of the previous instance", HubTag.CAUSE),
@@ -82,17 +82,17 @@ public enum HubMeter implements MeterDocumentation {
 			"Instances that were restarted on this node, after a crash or a normal end", HubTag.TYPE),
 
 	/**
-	 * Processes that were given up.
+	 * Processes that have permanently failed.
 	 */
 	FAILURES("processhub.failures", Meter.Type.COUNTER, null,
-			"Processes that were given up on this node because they crashed more often than allowed", HubTag.TYPE),
+			"Processes that permanently failed on this node because they crashed more often than allowed", HubTag.TYPE),
 
 	/**
-	 * Processes that were to move.
+	 * Attempted migrations of processes.
 	 */
 	MIGRATIONS("processhub.migrations", Meter.Type.COUNTER, null,
-			"Processes that were to move from this node to another. The outcome is `moved`, or `given-up` if they "
-					+ "stay here",
+			"Attempts to move a process from this node to another. The outcome is `moved`, or `given-up` if the "
+					+ "move was aborted",
 			HubTag.OUTCOME),
 
 	/**
@@ -105,10 +105,10 @@ public enum HubMeter implements MeterDocumentation {
 	 * The duration of failovers.
 	 */
 	FAILOVER_DURATION("processhub.failover.duration", Meter.Type.TIMER, null,
-			"Time from when this node saw another one disappear until a batch of its processes ran here"),
+			"Time from detecting the loss of another node until a batch of its processes was running on this node"),
 
 	/**
-	 * Calls that had to wait.
+	 * Calls that had to wait for another thread or node.
 	 */
 	CALLS("processhub.calls", Meter.Type.TIMER, null,
 			"Calls from this node that waited for another thread or node. The outcome is `answered`, `failed` (the handler threw, or there was none), `timeout` or `unavailable`",
@@ -147,7 +147,7 @@ public enum HubMeter implements MeterDocumentation {
 			HubTag.METHOD, HubTag.PERCENTILE),
 
 	/**
-	 * The oldest running handler.
+	 * The age of the longest-running handler.
 	 */
 	LONGEST_HANDLER("processhub.handler.longest", Meter.Type.GAUGE, "seconds",
 			"How long the oldest handler on this node has been running; 0 below 200 ms", HubTag.TYPE),
@@ -155,7 +155,7 @@ public enum HubMeter implements MeterDocumentation {
 	/**
 	 * Busy threads.
 	 */
-	BUSY_THREADS("processhub.threads.busy", Meter.Type.GAUGE, null, "Threads of this node that work for processes",
+	BUSY_THREADS("processhub.threads.busy", Meter.Type.GAUGE, null, "Threads of this node that run process code",
 			HubTag.TYPE),
 
 	/**
@@ -174,14 +174,14 @@ public enum HubMeter implements MeterDocumentation {
 			HubTag.STATUS),
 
 	/**
-	 * How long messages waited.
+	 * How long messages waited in mailboxes.
 	 */
 	MAILBOX_WAIT("processhub.mailbox.wait", Meter.Type.TIMER, null,
 			"How long messages waited in mailboxes of this node. Those that were handled at once are not counted",
 			HubTag.TYPE),
 
 	/**
-	 * The messages that wait.
+	 * The messages that are queued in mailboxes.
 	 */
 	MAILBOX_DEPTH("processhub.mailbox.depth", Meter.Type.GAUGE, null,
 			"Messages that wait in the mailboxes of this node"),
@@ -193,28 +193,28 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages in the deepest mailbox of this node", HubTag.TYPE),
 
 	/**
-	 * Calls that were dropped.
+	 * Calls that expired in a mailbox.
 	 */
 	EXPIRED_CALLS("processhub.mailbox.expired", Meter.Type.COUNTER, null,
-			"Calls that were dropped before their handler, because the reply would have been late", HubTag.TYPE),
+			"Calls that were dropped without being handled, because the reply would have been too late", HubTag.TYPE),
 
 	/**
-	 * Messages that were refused.
+	 * Messages that a mailbox rejected.
 	 */
 	MAILBOX_REJECTIONS("processhub.mailbox.rejections", Meter.Type.COUNTER, null,
 			"Messages that were refused because the mailbox of their process was full, or this node had no memory for them"),
 
 	/**
-	 * The heap that queues take.
+	 * The heap that queues use.
 	 */
 	MEMORY_USED("processhub.memory.used", Meter.Type.GAUGE, "bytes",
-			"Heap that waiting messages, replies and copies of states take on this node, for all hubs together, without the first 2 KB of each queue"),
+			"Heap that queued messages, replies and state snapshots use on this node, for all hubs together, excluding the first 2 KB of each queue"),
 
 	/**
-	 * The limit of that heap.
+	 * The maximum heap that queues may use.
 	 */
 	MEMORY_LIMIT("processhub.memory.limit", Meter.Type.GAUGE, "bytes",
-			"Heap that waiting messages, replies and copies of states may take on this node"),
+			"Maximum heap that queued messages, replies and state snapshots may use on this node"),
 
 	/**
 	 * The subscribers of streams.
@@ -223,24 +223,24 @@ public enum HubMeter implements MeterDocumentation {
 			"Subscribers of streams from processes of this node"),
 
 	/**
-	 * Items that subscribers have missed.
+	 * Stream items that were dropped for slow subscribers.
 	 */
 	DROPPED_ITEMS("processhub.stream.dropped", Meter.Type.COUNTER, null,
 			"Items from processes of this node that did not fit into the buffer of a subscriber"),
 
 	/**
-	 * States that were saved before answers.
+	 * State saves that replies had to wait for.
 	 */
 	SAVES("processhub.saves", Meter.Type.TIMER, null,
-			"How long it took to save a state that answers waited for. The outcome is `saved`, or `failed` for an "
-					+ "attempt that is repeated",
+			"How long it took to save state that replies were waiting for. The outcome is `saved`, or `failed` for an "
+					+ "attempt that is retried",
 			HubTag.OUTCOME),
 
 	/**
-	 * The answers that wait.
+	 * Replies that are held until state has been saved.
 	 */
 	HELD_ANSWERS("processhub.answers.held", Meter.Type.GAUGE, null,
-			"Answers on this node that wait until the states that they rest on are saved"),
+			"Replies on this node that are held until the state they depend on has been saved"),
 
 	/**
 	 * Processes whose state cannot be serialized.
@@ -255,20 +255,20 @@ public enum HubMeter implements MeterDocumentation {
 			"Processes on this node whose state a node of the hub has failed to restore"),
 
 	/**
-	 * Instances whose states were refused.
+	 * Instances that were fenced because another instance owns their process.
 	 */
 	FENCED("processhub.fenced", Meter.Type.COUNTER, null,
-			"Instances that were stopped on this node because they could not save their state: another one has the "
-					+ "process"),
+			"Instances that were stopped on this node because they could not save their state: another instance "
+					+ "owns the process"),
 
 	/**
-	 * For how long the store has not answered.
+	 * How long requests have been waiting for the store.
 	 */
 	STORE_LAG("processhub.store.lag", Meter.Type.GAUGE, "seconds",
-			"For how long reads or writes of this node have been waiting for the process store; 0 if none waits"),
+			"How long reads or writes of this node have been waiting for the process store; 0 if none is waiting"),
 
 	/**
-	 * What nodes tell each other.
+	 * The traffic that synchronizes the registries.
 	 */
 	SYNCHRONIZATION("processhub.synchronization.sent", Meter.Type.COUNTER, "bytes",
 			"Data that this node has sent to others to synchronize their registries"),
@@ -318,8 +318,7 @@ public enum HubMeter implements MeterDocumentation {
 	}
 
 	/**
-	 * Return what is measured.
-	 * @return a sentence
+	 * Return the description of the meter.
 	 */
 	public String description() {
 		return this.description;

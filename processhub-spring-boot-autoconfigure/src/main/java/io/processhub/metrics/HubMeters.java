@@ -24,9 +24,9 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.observation.MethodFigures;
 
 /**
- * The meters of a hub that runs. All but those of methods are there from the beginning,
- * with a value of zero: else the first crash would look like a meter that is new, not
- * like an increase.
+ * The meters of a running hub. All except the per-method meters are registered up front
+ * with a value of zero. Otherwise the first crash, for example, would appear in a
+ * monitoring system as a new time series rather than as an increase.
  */
 final class HubMeters implements HubMonitor {
 

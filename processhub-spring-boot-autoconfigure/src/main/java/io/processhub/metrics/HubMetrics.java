@@ -22,8 +22,8 @@ import io.processhub.observation.MethodFigures;
 import io.processhub.observation.ProcessMonitor;
 
 /**
- * Measures hubs with Micrometer. The meters of a hub are registered while it runs on this
- * node: see {@link HubMeter}.
+ * Records hub metrics with Micrometer. The meters of a hub, which are listed in
+ * {@link HubMeter}, are registered while the hub is running on this node.
  *
  * @since 0.1.0
  */
@@ -33,7 +33,8 @@ public final class HubMetrics implements HubMonitorFactory {
 
 	/**
 	 * Create a new {@code HubMetrics}.
-	 * @param registry gives the registry, which is not asked for before a hub runs
+	 * @param registry the supplier of the registry, which is not called until a hub
+	 * starts
 	 */
 	public HubMetrics(Supplier<MeterRegistry> registry) {
 		this.registry = registry;
@@ -45,7 +46,8 @@ public final class HubMetrics implements HubMonitorFactory {
 	}
 
 	/**
-	 * Has meters while the hub runs.
+	 * Monitor that registers the meters when the hub starts and removes them when it
+	 * stops.
 	 */
 	private final class MeteredHub implements HubMonitor {
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import io.micrometer.common.docs.KeyName;
 
 /**
- * The tags of the meters of a hub. None of them has more than a few values.
+ * The tags of the meters of a hub. All of them have low cardinality.
  *
  * @since 0.1.0
  */
@@ -49,17 +49,17 @@ public enum HubTag implements KeyName {
 	REASON,
 
 	/**
-	 * What came of it.
+	 * The outcome of the measured operation. The values depend on the meter.
 	 */
 	OUTCOME,
 
 	/**
-	 * Where the process is that was called: {@code local} or {@code remote}.
+	 * The location of the called process: {@code local} or {@code remote}.
 	 */
 	PLACE,
 
 	/**
-	 * The interface and the method, or the class of a message.
+	 * The called interface and method, or the class of the message.
 	 */
 	METHOD,
 
@@ -80,7 +80,7 @@ public enum HubTag implements KeyName {
 	}
 
 	/**
-	 * Return a constant as it is written in tags.
+	 * Convert an enum constant to the lower-case, dashed form that is used in tags.
 	 */
 	static String value(Enum<?> constant) {
 		return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');

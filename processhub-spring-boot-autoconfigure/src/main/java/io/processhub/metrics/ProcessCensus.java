@@ -17,8 +17,8 @@ import io.processhub.ProcessState;
 import io.processhub.observation.HubFigures;
 
 /**
- * Knows how many processes there are. Counts them once for all gauges that are read at
- * about the same time.
+ * Supplies the process counts and the load per type for gauges. The result is cached for
+ * one second, so that the processes are counted once for all gauges of a scrape.
  */
 final class ProcessCensus {
 
@@ -63,11 +63,11 @@ final class ProcessCensus {
 	}
 
 	/**
-	 * The load of one type.
+	 * The load of one process type.
 	 *
-	 * @param busyThreads the number of threads that work for it
+	 * @param busyThreads the number of threads that are running processes of the type
 	 * @param deepestMailbox the largest number of messages in one mailbox
-	 * @param longestHandler the age of the oldest handler
+	 * @param longestHandler how long the oldest active handler has been running
 	 */
 	record Load(int busyThreads, int deepestMailbox, Duration longestHandler) {
 

@@ -11,8 +11,8 @@ import io.processhub.StopReason;
 import io.processhub.observation.ProcessMonitor;
 
 /**
- * Counts what becomes of the processes of one type. Nothing but plain additions: a timer
- * would cost a good part of a call to a process on the same node.
+ * Counts the messages and lifecycle events of one process type. Uses plain adders,
+ * because a Micrometer timer would add significant overhead to a local call.
  */
 final class ProcessCounts implements ProcessMonitor {
 

@@ -24,9 +24,9 @@ import io.micrometer.core.instrument.Timer;
 import org.springframework.util.Assert;
 
 /**
- * Registers the meters of a hub as they are documented, and removes them together. The
- * values of their tags are given in the order of {@link HubMeter#getKeyNames()}, without
- * the hub.
+ * Registers the meters of a hub as {@link HubMeter} defines them, and removes them
+ * together. Tag values are passed in the order of {@link HubMeter#getKeyNames()}, without
+ * the hub tag.
  */
 final class RegisteredMeters {
 
@@ -37,7 +37,8 @@ final class RegisteredMeters {
 	private final List<Meter> meters = new ArrayList<>();
 
 	/**
-	 * What meters read, as they would let it be collected as garbage.
+	 * Strong references to the objects that function meters read. Micrometer holds them
+	 * only weakly, so they would otherwise be garbage collected.
 	 */
 	private final List<Object> sources = new ArrayList<>();
 

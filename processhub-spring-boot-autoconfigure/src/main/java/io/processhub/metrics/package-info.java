@@ -4,7 +4,7 @@
  */
 
 /**
- * The metrics of the hubs, with Micrometer.
+ * Micrometer metrics for hubs.
  */
 @NullMarked
 package io.processhub.metrics;

@@ -22,8 +22,8 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessUnavailableException;
 
 /**
- * Makes problem details of the exceptions of a hub. They name the process, but no node:
- * messages of exceptions are for those who run the application.
+ * Converts hub exceptions to problem details. The detail names the process but no node,
+ * and omits the exception message, which is meant for operators rather than for clients.
  */
 final class HubProblems {
 
@@ -31,8 +31,9 @@ final class HubProblems {
 	}
 
 	/**
-	 * Return whether an exception comes from a hub as it is. An exception of the
-	 * application that has one as its cause is the application's to explain.
+	 * Return whether the hub exception was thrown directly, or is only wrapped by a
+	 * future. If the application has wrapped it in an exception of its own, handling is
+	 * left to the application.
 	 */
 	static boolean isOwn(Throwable thrown, ProcessHubException failure) {
 		Throwable current = thrown;
@@ -79,8 +80,8 @@ final class HubProblems {
 	}
 
 	/**
-	 * Return whether a response is a stream of server-sent events. One that has begun
-	 * just ends, and the browser connects again.
+	 * Return whether a response is a stream of server-sent events. A committed stream is
+	 * simply closed on failure, and the browser reconnects.
 	 */
 	static boolean isEvents(@Nullable Object contentType) {
 		return String.valueOf(contentType).startsWith(MediaType.TEXT_EVENT_STREAM_VALUE);

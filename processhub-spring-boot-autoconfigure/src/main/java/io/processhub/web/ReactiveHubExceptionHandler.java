@@ -27,8 +27,8 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessUnavailableException;
 
 /**
- * Answers with problem details when a controller of Spring WebFlux fails with an
- * exception of a hub that nobody else handles.
+ * Responds with problem details when a Spring WebFlux controller fails with a hub
+ * exception that no other handler deals with.
  *
  * @since 0.1.0
  */
@@ -49,7 +49,7 @@ public final class ReactiveHubExceptionHandler {
 		}
 		boolean page = HubProblems.isForPeople(exchange.getRequest().getHeaders().getFirst(HttpHeaders.ACCEPT));
 		if (page || !HubProblems.isOwn(thrown, failure)) {
-			// Others go on with it
+			// Rethrow to leave the exception to the default error handling
 			throw thrown;
 		}
 		return HubProblems.of(failure);

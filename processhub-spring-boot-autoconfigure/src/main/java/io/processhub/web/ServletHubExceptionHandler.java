@@ -28,8 +28,8 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessUnavailableException;
 
 /**
- * Answers with problem details when a controller of Spring MVC fails with an exception of
- * a hub that nobody else handles.
+ * Responds with problem details when a Spring MVC controller fails with a hub exception
+ * that no other handler deals with.
  *
  * @since 0.1.0
  */
@@ -43,7 +43,7 @@ public final class ServletHubExceptionHandler {
 	@Nullable ProblemDetail handle(Throwable thrown, ProcessHubException failure, HttpServletRequest request,
 			HttpServletResponse response) throws Throwable {
 		if (!HubProblems.isOwn(thrown, failure)) {
-			// Others go on with it
+			// Rethrow to leave the exception to the remaining exception resolvers
 			throw thrown;
 		}
 		if (response.isCommitted()) {
@@ -53,7 +53,8 @@ public final class ServletHubExceptionHandler {
 			throw thrown;
 		}
 		if (HubProblems.isForPeople(request.getHeader(HttpHeaders.ACCEPT))) {
-			// The application may have a page for it
+			// Trigger an error dispatch, so that a browser gets the application's error
+			// page
 			response.sendError(HubProblems.status(failure).value());
 			return null;
 		}

@@ -4,7 +4,7 @@
  */
 
 /**
- * Answers to requests over HTTP that a hub could not fulfil.
+ * Exception handlers that map hub exceptions to HTTP error responses.
  */
 @NullMarked
 package io.processhub.web;

@@ -24,7 +24,8 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.UnknownProcessTypeException;
 
 /**
- * Says what came of a request, with a status that fits.
+ * Creates endpoint responses, mapping failures to a suitable HTTP status and an error
+ * body.
  */
 final class Answers {
 
@@ -34,9 +35,8 @@ final class Answers {
 	}
 
 	/**
-	 * Answer a request.
-	 * @param request does what is asked for
-	 * @return its answer, or why there is none
+	 * Execute a request and return its response, or an error response if it fails with a
+	 * hub exception or an invalid argument.
 	 */
 	static WebEndpointResponse<Object> to(Supplier<WebEndpointResponse<Object>> request) {
 		try {
@@ -84,9 +84,9 @@ final class Answers {
 	}
 
 	/**
-	 * Why something was not done.
+	 * The body of an error response.
 	 *
-	 * @param reason what happened, and what to do
+	 * @param reason a description of the problem and, where possible, of how to fix it
 	 */
 	record Refusal(String reason) implements OperationResponseBody {
 

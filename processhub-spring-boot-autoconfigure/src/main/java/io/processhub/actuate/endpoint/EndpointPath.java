@@ -9,7 +9,7 @@ import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 
 /**
- * Where the {@link ProcessHubEndpoint} is.
+ * Matches request paths against the path of the {@link ProcessHubEndpoint}.
  */
 final class EndpointPath {
 
@@ -20,8 +20,8 @@ final class EndpointPath {
 	}
 
 	/**
-	 * Return whether a request is to the endpoint, whatever path the application has.
-	 * @param path the path of the request
+	 * Return whether a request path is below the endpoint's path, regardless of the
+	 * application's context path.
 	 */
 	boolean isAbove(String path) {
 		String own = this.endpoints.getPath(EndpointId.of("processhub"));

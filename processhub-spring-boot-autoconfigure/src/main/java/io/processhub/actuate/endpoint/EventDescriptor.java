@@ -14,17 +14,19 @@ import io.processhub.HubEvent;
 import io.processhub.HubNode;
 
 /**
- * Something that happened to processes or to a node, and why.
+ * Description of an event that affected processes or a node.
  *
- * @param time when it began
- * @param kind what happened
- * @param reason what happened and why, in words
- * @param node the node that the processes run on since then, or the node that the event
- * is about
- * @param from where the processes ran before, or {@code null} if they have not moved
- * @param count how many processes it is about, or {@code null} if it is about a node or
- * is told of one process
- * @param processes the first of their ids, or {@code null} likewise
+ * @param time when the event began
+ * @param kind the kind of event
+ * @param reason a human-readable description of the event and its cause
+ * @param node the node that the processes run on after the event, or the node that the
+ * event is about
+ * @param from the node that the processes ran on before, or {@code null} if they did not
+ * move
+ * @param count the number of affected processes, or {@code null} for a node event and in
+ * the history of a single process
+ * @param processes the ids of up to ten affected processes, or {@code null} if
+ * {@code count} is {@code null}
  * @since 0.1.0
  */
 public record EventDescriptor(Instant time, HubEvent.Kind kind, String reason, String node, @Nullable String from,
@@ -33,7 +35,7 @@ public record EventDescriptor(Instant time, HubEvent.Kind kind, String reason, S
 	private static final int MAX_PROCESSES = 10;
 
 	/**
-	 * Describe an event among those of a hub.
+	 * Describe an event for the history of a hub.
 	 */
 	static EventDescriptor ofHub(HubEvent event) {
 		List<String> processes = event.processes();
@@ -42,7 +44,7 @@ public record EventDescriptor(Instant time, HubEvent.Kind kind, String reason, S
 	}
 
 	/**
-	 * Describe an event among those of one process.
+	 * Describe an event for the history of a single process.
 	 */
 	static EventDescriptor ofProcess(HubEvent event) {
 		return of(event, null, null);

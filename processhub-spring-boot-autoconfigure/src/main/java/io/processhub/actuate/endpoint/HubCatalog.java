@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the application says of its hubs.
+ * Provides information from the application's hub configuration to the endpoint.
  *
  * @since 0.1.0
  */
@@ -19,21 +19,23 @@ public interface HubCatalog {
 
 	/**
 	 * Return the strategies of a hub.
-	 * @return the names of the strategies by what they decide, empty if not known
+	 * @return the strategy names by kind, such as {@code distribution}, or an empty map
+	 * if they are unknown
 	 */
 	Map<String, String> strategies(String hubId);
 
 	/**
-	 * Return the process types of a hub that this node knows.
-	 * @return the names of the types
+	 * Return the names of the hub's process types that are defined on this node.
 	 */
 	Set<String> types(String hubId);
 
 	/**
-	 * Make the argument of a process from text, as from a configuration file.
-	 * @param text a value, or an object or list in JSON; {@code null} for no argument
-	 * @return the argument, of the class that the type takes
-	 * @throws IllegalArgumentException if the text does not fit that class
+	 * Convert text to the argument of a process, using the same binding as for
+	 * configuration properties.
+	 * @param text a scalar value, a JSON object or a JSON array; {@code null} for no
+	 * argument
+	 * @return an instance of the argument class of the process type
+	 * @throws IllegalArgumentException if the text cannot be bound to that class
 	 */
 	@Nullable Object argument(String hubId, String type, @Nullable String text);
 

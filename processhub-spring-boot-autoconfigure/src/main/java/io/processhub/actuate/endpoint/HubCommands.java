@@ -29,7 +29,7 @@ import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 
 /**
- * What can be done to a hub from outside.
+ * Implements the write operations of the endpoint.
  */
 final class HubCommands {
 
@@ -72,8 +72,7 @@ final class HubCommands {
 	}
 
 	/**
-	 * Start a process, and wait until it runs.
-	 * @param request what is said of the process
+	 * Start a process and wait until it is running.
 	 */
 	void start(ProcessHubOperations hub, String id, StartRequest request) {
 		Set<String> types = this.catalog.types(hub.hubId());
@@ -124,14 +123,14 @@ final class HubCommands {
 	}
 
 	/**
-	 * Return whether an action exists, or none is asked for.
+	 * Return whether the action is valid or absent.
 	 */
 	static boolean isKnown(@Nullable Object action) {
 		return action == null || ACTIONS.contains(String.valueOf(action));
 	}
 
 	/**
-	 * Return whether an action can be told more than its name.
+	 * Return whether the action accepts parameters in the request body.
 	 */
 	static boolean takesBody(@Nullable Object action) {
 		return WITH_ID.contains(String.valueOf(action)) || DRAIN.equals(action) || UNDRAIN.equals(action)
@@ -139,12 +138,14 @@ final class HubCommands {
 	}
 
 	/**
-	 * Do something to the whole hub, to one of its nodes, a process or a durable message.
-	 * @param action what to do
-	 * @param id the process to move or reset, or the message
-	 * @param node the name or the id of a node; the one that answers if there is none
-	 * @param deadline after how long a drain moves processes that want to stay
-	 * @return says whether it is done or goes on
+	 * Run an action on the whole hub, a node, a process or a durable message.
+	 * @param id the id of the process to move or reset, or of the durable message
+	 * @param node the name or id of a node; for a drain or undrain, {@code null} means
+	 * the node that serves the request
+	 * @param deadline the time after which a drain also moves the processes that postpone
+	 * their move
+	 * @return a response with status 204 if the action has completed, 202 if it is still
+	 * in progress, or an error status
 	 */
 	WebEndpointResponse<Object> run(ProcessHubOperations hub, String action, @Nullable String id, @Nullable String node,
 			@Nullable Duration deadline) {
@@ -215,14 +216,15 @@ final class HubCommands {
 	}
 
 	/**
-	 * What is said of a process that is to be started.
+	 * The parameters of a request to start a process.
 	 *
 	 * @param type the process type
-	 * @param argument its argument as text
-	 * @param tag its tag
-	 * @param metadata its metadata as {@code key=value}
-	 * @param nodes the names of the nodes to run on, if the hub wants to be told
-	 * @param labels the labels that its node must have
+	 * @param argument the argument as text
+	 * @param tag the tag of the process
+	 * @param metadata the metadata entries as {@code key=value}
+	 * @param nodes the names of the nodes to run on, if the hub uses guided (manual)
+	 * placement
+	 * @param labels the labels that the node of the process must have
 	 */
 	record StartRequest(@Nullable String type, @Nullable String argument, @Nullable String tag,
 			@Nullable List<String> metadata, @Nullable List<String> nodes, @Nullable List<String> labels) {

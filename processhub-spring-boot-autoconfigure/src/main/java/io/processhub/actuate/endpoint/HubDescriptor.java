@@ -15,16 +15,16 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import io.processhub.ProcessHubOperations;
 
 /**
- * One hub, with its recent events.
+ * Description of a hub, including its nodes and recent events.
  *
  * @param id the hub id
- * @param summary its state in a few figures
- * @param requiredNodes how many nodes this side of the cluster must have to work, 0 if it
- * does not depend on their number
- * @param strategies the names of its strategies by what they decide
- * @param types the process types that this node knows
- * @param nodes its nodes, the oldest first
- * @param events the recent events, the latest first
+ * @param summary the key figures of the hub
+ * @param requiredNodes the number of nodes that this side of the cluster needs for a
+ * quorum, or 0 if the quorum does not depend on the number of nodes
+ * @param strategies the strategy names by kind
+ * @param types the process types that are defined on this node
+ * @param nodes the nodes, oldest first
+ * @param events the recent events, newest first
  * @since 0.1.0
  */
 public record HubDescriptor(String id, HubSummary summary, int requiredNodes, Map<String, String> strategies,

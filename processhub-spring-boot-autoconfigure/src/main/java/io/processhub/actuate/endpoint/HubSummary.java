@@ -11,13 +11,13 @@ import io.processhub.HubNotRunningException;
 import io.processhub.ProcessHubOperations;
 
 /**
- * A hub in a few figures.
+ * The key figures of a hub.
  *
- * @param alive whether it runs on this node
- * @param node the name of this node, or {@code null} if the hub does not run on it
- * @param nodes how many nodes it has
- * @param processes how many processes it has
- * @param failed how many of them were given up
+ * @param alive whether the hub is running on this node
+ * @param node the name of this node, or {@code null} if the hub is not running on it
+ * @param nodes the number of nodes
+ * @param processes the number of processes
+ * @param failed the number of permanently failed processes
  * @param locked whether this node is moving processes or taking them over
  * @param partitioned whether this side of the cluster has no quorum
  * @since 0.1.0

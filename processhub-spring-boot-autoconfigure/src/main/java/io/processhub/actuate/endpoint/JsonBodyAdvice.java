@@ -21,8 +21,8 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
- * Lets requests to the {@link ProcessHubEndpoint} have objects and lists in their bodies,
- * in applications with Spring MVC.
+ * Allows nested JSON objects and arrays in request bodies for the
+ * {@link ProcessHubEndpoint} in Spring MVC applications.
  *
  * @since 0.1.0
  */
@@ -31,10 +31,6 @@ public final class JsonBodyAdvice extends RequestBodyAdviceAdapter {
 
 	private final EndpointPath path;
 
-	/**
-	 * Create a new {@code JsonBodyAdvice}.
-	 * @param endpoints knows the path of the endpoint
-	 */
 	public JsonBodyAdvice(PathMappedEndpoints endpoints) {
 		this.path = new EndpointPath(endpoints);
 	}

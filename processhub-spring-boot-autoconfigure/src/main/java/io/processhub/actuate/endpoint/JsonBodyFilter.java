@@ -19,8 +19,8 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 
 /**
- * Lets requests to the {@link ProcessHubEndpoint} have objects and lists in their bodies,
- * in applications with Spring WebFlux.
+ * Allows nested JSON objects and arrays in request bodies for the
+ * {@link ProcessHubEndpoint} in Spring WebFlux applications.
  *
  * @since 0.1.0
  */
@@ -30,10 +30,6 @@ public final class JsonBodyFilter implements WebFilter {
 
 	private final EndpointPath path;
 
-	/**
-	 * Create a new {@code JsonBodyFilter}.
-	 * @param endpoints knows the path of the endpoint
-	 */
 	public JsonBodyFilter(PathMappedEndpoints endpoints) {
 		this.path = new EndpointPath(endpoints);
 	}

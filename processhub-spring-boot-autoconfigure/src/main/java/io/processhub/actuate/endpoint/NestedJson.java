@@ -18,15 +18,15 @@ import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.boot.json.JsonWriter;
 
 /**
- * Objects and lists in what is sent to an actuator endpoint, which takes nothing but
- * text: they become the text that they are written as.
+ * Replaces nested objects and arrays in a request body with strings that contain their
+ * JSON, because actuator operations accept only string values.
  */
 final class NestedJson {
 
 	private static final JsonWriter<Object> WRITER = JsonWriter.standard();
 
 	/**
-	 * The name of what stands in the place of a body that is no object.
+	 * The marker key that signals that the request body was not a JSON object.
 	 */
 	static final String NO_OBJECT = "_no_object";
 
@@ -34,9 +34,9 @@ final class NestedJson {
 	}
 
 	/**
-	 * Return the body of a request with text in place of nested values.
-	 * @return the changed body, the same if it has none of them, or an object with
-	 * {@link #NO_OBJECT} if it is none
+	 * Replace the nested values in a request body with their JSON text.
+	 * @return the converted body, the original body if it has no nested values, or an
+	 * object with the key {@link #NO_OBJECT} if the body is not a JSON object
 	 */
 	static byte[] toText(byte[] body) {
 		Map<String, @Nullable Object> values;
@@ -63,9 +63,10 @@ final class NestedJson {
 	}
 
 	/**
-	 * Return the elements of a list that was given as text.
-	 * @return the elements, or {@code null} if the text is neither a list nor an object,
-	 * which is one element
+	 * Parse the JSON text of a list parameter. A JSON object is treated as a single
+	 * element.
+	 * @return the elements, or {@code null} if the text is neither a JSON array nor an
+	 * object
 	 */
 	static @Nullable List<String> elements(String text) {
 		String json = text.trim();

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessHubOperations;
 
 /**
- * A node of a hub.
+ * Description of a node of a hub.
  *
- * @param id the identity of the node, another one after each start
+ * @param id the id of the node, which changes with each start
  * @param name the readable name of the node
- * @param processes how many instances of processes are assigned to it
- * @param takesProcesses whether processes are placed on it: not while it is drained,
- * joins or leaves
- * @param zone its zone, or {@code null} if it has none
- * @param labels its labels
+ * @param processes the number of process instances that are assigned to the node
+ * @param takesProcesses whether processes can be placed on the node, which is not the
+ * case while it is drained, joining or leaving
+ * @param zone the zone of the node, or {@code null} if it has none
+ * @param labels the labels of the node
  * @since 0.1.0
  */
 public record NodeDescriptor(String id, String name, int processes, boolean takesProcesses, @Nullable String zone,

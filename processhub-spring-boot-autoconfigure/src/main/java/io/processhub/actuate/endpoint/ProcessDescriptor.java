@@ -22,17 +22,18 @@ import io.processhub.ProcessInstance;
 import io.processhub.RestartPolicy;
 
 /**
- * One process: where it is, and why. Its argument is not shown, as it may hold secrets.
+ * Description of a process, including its placement and history. The argument is omitted
+ * because it may contain secrets.
  *
  * @param id the process id
  * @param type the process type
- * @param tag its tag, or {@code null} if it has none
- * @param restart when it is restarted
- * @param shutdownTimeout how long it may take to stop
- * @param metadata its metadata, as the application's sanitizing functions leave them
- * @param instances its instances, the active one first
- * @param history where and why it moved recently, and when it was restarted; the latest
- * first
+ * @param tag the tag, or {@code null} if the process has none
+ * @param restart the restart policy
+ * @param shutdownTimeout how long the process may take to stop
+ * @param metadata the metadata, after the application's sanitizing functions have been
+ * applied
+ * @param instances the instances, the active one first
+ * @param history the recent moves and restarts of the process, newest first
  * @since 0.1.0
  */
 public record ProcessDescriptor(String id, String type, @Nullable String tag, RestartPolicy restart,

@@ -14,12 +14,12 @@ import io.processhub.ProcessInfo;
 import io.processhub.ProcessState;
 
 /**
- * Selects processes. What is {@code null} does not matter.
+ * Criteria for selecting processes. A {@code null} criterion matches every process.
  *
- * @param prefix what the id begins with
+ * @param prefix the prefix of the process id
  * @param tag the tag
  * @param type the process type
- * @param node the name or id of a node that has an instance
+ * @param node the name or id of a node that hosts an instance
  * @param state the state of the active instance
  */
 record ProcessFilter(@Nullable String prefix, @Nullable String tag, @Nullable String type, @Nullable String node,

@@ -18,8 +18,8 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import io.processhub.core.ProcessHubs;
 
 /**
- * {@link Endpoint @Endpoint} to see the hubs of this application. Answers from local
- * memory.
+ * {@link Endpoint @Endpoint} that exposes the hubs of this application. All data is read
+ * from local memory.
  *
  * @since 0.1.0
  */
@@ -33,7 +33,7 @@ public class ProcessHubEndpoint {
 	/**
 	 * Create a new {@code ProcessHubEndpoint}.
 	 * @param hubs the hubs
-	 * @param catalog what the application says of them
+	 * @param catalog the source of the hubs' strategies and process types
 	 */
 	public ProcessHubEndpoint(ProcessHubs hubs, HubCatalog catalog) {
 		this.hubs = hubs;
@@ -41,8 +41,8 @@ public class ProcessHubEndpoint {
 	}
 
 	/**
-	 * Return all hubs.
-	 * @return their state in a few figures
+	 * Describe all hubs.
+	 * @return the key figures of each hub
 	 */
 	@ReadOperation
 	public HubsDescriptor hubs() {
@@ -52,9 +52,10 @@ public class ProcessHubEndpoint {
 	}
 
 	/**
-	 * Return one hub.
+	 * Describe one hub.
 	 * @param hub the hub id
-	 * @return the hub with its nodes and recent events, or {@code null} if there is none
+	 * @return the hub with its nodes and recent events, or {@code null} if there is no
+	 * such hub
 	 */
 	@ReadOperation
 	public @Nullable HubDescriptor hub(@Selector String hub) {
@@ -62,9 +63,9 @@ public class ProcessHubEndpoint {
 	}
 
 	/**
-	 * The hubs of an application.
+	 * Description of the hubs of an application.
 	 *
-	 * @param hubs the hubs by id
+	 * @param hubs the hub summaries by id
 	 */
 	public record HubsDescriptor(Map<String, HubSummary> hubs) implements OperationResponseBody {
 

@@ -36,10 +36,11 @@ import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
 
 /**
- * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ProcessHubEndpoint}:
- * what is below a hub, and what can be done to it.
+ * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ProcessHubEndpoint}
+ * that adds the sub-resources of a hub and the write operations.
  * <p>
- * An id that does not fit into a path is given as the parameter {@code id}.
+ * A process id that cannot be used in a URL path can be passed as the {@code id}
+ * parameter instead.
  *
  * @since 0.1.0
  */
@@ -63,9 +64,9 @@ public class ProcessHubEndpointWebExtension {
 	 * Create a new {@code ProcessHubEndpointWebExtension}.
 	 * @param delegate the endpoint
 	 * @param hubs the hubs
-	 * @param catalog what the application says of them
-	 * @param sanitizer hides what is not to be seen of metadata
-	 * @param showStates whether the states of stored processes can be read
+	 * @param catalog the source of the hubs' strategies and process types
+	 * @param sanitizer the sanitizer that masks sensitive process metadata
+	 * @param showStates whether the state of stored processes can be read
 	 */
 	public ProcessHubEndpointWebExtension(ProcessHubEndpoint delegate, ProcessHubs hubs, HubCatalog catalog,
 			Sanitizer sanitizer, boolean showStates) {
@@ -82,7 +83,8 @@ public class ProcessHubEndpointWebExtension {
 		return (descriptor != null) ? new WebEndpointResponse<>(descriptor) : noSuchHub(hub);
 	}
 
-	// Operations cannot have fixed paths. RequestChecks knows what each part takes
+	// Actuator operations cannot have literal path segments, so one operation serves all
+	// sub-resources. RequestChecks validates which parameters each of them accepts.
 	@ReadOperation
 	public WebEndpointResponse<Object> part(@Selector String hub, @Selector String part, @Nullable String id,
 			@Nullable String prefix, @Nullable String tag, @Nullable String type, @Nullable String node,
@@ -119,7 +121,8 @@ public class ProcessHubEndpointWebExtension {
 		return runWith(hub, action, null, null, null, null, null, null);
 	}
 
-	// What takes parameters is for requests with a body alone
+	// Actuator maps a write operation with parameters only to requests that have a JSON
+	// body. Requests without a body are served by run().
 	@WriteOperation
 	public WebEndpointResponse<Object> runWith(@Selector String hub, @Selector String action, @Nullable String id,
 			@Nullable String node, @Nullable Duration deadline, @Nullable String status, @Nullable String message,
@@ -137,7 +140,7 @@ public class ProcessHubEndpointWebExtension {
 		return onProcess(path, id, (hub, processId) -> {
 			this.commands.start(hub, processId,
 					new HubCommands.StartRequest(type, argument, tag, metadata, nodes, labels));
-			// It may have ended already
+			// The process may already have terminated
 			return hub.contains(processId) ? new WebEndpointResponse<>(process(hub, processId), CREATED)
 					: new WebEndpointResponse<>(CREATED);
 		});
@@ -163,8 +166,9 @@ public class ProcessHubEndpointWebExtension {
 	}
 
 	/**
-	 * Do something to the process at {@code <hub>/processes/<id>}. The path is one
-	 * selector, as Spring WebFlux has the selectors before the remaining path in it, too.
+	 * Run a request against the process at {@code <hub>/processes/<id>}. The whole path
+	 * is a single selector, because on Spring WebFlux the remaining path would also
+	 * contain any preceding selectors.
 	 */
 	private WebEndpointResponse<Object> onProcess(String[] path, @Nullable String id, ProcessRequest request) {
 		String part = (path.length > 1) ? path[1] : "";
@@ -205,7 +209,7 @@ public class ProcessHubEndpointWebExtension {
 	}
 
 	/**
-	 * Something that is asked of a hub.
+	 * A request that is executed against a hub.
 	 */
 	@FunctionalInterface
 	private interface HubRequest {
@@ -215,7 +219,7 @@ public class ProcessHubEndpointWebExtension {
 	}
 
 	/**
-	 * Something that is asked of a process.
+	 * A request that is executed against a process.
 	 */
 	@FunctionalInterface
 	private interface ProcessRequest {

@@ -16,7 +16,8 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.core.ProcessHubs;
 
 /**
- * Says which version of ProcessHub there is, and who this node is in its hubs.
+ * {@link InfoContributor} that exposes the ProcessHub version, and the id and name of
+ * this node in each hub.
  *
  * @since 0.1.0
  */

@@ -21,23 +21,23 @@ import io.processhub.ProcessInstance;
 import io.processhub.ProcessState;
 
 /**
- * A part of the processes of a hub, in the order of their ids.
+ * A page of the processes of a hub, sorted by id.
  *
- * @param total how many processes were selected
- * @param page which part of them this is, the first being 0
- * @param size how many processes a full page has
- * @param processes the processes
+ * @param total the number of processes that match the filter
+ * @param page the zero-based page index
+ * @param size the maximum number of processes per page
+ * @param processes the processes on this page
  * @since 0.1.0
  */
 public record ProcessPage(int total, int page, int size, List<Entry> processes) implements OperationResponseBody {
 
 	/**
-	 * How many processes a page has unless it is said otherwise.
+	 * The default page size.
 	 */
 	public static final int DEFAULT_SIZE = 100;
 
 	/**
-	 * How many processes a page has at most.
+	 * The maximum page size.
 	 */
 	public static final int MAX_SIZE = 1000;
 
@@ -50,7 +50,8 @@ public record ProcessPage(int total, int page, int size, List<Entry> processes) 
 	static ProcessPage of(ProcessHubOperations hub, ProcessFilter filter, int page, int size) {
 		Assert.isTrue(page >= 0, "'page' must not be negative");
 		AtomicInteger total = new AtomicInteger();
-		// No more than the pages up to this one, for there may be many processes
+		// Keep only the ids up to the end of the requested page, because the hub may have
+		// very many processes
 		TreeSet<String> lowest = new TreeSet<>();
 		hub.forEach((process) -> {
 			if (filter.test(process)) {
@@ -71,13 +72,13 @@ public record ProcessPage(int total, int page, int size, List<Entry> processes) 
 	}
 
 	/**
-	 * A process in a list.
+	 * Summary of one process on a page.
 	 *
 	 * @param id the process id
 	 * @param type the process type
-	 * @param tag its tag, or {@code null} if it has none
-	 * @param state the state of its active instance
-	 * @param nodes the names of the nodes that have an instance, the active one first
+	 * @param tag the tag, or {@code null} if the process has none
+	 * @param state the state of the active instance
+	 * @param nodes the names of the nodes that host an instance, the active one first
 	 * @param restarts how often the active instance was restarted after a crash
 	 */
 	public record Entry(String id, String type, @Nullable String tag, ProcessState state, List<String> nodes,

@@ -34,9 +34,9 @@ import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.util.ClassUtils;
 
 /**
- * Says of a request to the {@link ProcessHubEndpoint} over HTTP which of its fields and
- * parameters does not exist or does not fit. Spring Boot ignores the one, and does not
- * explain the other.
+ * Rejects HTTP requests to the {@link ProcessHubEndpoint} that have unknown parameters or
+ * invalid values, with a message that explains the problem. On its own, Spring Boot
+ * ignores unknown parameters and does not explain invalid values.
  *
  * @since 0.1.0
  */
@@ -68,8 +68,9 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 	}
 
 	/**
-	 * Return the parameters that apply: one operation reads all parts of a hub, and one
-	 * runs all actions.
+	 * Return the parameters that the requested sub-resource or action accepts. They are a
+	 * subset of the operation's parameters, because one operation serves all
+	 * sub-resources and another runs all actions.
 	 */
 	private static Map<String, OperationParameter> ofPart(InvocationContext context,
 			Map<String, OperationParameter> all) {
@@ -97,7 +98,8 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			return refusal("The body must be an object in JSON, such as {\"type\": \"…\"}");
 		}
 		List<String> unknown = new ArrayList<>(arguments.keySet());
-		// Others use such names for themselves, as for a token against forged requests
+		// Tolerate names with a leading underscore, which frameworks use for their own
+		// parameters, such as _csrf
 		unknown.removeIf((name) -> known.containsKey(name) || name.startsWith("_"));
 		if (!unknown.isEmpty() && HubCommands.isKnown(arguments.get("action"))) {
 			return refusal("There is no parameter %s here. %s".formatted(list(unknown),
@@ -134,7 +136,8 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 		return names.stream().map((name) -> "'" + name + "'").collect(Collectors.joining(", "));
 	}
 
-	// Spring would take text with a comma for several elements
+	// Parse JSON lists here, because Spring's conversion would split the text at every
+	// comma
 	private static @Nullable Object value(@Nullable OperationParameter parameter, @Nullable Object value) {
 		if (parameter == null || parameter.getType() != List.class || !(value instanceof String text)) {
 			return value;

@@ -15,12 +15,13 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.StateProblems;
 
 /**
- * The processes of the answering node whose state cannot be handed over.
+ * Description of the processes whose state cannot be handed over, on the node that serves
+ * the request.
  *
- * @param node the name of the node, or {@code null} if the hub does not run on it
+ * @param node the name of the node, or {@code null} if the hub is not running on it
  * @param unserializable the number of processes whose state cannot be serialized
  * @param unreadable the number of processes whose state a node has failed to restore
- * @param reasons the reasons of some of them, by process id
+ * @param reasons the reasons for a sample of these processes, by process id
  * @since 0.1.0
  */
 public record StateProblemsDescriptor(@Nullable String node, int unserializable, int unreadable,

@@ -35,8 +35,8 @@ import io.processhub.diagnostics.ReportJson;
 import io.processhub.store.EntryRefusedException;
 
 /**
- * Answers the requests that need the database: about durable messages and stored
- * processes.
+ * Handles the endpoint requests that access the database: durable messages, stored
+ * processes and diagnostics.
  */
 final class StoreAnswers {
 
@@ -72,7 +72,7 @@ final class StoreAnswers {
 			.orElseGet(() -> notFound("The store of hub '%s' has no state of '%s'".formatted(hub.hubId(), id))));
 	}
 
-	// Parsing it would round decimals
+	// Return the JSON as it is stored, because parsing it would round decimal numbers
 	private static WebEndpointResponse<Object> verbatim(String json) {
 		return new WebEndpointResponse<>(new ByteArrayResource(json.getBytes(StandardCharsets.UTF_8)),
 				MimeTypeUtils.APPLICATION_JSON);
@@ -122,7 +122,7 @@ final class StoreAnswers {
 			throw ex;
 		}
 		catch (IllegalStateException ex) {
-			// There is no store, or no table of messages
+			// No store is configured, or the message table does not exist
 			return notFound(String.valueOf(ex.getMessage()));
 		}
 	}

@@ -4,8 +4,8 @@
  */
 
 /**
- * The actuator endpoint {@code processhub}: what runs where and why, and what can be done
- * about it.
+ * The {@code processhub} actuator endpoint, which shows where processes run and why, and
+ * offers administrative operations.
  */
 @NullMarked
 package io.processhub.actuate.endpoint;
