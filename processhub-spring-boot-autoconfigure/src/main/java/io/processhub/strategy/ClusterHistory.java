@@ -8,12 +8,13 @@ package io.processhub.strategy;
 import org.springframework.util.Assert;
 
 /**
- * What the nodes of a hub remember of its cluster: an immutable value. They share it, so
- * it survives the restart of any of them, as long as one is running.
+ * Immutable summary of the past membership of a hub, used to decide on a quorum. The
+ * nodes share this history, so it survives restarts as long as one node keeps running.
  *
- * @param largest the largest number of nodes at the same time since the quorum was reset
- * @param lost how many nodes were lost recently, without a shutdown, and have not come
- * back; {@link PartitionToleranceStrategy#memory} defines what "recently" means
+ * @param largest the largest number of nodes that were present at the same time since the
+ * quorum was last reset
+ * @param lost the number of nodes that were recently lost without a shutdown and have not
+ * returned; {@link PartitionToleranceStrategy#memory} defines "recently"
  * @since 0.1.0
  */
 public record ClusterHistory(int largest, int lost) {

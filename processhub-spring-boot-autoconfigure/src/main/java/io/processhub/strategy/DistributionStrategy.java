@@ -10,24 +10,26 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * Decides which nodes the processes of a hub run on. Implementations are thread-safe.
+ * Strategy that decides which nodes run the processes of a hub. Implementations must be
+ * thread-safe.
  *
  * @since 0.1.0
  */
 public interface DistributionStrategy {
 
 	/**
-	 * Work out the placement for a view. Called once when the view has changed.
-	 * @param view the view
-	 * @return the placement, which does not change any more
+	 * Compute the placement for the given view. Called once after the view has changed.
+	 * @param view the current view of the hub
+	 * @return the placement, which must not change afterwards
 	 */
 	Placement placement(HubView view);
 
 	/**
-	 * Return what must be the same on two nodes so that they decide alike: nodes that
-	 * differ in it do not place processes on each other. By default the class; a strategy
-	 * with options adds those that matter.
-	 * @return a short text, which is shown to the user
+	 * Return a signature of the settings that must be equal on all nodes for them to make
+	 * the same decisions. Nodes with different signatures do not place processes on each
+	 * other. The default is the class name; a strategy with options should include those
+	 * that affect placement.
+	 * @return a short string, which is shown to the user
 	 */
 	default String signature() {
 		String name = getClass().getName();
@@ -36,59 +38,62 @@ public interface DistributionStrategy {
 	}
 
 	/**
-	 * Return whether callers say where each process is to run. They must do so then: a
-	 * start without a mapping fails.
-	 * @return whether a mapping of ids to nodes is taken
+	 * Return whether this strategy uses manual placement, where the caller names the
+	 * nodes of each process. If so, a start without a mapping of process ids to nodes
+	 * fails.
+	 * @return {@code true} if a mapping is required; {@code false} by default
 	 */
 	default boolean isGuided() {
 		return false;
 	}
 
 	/**
-	 * Return whether processes stay on the node that they run on when the cluster
-	 * changes, as long as that node takes processes. They move only when that is asked
-	 * for.
-	 * @return whether they stay
+	 * Return whether running processes stay on their node when the cluster changes, as
+	 * long as that node accepts processes. Such processes move only on request, for
+	 * example on a rebalance.
+	 * @return {@code true} if running processes stay on their node; {@code false} by
+	 * default
 	 */
 	default boolean isSticky() {
 		return false;
 	}
 
 	/**
-	 * Where processes run in one view. Thread-safe; called once for each process, so it
-	 * must be quick.
+	 * The assignment of processes to nodes for one view. Implementations must be
+	 * thread-safe, and fast because they are called for each process.
 	 */
 	@FunctionalInterface
 	interface Placement {
 
 		/**
-		 * Return the nodes for a process. All nodes that see the same targets must get
-		 * the same answer.
+		 * Return the nodes that should run a process. All nodes that see the same
+		 * {@linkplain HubView#targets() targets} must compute the same result.
 		 * @param processId the process id
-		 * @param count how many nodes are wanted
-		 * @return that many different nodes, or all there are if they are fewer, the
-		 * preferred first
+		 * @param count the number of nodes required
+		 * @return {@code count} distinct nodes, or all targets if there are fewer, in
+		 * order of preference
 		 */
 		List<HubNode> nodes(String processId, int count);
 
 		/**
-		 * Return the nodes for a process whose caller has said where it is to run. By
-		 * default that does not matter.
+		 * Return the nodes that should run a process, taking into account the nodes that
+		 * its caller has named. The default implementation ignores the mapping.
 		 * @param processId the process id
-		 * @param mapping the names of the nodes that the caller wants, the preferred
-		 * first; empty unless the strategy {@linkplain DistributionStrategy#isGuided() is
-		 * guided}
-		 * @param count how many nodes are wanted
-		 * @return as above; empty if the process has to wait for its node
+		 * @param mapping the names of the requested nodes, in order of preference; empty
+		 * unless the strategy {@linkplain DistributionStrategy#isGuided() is guided}
+		 * @param count the number of nodes required
+		 * @return the nodes, as for {@link #nodes(String, int)}; empty if the process has
+		 * to wait for a requested node to join
 		 */
 		default List<HubNode> nodes(String processId, List<String> mapping, int count) {
 			return nodes(processId, count);
 		}
 
 		/**
-		 * Learn which node the last requested process was placed on. Does nothing by
-		 * default.
-		 * @param node the node; one call for each of several
+		 * Called with the node on which the most recently requested process was placed.
+		 * The default implementation does nothing.
+		 * @param node the chosen node; if several were chosen, this method is called for
+		 * each
 		 */
 		default void placed(HubNode node) {
 		}

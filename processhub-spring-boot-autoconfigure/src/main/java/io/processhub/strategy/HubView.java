@@ -10,13 +10,13 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * What a node sees of its hub at one moment: an immutable value.
+ * Immutable snapshot of the membership of a hub, as seen by one node.
  *
- * @param version grows with each change of the view on this node
+ * @param version a number that increases whenever the view changes on this node
  * @param local this node
- * @param nodes all nodes of the hub that are there, joining and leaving ones included,
- * the oldest first
- * @param targets the nodes that processes may be placed on, the oldest first
+ * @param nodes all current nodes of the hub, including those that are joining or leaving,
+ * oldest first
+ * @param targets the nodes that processes may be placed on, oldest first
  * @since 0.1.0
  */
 public record HubView(long version, HubNode local, List<HubNode> nodes, List<HubNode> targets) {

@@ -12,10 +12,10 @@ import java.util.Map;
 import io.processhub.HubNode;
 
 /**
- * A distribution strategy that depends on the load of the nodes. Each node regularly
- * reports its load to the oldest node, which works out the capacity of each, and tells
- * all nodes. Processes that run stay where they are when the cluster changes, as long as
- * their node takes processes.
+ * A {@link DistributionStrategy} that takes the load of the nodes into account. Each node
+ * periodically reports its load to the oldest node, which computes the capacity of every
+ * node and broadcasts the result. Running processes stay on their node when the cluster
+ * changes, as long as that node accepts processes.
  *
  * @since 0.1.0
  */
@@ -34,36 +34,38 @@ public interface LoadAwareStrategy extends DistributionStrategy {
 	int maxHistorySize();
 
 	/**
-	 * Work out the capacity of a node.
-	 * @param history the samples of its load, the newest last; not empty
-	 * @return the capacity, as {@link NodeLoad#capacity()}
+	 * Compute the capacity of a node from its recent load.
+	 * @param history the load samples of the node, newest last; never empty
+	 * @return the capacity, as defined by {@link NodeLoad#capacity()}
 	 */
 	double capacity(List<LoadSample> history);
 
 	/**
-	 * Work out where to place processes that have lost their node. All nodes that know
-	 * the same must come to the same result for each process, whatever they do first.
-	 * @param view the view
-	 * @param loads the load of each target, and of nodes that have gone, by node id
-	 * @return the placement, which does not change any more
+	 * Compute the placement for the failover of processes that have lost their node.
+	 * Given the same arguments, all nodes must compute the same result for each process,
+	 * regardless of the order in which they look up processes.
+	 * @param view the current view of the hub
+	 * @param loads the load of each target and of the lost nodes, by node id
+	 * @return the placement, which must not change afterwards
 	 */
 	Placement takeover(HubView view, Map<String, NodeLoad> loads);
 
 	/**
-	 * Work out where this node places processes one after the other: those that are
-	 * started, and those of a node that leaves.
-	 * @param view the view
-	 * @param loads the load of each target by node id
-	 * @return a placement for one batch and one thread, which learns by
-	 * {@link Placement#placed(HubNode)} where they are put
+	 * Compute the placement for a batch of processes that this node places one after
+	 * another: newly started processes, or the processes of a leaving node.
+	 * @param view the current view of the hub
+	 * @param loads the load of each target, by node id
+	 * @return a placement that is used for one batch by one thread, and is notified of
+	 * each decision through {@link Placement#placed(HubNode)}
 	 */
 	Placement batch(HubView view, Map<String, NodeLoad> loads);
 
 	/**
-	 * Work out how many processes each node is to have when the hub is told to rebalance.
-	 * @param view the view
-	 * @param loads the load of each target by node id
-	 * @return the number for each target; in all as many as they have
+	 * Compute how many processes each node should have after a rebalance.
+	 * @param view the current view of the hub
+	 * @param loads the load of each target, by node id
+	 * @return the number of processes for each target; the numbers must add up to the
+	 * current total of the targets
 	 */
 	Map<HubNode, Integer> shares(HubView view, Map<String, NodeLoad> loads);
 

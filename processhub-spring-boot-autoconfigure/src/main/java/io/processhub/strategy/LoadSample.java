@@ -10,10 +10,10 @@ import org.springframework.util.Assert;
 /**
  * The load of a node at one moment.
  *
- * @param cpu the part of the machine's processors that the node used, from 0 to 1
- * @param heap the part of its heap that was in use, from 0 to 1
- * @param queue how many messages waited in the mailboxes of the hub's processes
- * @param processes how many processes of the hub it ran
+ * @param cpu the fraction of the machine's processors that the node used, from 0 to 1
+ * @param heap the fraction of the node's heap that was in use, from 0 to 1
+ * @param queue the number of messages queued in the mailboxes of the hub's processes
+ * @param processes the number of the hub's processes that ran on the node
  * @since 0.1.0
  */
 public record LoadSample(double cpu, double heap, int queue, int processes) {

@@ -9,109 +9,120 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Decides in which steps processes move from this node to another. Implementations are
- * thread-safe and keep nothing between two moves.
+ * Strategy that defines the steps in which processes migrate from this node to another
+ * one. Implementations must be thread-safe and must not keep state between moves.
  *
  * @since 0.1.0
  */
 public interface MigrationStrategy {
 
 	/**
-	 * Move a batch of processes to one node. Nothing here may block.
-	 * @param move the steps, each for the whole batch
-	 * @return completes when the batch has moved or given up; the hub corrects whatever
-	 * is left undone. A move that takes no step for the {@code deadlock-recovery-timeout}
-	 * of the hub is given up; what it tries later fails
+	 * Move a batch of processes to one node. This method and the stages that it chains
+	 * must not block.
+	 * <p>
+	 * If the strategy starts no step for the hub's {@code deadlock-recovery-timeout}, the
+	 * move is aborted and any later step fails.
+	 * @param move the available steps, each of which applies to the whole batch
+	 * @return a stage that completes when the batch has moved or the move was aborted;
+	 * the hub cleans up anything that the strategy leaves unfinished
 	 */
 	CompletionStage<Void> migrate(Move move);
 
 	/**
-	 * Return how many processes are moved in one batch at most. Those of a batch wait for
-	 * each other.
-	 * @return the number, at least 1
+	 * Return the maximum number of processes in one batch. The processes of a batch wait
+	 * for each other at every step.
+	 * @return the batch size, at least 1
 	 */
 	default int batchSize() {
 		return 512;
 	}
 
 	/**
-	 * The steps of a move, each for the whole batch. A step leaves out the processes for
-	 * which an earlier step failed. A process whose step has failed continues here,
-	 * unless the directory has assigned it to another node by then.
+	 * The steps of a move, each of which applies to the whole batch. "Here" is this node,
+	 * and "there" is the target node. A step skips the processes for which an earlier
+	 * step has failed. Such a process resumes on this node, unless the directory has
+	 * already assigned it to another node.
 	 */
 	interface Move {
 
 		/**
-		 * Return whether the processes must go, because this node leaves, and an earlier
-		 * attempt to move them was given up.
-		 * @return whether this is no time for trials
+		 * Return whether the processes should be stopped before their new instances are
+		 * created, as in a cold swap. This is the case if this node is leaving and an
+		 * earlier attempt to move them was aborted. It also applies to replicated
+		 * processes, and to those with {@code CLUSTER} or {@code STORE} durability.
+		 * @return {@code true} if the processes should move without preparation
 		 */
 		boolean isUrgent();
 
 		/**
-		 * Make the new instances on the other node, while the old ones work. They wait
-		 * there for their processes.
-		 * @param timeout how long the whole move may take from now on; three quarters of
-		 * it are for this step
-		 * @return completes when they are made, or could not be
+		 * Create the new instances on the target node while the old ones keep running.
+		 * The new instances are not started until their processes are assigned to that
+		 * node.
+		 * @param timeout the time limit for the whole move, starting now; this step may
+		 * use three quarters of it
+		 * @return a stage that completes when every instance has been created or has
+		 * failed
 		 */
 		CompletionStage<Void> prepareThere(Duration timeout);
 
 		/**
-		 * Stop the instances on this node, and keep their state and the messages that
-		 * come in.
-		 * @return completes when they have stopped
+		 * Stop the instances on this node, keeping their state and buffering incoming
+		 * messages.
+		 * @return a stage that completes when the instances have stopped
 		 */
 		CompletionStage<Void> stopHere();
 
 		/**
-		 * Let the instances on this node finish their message, but keep them, as well as
-		 * the messages that come in. A {@link io.processhub.process.HubRunnable} is
-		 * stopped as by {@link #stopHere}.
-		 * @param withState whether to take a copy of their state
-		 * @param limit how long that may take; what takes longer goes on here
-		 * @return completes when they pause
+		 * Pause the instances on this node after their current message, and buffer
+		 * incoming messages. The instances are kept so that they can resume, except that
+		 * a {@link io.processhub.process.HubRunnable} is stopped as by {@link #stopHere}.
+		 * @param withState whether to take a snapshot of their state
+		 * @param limit the timeout for this step; a process that takes longer keeps
+		 * running on this node
+		 * @return a stage that completes when the instances have paused
 		 */
 		CompletionStage<Void> pauseHere(boolean withState, Duration limit);
 
 		/**
-		 * Assign the processes to the other node, with their state.
-		 * @return completes when the directory has it
+		 * Assign the processes to the target node, together with their state.
+		 * @return a stage that completes when the directory has recorded the assignment
 		 */
 		default CompletionStage<Void> transfer() {
 			return transfer(true);
 		}
 
 		/**
-		 * Assign the processes to the other node.
-		 * @param withState whether the new instances are to have the state of the old
+		 * Assign the processes to the target node.
+		 * @param withState whether to hand the state of the old instances over to the new
 		 * ones
-		 * @return completes when the directory has it
+		 * @return a stage that completes when the directory has recorded the assignment
 		 */
 		CompletionStage<Void> transfer(boolean withState);
 
 		/**
-		 * Start the instances on the other node. Instances that do not start are
-		 * restarted there as after a crash.
-		 * @return completes when they run
+		 * Start the instances on the target node. An instance that fails to start is
+		 * restarted on that node, as after a crash.
+		 * @return a stage that completes when the instances are running
 		 */
 		CompletionStage<Void> startThere();
 
 		/**
-		 * Start the instances on the other node, but take back those that do not start.
-		 * @param retention how long to wait for an answer before they are left to the
-		 * other node; and how long the state waits in the directory once they run, in
-		 * case that node is lost
-		 * @param confirm whether to wait, rather than for that time, until the whole move
-		 * has to be done, and take back those that have not started by then
-		 * @return completes when they run, or were given back, or the time is over
+		 * Start the instances on the target node, and take back the processes that fail
+		 * to start there.
+		 * @param retention how long to wait for the reply of the target node before
+		 * leaving the processes to it; also how long the directory keeps the state after
+		 * they have started, in case the target node is lost
+		 * @param confirm whether to wait until the timeout of the whole move instead of
+		 * the retention time, and take back the processes that have not started by then
+		 * @return a stage that completes when the processes are running or were taken
+		 * back, or when the wait times out
 		 */
 		CompletionStage<Void> switchThere(Duration retention, boolean confirm);
 
 		/**
-		 * Send the messages that were kept to the other node, and forward what still
-		 * comes.
-		 * @return completes when they have been sent
+		 * Send the buffered messages to the target node, and forward those that arrive
+		 * later.
+		 * @return a stage that completes when the buffered messages have been sent
 		 */
 		CompletionStage<Void> forward();
 

@@ -8,11 +8,11 @@ package io.processhub.strategy;
 import org.springframework.util.Assert;
 
 /**
- * What is known of the load of a node where processes are placed.
+ * The load of a node, as input for placement decisions.
  *
- * @param capacity how much a node can take, compared to one that has nothing to do: more
- * than 0, and 1 at most
- * @param processes how many processes of the hub it has
+ * @param capacity the capacity of the node relative to an idle one: greater than 0, and
+ * at most 1
+ * @param processes the number of the hub's processes on the node
  * @since 0.1.0
  */
 public record NodeLoad(double capacity, int processes) {

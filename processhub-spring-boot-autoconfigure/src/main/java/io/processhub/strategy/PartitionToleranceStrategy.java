@@ -8,50 +8,53 @@ package io.processhub.strategy;
 import java.time.Duration;
 
 /**
- * Decides whether this side of the cluster may work. A side without quorum stops its
- * processes and refuses all operations until it has one again. Implementations are
- * thread-safe and keep nothing.
+ * Strategy that decides whether this node's side of a network partition has a quorum and
+ * may keep running. A side without a quorum stops its processes and rejects all
+ * operations until it regains one. Implementations must be thread-safe and stateless.
  *
  * @since 0.1.0
  */
 public interface PartitionToleranceStrategy {
 
 	/**
-	 * Return whether this side may work. Called when the view or the history has changed;
-	 * must be quick, and depend on nothing else.
-	 * @param view the view; all nodes in it count, those that join or leave included.
-	 * Nodes that have been silent for too long are not in it, though they may be members
-	 * of the cluster still
-	 * @param history what the nodes remember
+	 * Return whether this side of the partition has a quorum. Called whenever the view or
+	 * the history changes. Must be fast, and must depend only on its arguments.
+	 * @param view the current view of the hub. All of its nodes count, including those
+	 * that are joining or leaving. Nodes that have been unresponsive for too long are not
+	 * in the view, even if they are still members of the cluster
+	 * @param history the past membership of the hub
 	 * @return whether there is a quorum
 	 */
 	boolean hasQuorum(HubView view, ClusterHistory history);
 
 	/**
-	 * Return how many nodes a side must have to have a quorum, for those who want to know
-	 * what is missing.
-	 * @param view the view
-	 * @param history what the nodes remember
-	 * @return the number of nodes, 0 by default: it is not their number that counts
+	 * Return the number of nodes required for a quorum. Used to report how many nodes are
+	 * missing.
+	 * @param view the current view of the hub
+	 * @param history the past membership of the hub
+	 * @return the number of nodes, or 0 (the default) if the quorum does not depend on a
+	 * number of nodes
 	 */
 	default int requiredNodes(HubView view, ClusterHistory history) {
 		return 0;
 	}
 
 	/**
-	 * Return whether there may be no quorum at all. If so, the nodes send each other
-	 * heartbeats, so that a side that is cut off notices it by itself.
-	 * @return {@code true} by default; {@code false} if every side may work
+	 * Return whether this strategy can ever deny a quorum. If so, the nodes exchange
+	 * heartbeats, so that an isolated side detects the partition on its own.
+	 * @return {@code true} by default; {@code false} if every side may always keep
+	 * running
 	 */
 	default boolean demandsQuorum() {
 		return true;
 	}
 
 	/**
-	 * Return how long before the last loss of a node another one counts as lost together
-	 * with it. While there is no quorum, a lost node is forgotten only when it comes
-	 * back.
-	 * @return the time, zero by default
+	 * Return the time window within which node losses count as one event: a node counts
+	 * towards {@link ClusterHistory#lost()} if it was lost at most this long before the
+	 * most recent loss. While there is no quorum, a lost node is forgotten only when it
+	 * returns.
+	 * @return the time window, zero by default
 	 */
 	default Duration memory() {
 		return Duration.ZERO;

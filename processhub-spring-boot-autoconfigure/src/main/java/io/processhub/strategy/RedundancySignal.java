@@ -8,7 +8,8 @@ package io.processhub.strategy;
 import io.processhub.ProcessRole;
 
 /**
- * Which roles an instance is told of when it has started with one or got another.
+ * Selects the roles that an instance is notified of, after it has started and whenever
+ * its role changes.
  *
  * @since 0.1.0
  * @see io.processhub.process.RoleAware
@@ -16,29 +17,29 @@ import io.processhub.ProcessRole;
 public enum RedundancySignal {
 
 	/**
-	 * None.
+	 * Do not notify instances of their role.
 	 */
 	NONE,
 
 	/**
-	 * That it is active.
+	 * Notify an instance when it becomes active.
 	 */
 	ACTIVE,
 
 	/**
-	 * That it is passive.
+	 * Notify an instance when it becomes passive.
 	 */
 	PASSIVE,
 
 	/**
-	 * Both.
+	 * Notify an instance of both roles.
 	 */
 	ALL;
 
 	/**
-	 * Return whether an instance is told of a role.
-	 * @param role the role
-	 * @return whether it is told
+	 * Return whether an instance is notified of the given role.
+	 * @param role the role of the instance
+	 * @return {@code true} if this signal includes the role
 	 */
 	public boolean tells(ProcessRole role) {
 		return this == ALL || name().equals(role.name());

@@ -6,21 +6,23 @@
 package io.processhub.strategy;
 
 /**
- * Decides how many instances a process has. Implementations are thread-safe.
+ * Strategy that decides how many instances each process has. Implementations must be
+ * thread-safe.
  *
  * @since 0.1.0
  */
 public interface RedundancyStrategy {
 
 	/**
-	 * Return how many instances each process is to have.
-	 * @param view the view
-	 * @return the number, at least 1
+	 * Return how many instances each process should have.
+	 * @param view the current view of the hub
+	 * @return the number of instances, at least 1
 	 */
 	int replicas(HubView view);
 
 	/**
-	 * Return which of the instances do the work.
+	 * Return the replication model, which defines whether all instances are active or
+	 * only one.
 	 * @return the model, by default {@link ReplicationModel#ACTIVE_ACTIVE}
 	 */
 	default ReplicationModel model() {
@@ -28,7 +30,7 @@ public interface RedundancyStrategy {
 	}
 
 	/**
-	 * Return which roles the instances are told of.
+	 * Return the roles that instances are notified of.
 	 * @return the roles, by default {@link RedundancySignal#NONE none}
 	 */
 	default RedundancySignal signal() {
@@ -36,10 +38,11 @@ public interface RedundancyStrategy {
 	}
 
 	/**
-	 * Return what must be the same on two nodes so that they decide alike: nodes that
-	 * differ in it do not place processes on each other. By default the class; a strategy
-	 * with options adds those that matter.
-	 * @return a short text, which is shown to the user
+	 * Return a signature of the settings that must be equal on all nodes for them to make
+	 * the same decisions. Nodes with different signatures do not place processes on each
+	 * other. The default is the class name; a strategy with options should include those
+	 * that affect its decisions.
+	 * @return a short string, which is shown to the user
 	 */
 	default String signature() {
 		String name = getClass().getName();

@@ -6,19 +6,21 @@
 package io.processhub.strategy;
 
 /**
- * Which instances of a process do its work.
+ * Defines which instances of a replicated process are active.
  *
  * @since 0.1.0
  */
 public enum ReplicationModel {
 
 	/**
-	 * All of them: each answers calls, and a call goes to the nearest.
+	 * All instances handle calls. A call goes to the instance on the caller's node, if
+	 * there is one.
 	 */
 	ACTIVE_ACTIVE,
 
 	/**
-	 * One of them: the others stand by, and one of them becomes active when it is lost.
+	 * One instance is active and the others stand by. If the active instance is lost, a
+	 * passive one replaces it.
 	 */
 	ACTIVE_PASSIVE
 

@@ -10,7 +10,8 @@ import java.util.Optional;
 import io.processhub.hook.HookOperations;
 
 /**
- * The hub that a custom strategy is created for, and its properties. Thread-safe.
+ * Gives a custom strategy access to its properties and to the hub that it is created for.
+ * Thread-safe.
  *
  * @since 0.1.0
  */
@@ -23,33 +24,32 @@ public interface StrategyContext {
 	String hubId();
 
 	/**
-	 * Bind the properties that are given to the strategy, in
-	 * {@code processhub.hubs.<hub-id>.<kind>.properties}, as a class with
-	 * {@code @ConfigurationProperties} would be bound. An error in them stops the
-	 * application: a value that cannot be converted or is not valid, and a property that
-	 * the type does not have.
-	 * @param <P> the type
+	 * Bind the properties under {@code processhub.hubs.<hub-id>.<kind>.properties} to the
+	 * given type, in the same way as for {@code @ConfigurationProperties}. The
+	 * application fails to start if a value cannot be converted or is invalid, or if the
+	 * type does not have one of the properties.
+	 * @param <P> the properties type
 	 * @param type a record, or a class that properties can be bound to
-	 * @return the properties; with its defaults if none are given
+	 * @return the bound object, which has its default values if no properties are set
 	 */
 	<P> P bind(Class<P> type);
 
 	/**
-	 * Return what this node sees of the hub now. Never blocks.
-	 * @return the view, which there is from the start of the hub to its stop
+	 * Return this node's current view of the hub. Never blocks.
+	 * @return the view, or empty before the hub has started and after it has stopped
 	 */
 	Optional<HubView> view();
 
 	/**
-	 * Return whether this side of the cluster may work now. Never blocks.
-	 * @return whether the hub runs and has a quorum
+	 * Return whether this node currently has a quorum. Never blocks.
+	 * @return whether the hub is running and has a quorum
 	 */
 	boolean hasQuorum();
 
 	/**
 	 * Return the hooks of the hub. Handlers that are registered while the strategy is
-	 * created are called from the start of the hub on.
-	 * @return the hooks
+	 * being created receive all events from the start of the hub.
+	 * @return the hook operations
 	 */
 	HookOperations hooks();
 

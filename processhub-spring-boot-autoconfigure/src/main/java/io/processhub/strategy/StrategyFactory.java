@@ -6,19 +6,20 @@
 package io.processhub.strategy;
 
 /**
- * Makes the strategy of each hub that asks for it by the name of this bean, so that the
- * strategy can have properties of its own. A strategy without any can be a bean itself,
- * which all hubs share.
+ * Creates a strategy for each hub that refers to this bean by name, so that the strategy
+ * can have its own properties. A strategy without properties needs no factory: it can be
+ * declared as a bean, which all hubs then share.
  *
- * @param <S> the kind of the strategy: one of the interfaces of this package
+ * @param <S> the strategy type, which is one of the strategy interfaces of this package
  * @since 0.1.0
  */
 @FunctionalInterface
 public interface StrategyFactory<S> {
 
 	/**
-	 * Make the strategy of a hub. Called once for each hub, before any hub runs.
-	 * @param context the properties and the hub that it is for, which may be kept
+	 * Create the strategy of a hub. Called once for each hub, before any hub starts.
+	 * @param context provides the properties and the hub; the strategy may keep a
+	 * reference to it
 	 * @return the strategy
 	 */
 	S create(StrategyContext context);

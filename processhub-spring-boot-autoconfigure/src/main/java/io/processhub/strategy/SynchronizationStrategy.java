@@ -12,28 +12,31 @@ import java.util.random.RandomGenerator;
 import io.processhub.HubNode;
 
 /**
- * Decides how changes of the registry reach the other nodes. Lost changes are repaired by
- * the exchange of digests. Implementations are thread-safe.
+ * Strategy that decides how changes to the registry, each node's local copy of the
+ * process directory, reach the other nodes. Nodes also exchange digests (checksums of the
+ * directory) periodically, to detect and repair lost changes. Implementations must be
+ * thread-safe.
  *
  * @since 0.1.0
  */
 public interface SynchronizationStrategy {
 
 	/**
-	 * Return how changes are sent to the other nodes. Must always return the same.
-	 * @return the way, messages by default
+	 * Return the channel through which changes are sent to the other nodes. Must always
+	 * return the same value.
+	 * @return the channel, by default {@link Channel#MESSAGES}
 	 */
 	default Channel channel() {
 		return Channel.MESSAGES;
 	}
 
 	/**
-	 * Work out how messages reach some nodes: digests, and changes unless they are sent
-	 * another way.
+	 * Compute how a message is relayed to the given nodes. Applies to digests, and also
+	 * to changes if the channel is {@link Channel#MESSAGES}.
 	 * @param nodes the nodes to reach
-	 * @param random a source of chance
-	 * @return the nodes that this node sends to, each with those that it passes the
-	 * message on to; every node should be in it once
+	 * @param random the source of randomness to use
+	 * @return the nodes that this node sends to directly, each with the nodes that it
+	 * forwards the message to; every node should appear exactly once
 	 */
 	List<Relay> relays(List<HubNode> nodes, RandomGenerator random);
 
@@ -44,38 +47,38 @@ public interface SynchronizationStrategy {
 	Duration syncInterval();
 
 	/**
-	 * Return whether every node compares its registry with the directory by itself, in
-	 * each interval, besides being told the digests by those that hold it.
-	 * @return whether it does
+	 * Return whether every node fetches the digests of the whole directory in each
+	 * interval and compares them with its registry. This is in addition to the digests
+	 * that it receives from the owners of the directory's partitions.
+	 * @return {@code true} if every node compares on its own; {@code false} by default
 	 */
 	default boolean comparesOnEveryNode() {
 		return false;
 	}
 
 	/**
-	 * The ways that changes may go.
+	 * The channels through which changes can be sent.
 	 */
 	enum Channel {
 
 		/**
-		 * In messages, to the nodes that {@link #relays} says.
+		 * Messages to the nodes that {@link #relays} returns.
 		 */
 		MESSAGES,
 
 		/**
-		 * Through a map of the cluster library, of which every member has a copy. Nodes
-		 * whose strategy says otherwise do not look into it.
+		 * A Hazelcast replicated map, of which every member has a copy. Nodes whose
+		 * strategy uses another channel do not read the map.
 		 */
 		REPLICATED_MAP
 
 	}
 
 	/**
-	 * A node that receives a message, and passes it on.
+	 * A node that receives a message and forwards it to other nodes.
 	 *
-	 * @param node the node
-	 * @param others the nodes that it passes it on to, in the way that its own strategy
-	 * says
+	 * @param node the receiving node
+	 * @param others the nodes that it forwards the message to, using its own strategy
 	 */
 	record Relay(HubNode node, List<HubNode> others) {
 

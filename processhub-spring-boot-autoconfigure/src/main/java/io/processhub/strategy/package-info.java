@@ -4,7 +4,9 @@
  */
 
 /**
- * The decisions of a hub that can be exchanged.
+ * Strategy interfaces that define how a hub distributes, replicates and migrates
+ * processes, synchronizes its registry, and reacts to network partitions. The subpackages
+ * contain the built-in implementations.
  */
 @NullMarked
 package io.processhub.strategy;

@@ -15,22 +15,24 @@ import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 
 /**
- * Places processes on a ring of hashes, on which every node has many points: when a node
- * joins or leaves, only the processes that it gets or had are moved.
+ * Distribution strategy that places processes on a hash ring, on which every node has
+ * many points (virtual nodes). When a node joins or leaves, only the processes that it
+ * gains or loses are moved.
  *
  * @since 0.1.0
  */
 public final class ConsistentHashing implements DistributionStrategy {
 
 	/**
-	 * The number of points that a node has on the ring unless told otherwise.
+	 * The default number of points that each node has on the ring.
 	 */
 	public static final int DEFAULT_VIRTUAL_NODES = 2048;
 
 	private final int virtualNodes;
 
 	/**
-	 * The ring of the last view, which the next one differs little from.
+	 * The most recently built ring. The next ring is derived from it, because consecutive
+	 * views differ little.
 	 */
 	private volatile HashRing last = HashRing.EMPTY;
 
@@ -69,8 +71,8 @@ public final class ConsistentHashing implements DistributionStrategy {
 	}
 
 	/**
-	 * Makes the ring when it is asked first. Of many views that follow each other while
-	 * nodes start, most are never asked.
+	 * Builds the ring on first use. Views change in quick succession while nodes start,
+	 * and most of them are never used for placement.
 	 */
 	private final class LazyRing implements Placement {
 

@@ -15,8 +15,9 @@ import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 
 /**
- * Places each process on the node that its caller names, and nowhere else: while that
- * node is absent, the process waits. Of several nodes with one name the oldest counts.
+ * Distribution strategy for manual placement: each process runs only on the node that its
+ * caller names, and waits while that node is absent. If several nodes have the same name,
+ * the oldest one is used.
  *
  * @since 0.1.0
  */
@@ -38,14 +39,15 @@ public final class Guided implements DistributionStrategy {
 	}
 
 	/**
-	 * The nodes of a view by their names.
+	 * Placement that looks up nodes by name.
 	 */
 	private static final class NamedNodes implements Placement {
 
 		private final Map<String, HubNode> nodes = new HashMap<>();
 
 		/**
-		 * For processes that were started before the hub was guided.
+		 * Fallback for processes without a mapping, which were started before the hub
+		 * switched to this strategy.
 		 */
 		private final Placement unguided;
 

@@ -18,8 +18,9 @@ import java.util.Set;
 import io.processhub.HubNode;
 
 /**
- * The points of all nodes on a ring of hashes. Another ring is made of it by taking nodes
- * out and putting others in, which costs less than to sort all points again.
+ * An immutable hash ring with the points of all nodes. A new ring is derived from an
+ * existing one by removing and adding nodes, which is cheaper than sorting all points
+ * again.
  */
 final class HashRing {
 
@@ -33,7 +34,7 @@ final class HashRing {
 	private final List<List<HubNode>> alone;
 
 	/**
-	 * What the points of each node are made from.
+	 * The seed from which the points of each node are generated.
 	 */
 	private final long[] seeds;
 
@@ -47,10 +48,10 @@ final class HashRing {
 	}
 
 	/**
-	 * Return the ring of other nodes.
-	 * @param nodes the nodes
-	 * @param virtualNodes how many points each has, here as there
-	 * @return the ring
+	 * Derive a ring for the given nodes, reusing the points of those that are already on
+	 * this ring.
+	 * @param virtualNodes the number of points per node, which must be the same as for
+	 * this ring
 	 */
 	HashRing with(List<HubNode> nodes, int virtualNodes) {
 		if (nodes.equals(this.nodes)) {
@@ -80,8 +81,9 @@ final class HashRing {
 	}
 
 	/**
-	 * Return what the points of nodes are made from: their names, so that a node that is
-	 * started again gets the same share, unless another node has the same.
+	 * Return the seed of each node. The seed is the hash of the node name, so that a
+	 * restarted node gets the same share of the ring. If several nodes share a name,
+	 * their ids are included.
 	 */
 	private static long[] seeds(List<HubNode> nodes) {
 		Set<String> names = new HashSet<>();
@@ -98,10 +100,8 @@ final class HashRing {
 	}
 
 	/**
-	 * Return the nodes that a process is to run on.
-	 * @param processId the process id
-	 * @param count how many nodes
-	 * @return so many nodes, or all if there are fewer, the preferred one first
+	 * Return {@code count} distinct nodes for a process, or all nodes if there are fewer,
+	 * in order of preference.
 	 */
 	List<HubNode> nodes(String processId, int count) {
 		if (this.nodes.isEmpty()) {
@@ -123,10 +123,10 @@ final class HashRing {
 	}
 
 	/**
-	 * Points in their order.
+	 * Points on the ring, sorted by hash.
 	 *
-	 * @param hashes where they are
-	 * @param owners the position of the node that each belongs to
+	 * @param hashes the position of each point on the ring
+	 * @param owners the index of the node that owns each point
 	 */
 	private record Points(long[] hashes, int[] owners) {
 
@@ -142,8 +142,8 @@ final class HashRing {
 		}
 
 		/**
-		 * Return the points of nodes that stay.
-		 * @param successors the new position of each node, or -1
+		 * Return the points of the nodes that remain on the ring.
+		 * @param successors the new index of each node, or -1 to drop its points
 		 */
 		Points of(int[] successors) {
 			long[] hashes = new long[this.hashes.length];
@@ -183,7 +183,8 @@ final class HashRing {
 		}
 
 		/**
-		 * Return the first point that is not before a hash.
+		 * Return the index of the first point at or after the given hash, wrapping around
+		 * at the end of the ring.
 		 */
 		int next(long hash) {
 			int found = Arrays.binarySearch(this.hashes, hash);

@@ -17,7 +17,8 @@ import io.processhub.strategy.DistributionStrategy.Placement;
 import io.processhub.strategy.NodeLoad;
 
 /**
- * Chooses the nodes that have least to do, counting what it has put on them.
+ * Placement that chooses the nodes with the fewest processes relative to their capacity,
+ * including the processes that it has placed itself.
  */
 final class LeastLoaded implements Placement {
 
@@ -65,8 +66,8 @@ final class LeastLoaded implements Placement {
 	}
 
 	/**
-	 * Compare two nodes; of those alike, callers that know nothing of each other yet do
-	 * not all choose the same.
+	 * Compare two nodes by load. Ties are broken by a hash of the process, so that
+	 * concurrent callers do not all choose the same node.
 	 */
 	private int compare(long process, int one, int other) {
 		int order = Double.compare((this.processes[one] + 1) / this.capacities[one],

@@ -23,43 +23,46 @@ import io.processhub.strategy.LoadSample;
 import io.processhub.strategy.NodeLoad;
 
 /**
- * Places processes on the nodes with the least load, which is the number of processes of
- * a node compared to its capacity. The capacity decreases with the use of processors and
- * heap, and with the number of messages that wait. Processes that run stay where they are
- * until their node goes or the hub is told to rebalance.
+ * Distribution strategy that places processes on the least loaded nodes. The load of a
+ * node is its number of processes relative to its capacity, and the capacity decreases
+ * with CPU usage, heap usage and the number of queued messages. Running processes stay on
+ * their node until it leaves or the hub is rebalanced.
  * <p>
  * Every {@code push-interval}, all nodes report their load to the oldest one, which
- * computes the <em>capacity</em> of each. The last {@code max-history-size} reports
- * count, each {@code weight-decay-factor} times as much as the next. Three factors are
- * multiplied:
+ * computes the <em>capacity</em> of each. It uses a weighted mean of the last
+ * {@code max-history-size} reports, in which each report has {@code weight-decay-factor}
+ * times the weight of the next newer one. The capacity is the product of three factors:
  * <ul>
- * <li>processors: 95 % at 22 % use, 75 % at 50 %, 19 % at 90 %</li>
- * <li>heap: all up to 75 % use, then falling evenly to nothing at 100 %</li>
- * <li>messages in mailboxes: half at 1,000, a quarter at 3,000</li>
+ * <li>CPU: 95 % at a usage of 22 %, 75 % at a usage of 50 %, and 19 % at a usage of 90
+ * %</li>
+ * <li>heap: 100 % up to a usage of 75 %, then falling linearly to zero for a full
+ * heap</li>
+ * <li>queued messages: 50 % at 1,000 messages, and 25 % at 3,000</li>
  * </ul>
  * <p>
- * A new process goes to the node with the fewest processes for its capacity, which is at
- * least 1 %. A joining node gets new processes only, and {@code rebalance()} moves no
- * more than needed. The oldest node logs the capacities at level {@code DEBUG} of
- * {@code io.processhub.engine.Loads}.
+ * The capacity is never less than 1 %. A new process is placed on the node with the
+ * fewest processes relative to its capacity. A joining node receives only new processes,
+ * and {@code rebalance()} moves no more processes than necessary. The oldest node logs
+ * the capacities to {@code io.processhub.engine.Loads} at level {@code DEBUG}.
  *
  * @since 0.1.0
  */
 public final class LoadBalanced implements LoadAwareStrategy {
 
 	/**
-	 * The least capacity, of a node that should get nothing more if there is another.
+	 * The capacity of a saturated node, which should get no more processes while another
+	 * node is available.
 	 */
 	private static final double MIN_CAPACITY = 0.01;
 
 	/**
-	 * A heap counts as full from here on only: below, the garbage collector has not had
-	 * to do much.
+	 * The heap usage above which capacity decreases. Lower usage means little, because
+	 * the garbage collector has had no need to free much.
 	 */
 	private static final double HEAP_IN_ORDER = 0.75;
 
 	/**
-	 * As many messages that wait halve the capacity.
+	 * The number of queued messages that halves the capacity.
 	 */
 	private static final double BUSY_QUEUE = 1000;
 
@@ -73,8 +76,8 @@ public final class LoadBalanced implements LoadAwareStrategy {
 	 * Create a new strategy.
 	 * @param pushInterval how often each node reports its load
 	 * @param maxHistorySize how many samples of each node are kept
-	 * @param weightDecayFactor how much less each sample counts than the one after it,
-	 * more than 0 and 1 at most
+	 * @param weightDecayFactor the weight of each sample relative to the next newer one;
+	 * greater than 0, and at most 1
 	 */
 	public LoadBalanced(Duration pushInterval, int maxHistorySize, double weightDecayFactor) {
 		Assert.isTrue(!pushInterval.isNegative() && !pushInterval.isZero(), "'pushInterval' must be positive");
@@ -159,7 +162,8 @@ public final class LoadBalanced implements LoadAwareStrategy {
 			shares.put(view.targets().get(i), (int) room[i]);
 			rest -= (int) room[i];
 		}
-		// What is left by rounding goes to those who have most already
+		// Give the rounding remainder to the nodes that exceed their share the most, so
+		// that fewer processes move
 		List<HubNode> fullest = new ArrayList<>(view.targets());
 		fullest.sort(Comparator.comparingInt((node) -> shares.getOrDefault(node, 0) - load(loads, node).processes()));
 		for (int i = 0; i < rest; i++) {

@@ -10,7 +10,7 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * Hashes of pairs of a process and a node, the same on every node.
+ * Computes a hash for each pair of process and node. All nodes get the same results.
  */
 final class NodeHashes {
 
@@ -21,14 +21,14 @@ final class NodeHashes {
 	}
 
 	/**
-	 * Return the hash of a process, as the first half of the pair.
+	 * Return the hash of a process id, to be passed to {@link #of(long, int)}.
 	 */
 	static long of(String processId) {
 		return ConsistentHashing.hash(processId);
 	}
 
 	/**
-	 * Return the hash of a process and a node.
+	 * Combine the hash of a process with the node at the given index.
 	 */
 	long of(long processHash, int node) {
 		return ConsistentHashing.mix(processHash ^ this.seeds[node]);

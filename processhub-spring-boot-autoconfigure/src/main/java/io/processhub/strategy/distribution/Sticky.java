@@ -9,9 +9,9 @@ import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 
 /**
- * Places new processes, and those of nodes that leave or die, by consistent hashing, and
- * leaves the others where they are: a node that joins gets new processes only, until the
- * hub is told to rebalance.
+ * Distribution strategy that uses consistent hashing for new processes and for those of
+ * nodes that leave or die, but leaves all other processes where they are. A joining node
+ * receives only new processes until the hub is rebalanced.
  *
  * @since 0.1.0
  */

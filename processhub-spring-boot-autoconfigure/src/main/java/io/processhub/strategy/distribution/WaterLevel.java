@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 import io.processhub.strategy.NodeLoad;
 
 /**
- * Works out how processes are shared out so that all nodes are filled to the same level.
+ * Water-filling algorithm that distributes processes so that all nodes reach the same
+ * ratio of processes to capacity.
  */
 final class WaterLevel {
 
@@ -20,11 +21,9 @@ final class WaterLevel {
 	}
 
 	/**
-	 * Return how many more processes each node gets. Those that are above the level
-	 * already get none.
-	 * @param loads what the nodes have
-	 * @param more the number of processes to share out
-	 * @return the parts, in the order of the nodes
+	 * Return how many additional processes each node gets, in the order of the given
+	 * loads. A node that is already above the common level gets none.
+	 * @param more the number of processes to distribute
 	 */
 	static double[] room(List<NodeLoad> loads, double more) {
 		List<Integer> emptiest = IntStream.range(0, loads.size())

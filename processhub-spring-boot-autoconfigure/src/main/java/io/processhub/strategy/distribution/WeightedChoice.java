@@ -13,8 +13,8 @@ import io.processhub.HubNode;
 import io.processhub.strategy.DistributionStrategy.Placement;
 
 /**
- * Chooses nodes for each process by itself, each node as often as its weight says: every
- * node draws a number for the process, and the lowest wins.
+ * Weighted rendezvous hashing. Each node gets a pseudo-random score for the process, and
+ * the lowest score wins, so that nodes are chosen in proportion to their weights.
  */
 final class WeightedChoice implements Placement {
 
@@ -31,7 +31,7 @@ final class WeightedChoice implements Placement {
 	}
 
 	/**
-	 * Return a choice in which each node has the same weight.
+	 * Return a placement in which all nodes have the same weight.
 	 */
 	static WeightedChoice even(List<HubNode> nodes) {
 		return new WeightedChoice(nodes, nodes.stream().mapToDouble((node) -> 1).toArray());
@@ -51,9 +51,9 @@ final class WeightedChoice implements Placement {
 
 	private double lot(long process, int node) {
 		double even = ((this.hashes.of(process, node) >>> 11) + 1) * 0x1p-53;
-		// The same to the last bit on every machine
+		// StrictMath gives bit-identical results on every machine
 		double lot = -StrictMath.log(even);
-		// Those without a weight come last
+		// Nodes with a weight of zero come last
 		return (this.weights[node] > 0) ? lot / this.weights[node] : 1e300 * (1 + lot);
 	}
 

@@ -4,7 +4,7 @@
  */
 
 /**
- * Where processes run.
+ * Built-in distribution strategies, which decide which nodes run a process.
  */
 @NullMarked
 package io.processhub.strategy.distribution;

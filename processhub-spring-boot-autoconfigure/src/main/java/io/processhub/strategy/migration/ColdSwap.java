@@ -10,7 +10,8 @@ import java.util.concurrent.CompletionStage;
 import io.processhub.strategy.MigrationStrategy;
 
 /**
- * Stop here, then start there.
+ * Migration strategy that stops the old instance before it creates and starts the new one
+ * on the target node. See {@link HotSwap} for how both strategies handle failures.
  *
  * @since 0.1.0
  */

@@ -12,66 +12,79 @@ import io.processhub.strategy.MigrationStrategy;
 import io.processhub.time.Durations;
 
 /**
- * Create the new instance there while the old one works, then switch: the old one pauses,
- * the new one continues, and only then does the old one stop. If anything fails before
- * the new one runs, the old one continues.
+ * Migration strategy that creates the new instance on the target node while the old one
+ * is still running, and then switches over: the old instance pauses, the new one starts,
+ * and only then is the old one stopped. If anything fails before the new instance is
+ * running, the old one resumes.
  * <p>
- * The steps:
+ * A hot swap has the following steps:
  * <ol>
- * <li>The new node makes the instances of up to 64 processes: constructor, injection,
- * {@code @PostConstruct}.</li>
- * <li>The old instances finish their message and pause. {@code handoverState()} is
- * called. Timers go on, but the loop of a {@code HubRunnable} is interrupted. If the move
- * fails, a new instance of it continues with the state.</li>
+ * <li>The new node creates the instances of up to 64 processes, which includes dependency
+ * injection and {@code @PostConstruct} methods.</li>
+ * <li>The old instances finish their current message and pause. With {@code handover},
+ * {@code handoverState()} is called. Timers keep running, but a {@code HubRunnable} is
+ * interrupted; if the move then fails, a new instance of it continues with the
+ * state.</li>
  * <li>The directory assigns the processes to the new node.</li>
- * <li>The new node calls {@code restoreState} and {@code started}, and gets the messages
- * that waited.</li>
- * <li>The old node calls {@code stopping(MIGRATED)} and {@code @PreDestroy}.</li>
+ * <li>The new node calls {@code restoreState} and {@code started}, and receives the
+ * buffered messages.</li>
+ * <li>The old node calls {@code stopping(MIGRATED)} and the {@code @PreDestroy}
+ * methods.</li>
  * </ol>
  * <p>
- * What failures lead to. "Without the state" means with its last copy, if there is one.
+ * {@linkplain MigrationStrategy.Move#isUrgent() Urgent} moves use the steps of a
+ * {@link ColdSwap} instead.
+ * <p>
+ * The two strategies handle failures as follows. "Without the state" means that the
+ * process continues from its last checkpoint, if it has one.
  * <ul>
- * <li>If the new instance cannot be made. Cold swap: restarted on the new node. Hot swap:
- * the old one works on.</li>
- * <li>If the old instance is busy for too long. Cold swap: interrupted after its
- * {@code shutdown-timeout}. Its state moves if it then ends within 5 s without a crash.
- * Hot swap: it works on.</li>
- * <li>If {@code handoverState()} throws. Cold swap: the process moves without the state.
- * Hot swap: the old one works on.</li>
- * <li>If the state cannot be read, or {@code restoreState} throws. Cold swap: the process
- * stays, and is not sent to that node again. Hot swap: the same.</li>
- * <li>If {@code started} throws. Cold swap: restarted on the new node, with the state.
- * Hot swap: the old one works on.</li>
- * <li>If {@code started} takes longer than {@code retention}. Hot swap: the new node
- * keeps the process. With {@code confirm-handover}, the old one works on when the time
- * for the move is over.</li>
- * <li>If the new node dies before it runs the process. Cold swap: another node takes
- * over, with the state. Hot swap: the old one works on.</li>
- * <li>If the new node dies within {@code retention} after that. Cold swap: another node
- * takes over, without the state. Hot swap: the same, with the state.</li>
- * <li>If the new node does not answer. Cold swap: the process belongs to it, or to the
- * node that takes over from it. Hot swap: the same, once the time is over.</li>
- * <li>If the old node dies. Cold swap: before step 3, another node takes over, without
- * the state; after it, the new node runs the process, with the state. Hot swap: the
- * same.</li>
+ * <li>The new instance cannot be created. Cold swap: the process is restarted on the new
+ * node. Hot swap: the old instance keeps running.</li>
+ * <li>The old instance is busy for too long. Cold swap: it is interrupted after its
+ * {@code shutdown-timeout}, and its state is handed over if it then ends within 5 seconds
+ * without crashing. Hot swap: it keeps running.</li>
+ * <li>{@code handoverState()} throws, or the state cannot be serialized. With both
+ * strategies, the old instance keeps running, unless its node is shutting down: the
+ * process then moves without the state. A {@code HubRunnable} has already stopped at this
+ * point. It moves without the state if {@code handoverState()} throws or its durability
+ * is {@code CLUSTER} or {@code STORE}, and otherwise restarts on the old node.</li>
+ * <li>The new node cannot read the state, or {@code restoreState} throws. With both
+ * strategies, the process stays on the old node and is not sent to that node again.</li>
+ * <li>{@code started} throws. Cold swap: the process is restarted on the new node, with
+ * the state. Hot swap: the old instance resumes.</li>
+ * <li>{@code started} takes longer than {@code retention}. Hot swap: the new node keeps
+ * the process. With {@code confirm-handover}, the old instance resumes when the move
+ * times out.</li>
+ * <li>The new node dies before it runs the process. Cold swap: another node takes over,
+ * with the state. Hot swap: the old instance resumes.</li>
+ * <li>The new node dies within {@code retention} after starting the process. Another node
+ * takes over: without the state after a cold swap, and with the state after a hot
+ * swap.</li>
+ * <li>The new node does not reply. Cold swap: the process belongs to the new node, or to
+ * the node that takes over from it. Hot swap: the same, once the wait for the reply has
+ * timed out.</li>
+ * <li>The old node dies. With both strategies, another node takes over without the state
+ * if this happens before step 3. After that step, the new node runs the process with the
+ * state.</li>
  * </ul>
  *
- * @param handover whether the new instance gets the state of the old one
- * @param retention how long what is left of the old instance is kept after the switch, in
- * case the new one fails
- * @param confirmHandover whether the old instance is kept until the other node has
- * confirmed that the new one runs
+ * @param handover whether the new instance receives the state of the old one
+ * @param retention how long the old instance or its state is kept after the switch, in
+ * case the new instance fails
+ * @param confirmHandover whether the old instance is kept until the new node has
+ * confirmed that the new instance is running
  * @param handoverDataWait how long the new instance waits for the state of the old one
- * before the move is given up
- * @param childMigrationTimeout how long the move of a process may take before it is given
- * up
+ * before the move is aborted
+ * @param childMigrationTimeout how long the move of a process may take before it is
+ * aborted
  * @since 0.1.0
  */
 public record HotSwap(boolean handover, Duration retention, boolean confirmHandover, Duration handoverDataWait,
 		Duration childMigrationTimeout) implements MigrationStrategy {
 
 	/**
-	 * Few, for those of a batch wait for each other while they switch.
+	 * Kept small, because the processes of a batch wait for each other while they are
+	 * paused.
 	 */
 	private static final int BATCH = 64;
 

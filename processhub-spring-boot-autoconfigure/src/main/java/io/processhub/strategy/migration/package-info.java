@@ -4,7 +4,7 @@
  */
 
 /**
- * How processes move.
+ * Built-in migration strategies, which define how a process moves to another node.
  */
 @NullMarked
 package io.processhub.strategy.migration;

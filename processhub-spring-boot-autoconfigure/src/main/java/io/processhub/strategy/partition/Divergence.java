@@ -10,7 +10,9 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
 
 /**
- * Every side works, and when they meet again one instance of each process stays.
+ * Partition tolerance strategy without split-brain protection. Every side of a network
+ * partition keeps running, so a process may run once on each side. When the partition
+ * heals, one instance of each process is kept.
  *
  * @since 0.1.0
  */

@@ -14,12 +14,12 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
 
 /**
- * Lets a side work if it has a percentage of the nodes that were there recently. Nodes
- * that leave one after the other, with time in between, do not count as missing; nodes
- * that are lost together do.
+ * Partition tolerance strategy that requires a percentage of the recently present nodes.
+ * Nodes that are lost together count as missing. Nodes that leave one at a time, with
+ * enough time in between, do not.
  *
- * @param quorumSize the percentage of the nodes that is needed
- * @param thresholdTime how close together losses are to count as one
+ * @param quorumSize the required percentage of nodes
+ * @param thresholdTime the time window within which node losses count as one event
  * @since 0.1.0
  */
 public record DynamicQuorum(int quorumSize, Duration thresholdTime) implements PartitionToleranceStrategy {

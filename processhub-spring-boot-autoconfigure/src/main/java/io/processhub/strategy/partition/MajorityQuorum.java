@@ -12,12 +12,11 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
 
 /**
- * Lets a side work if it has more than half of the nodes that the cluster is known to
- * have.
+ * Partition tolerance strategy that requires more than half of the known cluster size.
  *
- * @param initialClusterSize how many nodes the cluster has at least
- * @param trackMaxSize whether the largest number of nodes that were there at the same
- * time counts if it is more
+ * @param initialClusterSize the minimum cluster size to assume
+ * @param trackMaxSize whether to use the largest number of nodes that were present at the
+ * same time, if that exceeds the initial size
  * @since 0.1.0
  */
 public record MajorityQuorum(int initialClusterSize, boolean trackMaxSize) implements PartitionToleranceStrategy {

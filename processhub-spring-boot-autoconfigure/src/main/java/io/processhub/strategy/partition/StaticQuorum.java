@@ -12,11 +12,11 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
 
 /**
- * Lets a side work if it has a fixed number of nodes.
+ * Partition tolerance strategy that requires a fixed number of nodes.
  *
- * @param quorumSize how many nodes are needed
- * @param startupConfirm whether they are needed at the start as well, rather than only
- * once nodes have been lost
+ * @param quorumSize the required number of nodes
+ * @param startupConfirm whether the quorum is already required at startup, rather than
+ * only after nodes have been lost
  * @since 0.1.0
  */
 public record StaticQuorum(int quorumSize, boolean startupConfirm) implements PartitionToleranceStrategy {

@@ -4,7 +4,8 @@
  */
 
 /**
- * What a side of a split cluster may do.
+ * Built-in partition tolerance strategies, which decide which side of a network partition
+ * keeps running.
  */
 @NullMarked
 package io.processhub.strategy.partition;

@@ -15,12 +15,12 @@ import io.processhub.strategy.RedundancyStrategy;
 import io.processhub.strategy.ReplicationModel;
 
 /**
- * Several instances of each process, on different nodes.
+ * Redundancy strategy that runs several instances of each process, on different nodes.
  *
- * @param factor how many instances a process has, up to {@link #MAX_FACTOR}, or
- * {@link #CLUSTER_SIZE}; fewer if there are not as many nodes
- * @param model which of them do the work
- * @param signal which roles they are told of
+ * @param factor the number of instances of each process, up to {@link #MAX_FACTOR}, or
+ * {@link #CLUSTER_SIZE}; fewer instances run if there are not enough nodes
+ * @param model whether all instances are active or only one
+ * @param signal the roles that instances are notified of
  * @since 0.1.0
  */
 public record Replication(int factor, ReplicationModel model, RedundancySignal signal) implements RedundancyStrategy {

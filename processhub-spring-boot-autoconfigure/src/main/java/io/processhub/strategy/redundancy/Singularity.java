@@ -9,7 +9,7 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.RedundancyStrategy;
 
 /**
- * One instance of each process.
+ * Redundancy strategy that runs a single instance of each process.
  *
  * @since 0.1.0
  */

@@ -4,7 +4,7 @@
  */
 
 /**
- * How many instances a process has.
+ * Built-in redundancy strategies, which decide how many instances a process has.
  */
 @NullMarked
 package io.processhub.strategy.redundancy;

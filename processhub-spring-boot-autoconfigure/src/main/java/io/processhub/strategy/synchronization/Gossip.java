@@ -18,15 +18,16 @@ import io.processhub.HubNode;
 import io.processhub.strategy.SynchronizationStrategy;
 
 /**
- * Sends changes to a few nodes, chosen at random each time, which pass them on. No node
- * has to send much, however many there are, and a change takes as many hops as the tree
- * is deep.
+ * Synchronization strategy that sends each change to a few randomly chosen nodes, which
+ * forward it in the same way. The number of messages that a node sends does not grow with
+ * the cluster, but a change takes one hop for each level of the resulting tree.
  *
  * @param syncInterval how often digests are exchanged
- * @param recipients how many nodes each node sends to
- * @param restrictedInit whether only the holder of each part of the directory begins to
- * compare, rather than every node for itself as well: that takes no messages, but asks
- * the directory for all its digests in each interval
+ * @param recipients the number of nodes that each node sends to
+ * @param restrictedInit whether only the owner of each directory partition initiates the
+ * comparison of digests. If {@code false}, every node also compares on its own, which
+ * needs no messages from other nodes but fetches all digests from the directory in each
+ * interval
  * @since 0.1.0
  */
 public record Gossip(Duration syncInterval, int recipients, boolean restrictedInit) implements SynchronizationStrategy {

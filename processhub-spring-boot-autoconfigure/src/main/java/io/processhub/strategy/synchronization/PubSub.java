@@ -13,7 +13,7 @@ import io.processhub.HubNode;
 import io.processhub.strategy.SynchronizationStrategy;
 
 /**
- * Every change goes to all nodes at once.
+ * Synchronization strategy that sends every change directly to all nodes.
  *
  * @param syncInterval how often digests are exchanged
  * @since 0.1.0

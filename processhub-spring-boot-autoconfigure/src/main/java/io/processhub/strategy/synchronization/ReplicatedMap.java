@@ -13,9 +13,9 @@ import io.processhub.HubNode;
 import io.processhub.strategy.SynchronizationStrategy;
 
 /**
- * Every change is put once into a replicated map, and the cluster library brings it to
- * all members. Digests go to all nodes in messages, so that they do not depend on the
- * map, which loses entries when a split heals.
+ * Synchronization strategy that writes every change to a replicated map, which Hazelcast
+ * distributes to all members. Digests are still sent to all nodes as messages, because
+ * the map loses entries when a network partition heals.
  *
  * @param syncInterval how often digests are exchanged
  * @since 0.1.0

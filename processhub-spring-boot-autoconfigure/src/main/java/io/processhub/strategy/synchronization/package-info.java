@@ -4,7 +4,8 @@
  */
 
 /**
- * How changes of the registry spread.
+ * Built-in synchronization strategies, which decide how registry changes reach the other
+ * nodes.
  */
 @NullMarked
 package io.processhub.strategy.synchronization;
