@@ -10,13 +10,13 @@ import java.util.List;
 import io.processhub.ProcessSpec;
 
 /**
- * A process is about to be started by this node, and may still be altered: what it is,
- * with its metadata, and where it runs.
+ * Describes a process that this node is about to start. A {@link ChildDataAlterer} can
+ * still change its spec, including the metadata, and its nodes.
  *
  * @param hub the id of the hub
- * @param spec what is to run; the id must stay
- * @param nodes the names of the nodes that it is to run on, as the caller has said; empty
- * if the strategy decides
+ * @param spec the spec of the process, whose id must not be changed
+ * @param nodes the names of the nodes that the caller has requested for the process;
+ * empty if the distribution strategy decides
  * @since 0.1.0
  */
 public record ChildDataAlter(String hub, ProcessSpec spec, List<String> nodes) implements HookPayload {
@@ -26,8 +26,8 @@ public record ChildDataAlter(String hub, ProcessSpec spec, List<String> nodes) i
 	}
 
 	/**
-	 * Return a copy with another spec.
-	 * @param spec what is to run
+	 * Return a copy with the given spec.
+	 * @param spec the new spec, which must have the same process id
 	 * @return the copy
 	 */
 	public ChildDataAlter withSpec(ProcessSpec spec) {
@@ -35,8 +35,8 @@ public record ChildDataAlter(String hub, ProcessSpec spec, List<String> nodes) i
 	}
 
 	/**
-	 * Return a copy with other nodes.
-	 * @param nodes the names of the nodes
+	 * Return a copy with the given nodes.
+	 * @param nodes the names of the nodes that should run the process
 	 * @return the copy
 	 */
 	public ChildDataAlter withNodes(List<String> nodes) {

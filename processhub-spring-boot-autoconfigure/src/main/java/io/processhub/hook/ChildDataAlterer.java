@@ -6,13 +6,15 @@
 package io.processhub.hook;
 
 /**
- * Alters processes just before they are started. May be a bean, or be registered with a
- * hub at run time, under {@link HookKey#CHILD_DATA_ALTER}.
+ * Customizes the spec and the nodes of a process just before it is started. Can be
+ * declared as a bean, or registered with a hub at run time under
+ * {@link HookKey#CHILD_DATA_ALTER}.
  * <p>
- * Called on a worker thread of the node that {@code start} is called on, once for each
- * process, and the start waits for it; each alterer is given the result of the previous
- * one. If it throws, or takes longer than a second, this is logged and counted, and the
- * process is started without its changes.
+ * An alterer is called once for each process, on a worker thread of the node on which
+ * {@code start} was called, and the start waits for it. Each alterer receives the result
+ * of the previous one. If an alterer throws an exception or takes longer than one second,
+ * the failure is logged and counted, and the process is started without the changes of
+ * that alterer.
  *
  * @since 0.1.0
  */
@@ -20,15 +22,16 @@ package io.processhub.hook;
 public interface ChildDataAlterer {
 
 	/**
-	 * Alter a process.
-	 * @param data what is to be started, and where
-	 * @return what is to be started instead, or the same; with the same process id
+	 * Customize a process that is about to be started.
+	 * @param data the spec and the nodes of the process
+	 * @return the given data, or a modified copy with the same process id
 	 * @throws Exception if the alterer fails
 	 */
 	ChildDataAlter alter(ChildDataAlter data) throws Exception;
 
 	/**
-	 * Return the priority of a bean: those with a lower one are called first.
+	 * Return the priority of this alterer if it is declared as a bean. Alterers with
+	 * lower values are called first.
 	 * @return the priority
 	 */
 	default int priority() {

@@ -10,10 +10,11 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * Processes have moved from this node to another one, where they run.
+ * Published when processes have moved from this node to another one and are running
+ * there.
  *
  * @param hub the id of the hub
- * @param node the node that they run on now
+ * @param node the node that now runs the processes
  * @param processIds the process ids
  * @since 0.1.0
  */

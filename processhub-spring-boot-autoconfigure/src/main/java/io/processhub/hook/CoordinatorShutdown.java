@@ -6,10 +6,11 @@
 package io.processhub.hook;
 
 /**
- * The hub stops on this node: it is about to hand over its processes and to leave.
+ * Published when the hub stops on this node, before it hands over its processes and
+ * leaves.
  *
  * @param hub the id of the hub
- * @param processes how many instances run here
+ * @param processes the number of instances that are running on this node
  * @since 0.1.0
  */
 public record CoordinatorShutdown(String hub, int processes) implements HookPayload {

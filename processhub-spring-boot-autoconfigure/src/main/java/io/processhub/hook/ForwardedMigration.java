@@ -10,11 +10,11 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * This node was to start processes that belong on another one, as it sees the hub, and
- * has passed them on.
+ * Published when this node was asked to start processes that, according to its view of
+ * the hub, belong on another node, and has forwarded the request.
  *
  * @param hub the id of the hub
- * @param node the node that they were passed on to
+ * @param node the node that the request was forwarded to
  * @param processIds the process ids
  * @since 0.1.0
  */

@@ -28,26 +28,27 @@ import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Tells the handlers of one hub on this node what happens, one thing after the other.
- * Thread-safe; where nobody listens, telling costs a read of memory. Handlers stay when
- * the hub is stopped and started again.
+ * Dispatches the events of one hub on this node to the registered handlers, one event at
+ * a time. Thread-safe. Publishing an event that has no handlers costs only a memory read.
+ * Handlers remain registered when the hub is stopped and started again.
  *
  * @since 0.1.0
  */
 public final class HookDispatcher extends HookHandlers {
 
 	/**
-	 * How long a handler may take before the next one is called without it.
+	 * How long a handler may take before the dispatcher continues with the next one.
 	 */
 	public static final Duration TIME_LIMIT = Duration.ofSeconds(1);
 
 	/**
-	 * How long somebody waits for handlers at most: their turn may come late.
+	 * The maximum time that a publisher waits for the handlers of an event. Longer than
+	 * {@link #TIME_LIMIT}, because the event may be queued behind others.
 	 */
 	public static final Duration PATIENCE = TIME_LIMIT.multipliedBy(2);
 
 	/**
-	 * How many events may wait for handlers; further ones are skipped.
+	 * The maximum number of queued events. Further events are dropped.
 	 */
 	static final int MAX_WAITING = 100_000;
 
@@ -70,8 +71,8 @@ public final class HookDispatcher extends HookHandlers {
 	/**
 	 * Create a new {@code HookDispatcher}.
 	 * @param hub the hub id
-	 * @param workers run the handlers
-	 * @param scheduler the source of time
+	 * @param workers the executor that runs the handlers
+	 * @param scheduler the scheduler for timeouts
 	 */
 	public HookDispatcher(String hub, Executor workers, HubScheduler scheduler) {
 		super(hub, scheduler::nanoTime);
@@ -82,8 +83,8 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Return whether anybody is to be told of something.
-	 * @param key what
+	 * Return whether any handler is registered for the given key.
+	 * @param key the hook key
 	 * @return whether there is a handler
 	 */
 	public boolean isHooked(HookKey key) {
@@ -91,9 +92,9 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Return how often a handler has failed, took too long, or was skipped.
-	 * @param key what it was to be told of
-	 * @return the number since the hub was made
+	 * Return how often a handler of the given key has failed, timed out or been skipped.
+	 * @param key the hook key
+	 * @return the count since the hub was created
 	 */
 	public long errors(HookKey key) {
 		return this.errors.get(key.ordinal());
@@ -104,9 +105,9 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Tell what happens.
-	 * @param key what
-	 * @param payload makes the payload, if anybody is to be told
+	 * Publish an event without waiting for its handlers.
+	 * @param key the hook key
+	 * @param payload supplies the payload; called only if there is a handler
 	 */
 	public void tell(HookKey key, Supplier<? extends HookPayload> payload) {
 		if (isHooked(key)) {
@@ -115,11 +116,12 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Tell what is about to happen.
-	 * @param key what
-	 * @param payload makes the payload, if anybody is to be told
-	 * @return completes when all handlers have been told, or that takes too long, on any
-	 * thread; at once if there are none
+	 * Publish an event that announces an action, so that the caller can wait for the
+	 * handlers before it proceeds.
+	 * @param key the hook key
+	 * @param payload supplies the payload; called only if there is a handler
+	 * @return a stage that completes, on any thread, when all handlers have been called
+	 * or {@link #PATIENCE} has elapsed; already complete if there are no handlers
 	 */
 	public CompletionStage<Void> tellBefore(HookKey key, Supplier<? extends HookPayload> payload) {
 		if (!isHooked(key)) {
@@ -133,9 +135,9 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Have processes altered that are about to be started.
-	 * @param processes the processes
-	 * @return completes with what is to be started, in the same order
+	 * Apply the registered alterers to processes that are about to be started.
+	 * @param processes the processes to alter
+	 * @return a stage that completes with the altered processes, in the same order
 	 */
 	public CompletionStage<List<ChildDataAlter>> alter(List<ChildDataAlter> processes) {
 		Alteration alteration = new Alteration(processes);
@@ -170,7 +172,8 @@ public final class HookDispatcher extends HookHandlers {
 			this.workers.execute(task);
 		}
 		catch (RejectedExecutionException ex) {
-			// The hub has stopped, and its threads with it
+			// The hub has stopped and its executor is shut down, so drop the queued
+			// events
 			List<Happening> left;
 			synchronized (this.waiting) {
 				left = new ArrayList<>(this.waiting);
@@ -195,8 +198,9 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Tell the handlers that have not been told yet.
-	 * @return {@code false} if another thread goes on
+	 * Call the remaining handlers of an event.
+	 * @return {@code false} if a handler timed out, in which case another thread has
+	 * taken over dispatching
 	 */
 	private boolean tell(Happening happening) {
 		while (happening.told < happening.handlers.length) {
@@ -254,7 +258,7 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Something that happens, and who is to be told of it.
+	 * An event and the handlers to call for it.
 	 */
 	private static final class Happening {
 
@@ -265,12 +269,13 @@ public final class HookDispatcher extends HookHandlers {
 		private final @Nullable CompletableFuture<Void> end;
 
 		/**
-		 * What comes after it.
+		 * Continues dispatching on another thread if a handler of this event has timed
+		 * out.
 		 */
 		private final Runnable next;
 
 		/**
-		 * How many handlers have been told.
+		 * The number of handlers that have been called so far.
 		 */
 		private int told;
 
@@ -291,7 +296,7 @@ public final class HookDispatcher extends HookHandlers {
 	}
 
 	/**
-	 * Processes that are altered, one after the other.
+	 * Applies the alterers to a list of processes, one process at a time.
 	 */
 	private final class Alteration {
 

@@ -6,39 +6,40 @@
 package io.processhub.hook;
 
 /**
- * Called when something happens in a hub. May be a bean, which every hub of the
- * application calls, or be registered with a hub at run time.
+ * Callback for events in a hub. Can be declared as a bean, which every hub of the
+ * application then calls, or registered with one hub at run time.
  * <p>
- * Called on a worker thread, never at the same time for two events of one hub. After one
- * second the hub continues without it, and does not call it again until it has returned.
- * An exception is logged and counted, and stops nothing.
+ * A handler is called on a worker thread, and never concurrently for two events of the
+ * same hub. If it takes longer than one second, the hub stops waiting for it and skips it
+ * until that call has returned. An exception is logged and counted, and affects neither
+ * the hub nor other handlers.
  *
- * @param <P> the payload of one {@link HookKey}
+ * @param <P> the payload type of the {@link HookKey} to handle
  * @since 0.1.0
  */
 @FunctionalInterface
 public interface HookHandler<P extends HookPayload> {
 
 	/**
-	 * The priority of handlers that do not say otherwise.
+	 * The default priority of a handler.
 	 */
 	int DEFAULT_PRIORITY = 0;
 
 	/**
-	 * The priority of the handlers that come with the library.
+	 * The priority of the library's built-in handlers.
 	 */
 	int BUILT_IN_PRIORITY = 100;
 
 	/**
-	 * Something happens.
-	 * @param payload what
+	 * Handle an event.
+	 * @param payload the details of the event
 	 * @throws Exception if the handler fails
 	 */
 	void handle(P payload) throws Exception;
 
 	/**
-	 * Return the priority of a bean: among the handlers of a key, those with a lower one
-	 * are called first.
+	 * Return the priority of this handler if it is declared as a bean. Among the handlers
+	 * of a key, those with lower values are called first.
 	 * @return the priority
 	 */
 	default int priority() {

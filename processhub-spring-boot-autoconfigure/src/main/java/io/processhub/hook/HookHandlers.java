@@ -21,7 +21,7 @@ import org.springframework.util.Assert;
 import io.processhub.logging.RateLimitedLog;
 
 /**
- * The handlers of one hub on this node, in the order in which they are told. Thread-safe.
+ * The hook handlers of one hub on this node, in calling order. Thread-safe.
  */
 class HookHandlers implements HookOperations {
 
@@ -43,9 +43,6 @@ class HookHandlers implements HookOperations {
 		}
 	}
 
-	/**
-	 * Return who is to be told of something.
-	 */
 	final Registered[] registered(HookKey key) {
 		return this.handlers.get(key.ordinal());
 	}
@@ -72,7 +69,8 @@ class HookHandlers implements HookOperations {
 	private static ChildDataAlter alter(ChildDataAlterer alterer, ChildDataAlter data) throws Exception {
 		ChildDataAlter altered = alterer.alter(data);
 		if (altered == null || !altered.spec().id().equals(data.spec().id()) || !altered.hub().equals(data.hub())) {
-			throw new IllegalStateException("It returned a process other than '%s'".formatted(data.spec().id()));
+			throw new IllegalStateException(
+					"The alterer returned a process other than '%s'".formatted(data.spec().id()));
 		}
 		return altered;
 	}
@@ -86,7 +84,8 @@ class HookHandlers implements HookOperations {
 			Assert.isTrue(changed.stream().noneMatch((other) -> other.id.equals(handler.id)),
 					() -> "Hub '%s' already has a handler '%s' for %s".formatted(this.hub, handler.id, key));
 			changed.add(handler);
-			// Of those with the same priority the first comes first
+			// The sort is stable, so handlers of equal priority stay in registration
+			// order
 			changed.sort(Comparator.comparingInt((each) -> each.priority));
 			return changed.toArray(NONE);
 		});
@@ -103,8 +102,9 @@ class HookHandlers implements HookOperations {
 	}
 
 	/**
-	 * Remember which handlers are registered now.
-	 * @return lets them be those that are registered
+	 * Take a snapshot of the current registrations.
+	 * @return an action that restores these registrations and drops any that were added
+	 * since
 	 */
 	public Runnable remember() {
 		List<Registered[]> remembered = new ArrayList<>();
@@ -119,7 +119,7 @@ class HookHandlers implements HookOperations {
 	}
 
 	/**
-	 * Calls a handler.
+	 * Common form of handlers and alterers, which returns the payload for the next one.
 	 */
 	@FunctionalInterface
 	interface Call {
@@ -129,7 +129,7 @@ class HookHandlers implements HookOperations {
 	}
 
 	/**
-	 * A handler with its place among the others.
+	 * A registered handler.
 	 */
 	static final class Registered {
 
@@ -142,12 +142,12 @@ class HookHandlers implements HookOperations {
 		final Call call;
 
 		/**
-		 * Says once in a while what it does wrong.
+		 * Logs the failures and timeouts of this handler.
 		 */
 		final RateLimitedLog warnings;
 
 		/**
-		 * How many calls have taken too long and have not returned.
+		 * The number of calls that have timed out and are still running.
 		 */
 		final AtomicInteger late = new AtomicInteger();
 

@@ -6,27 +6,31 @@
 package io.processhub.hook;
 
 /**
- * What happens in a hub and can be hooked.
+ * The events of a hub for which handlers can be registered.
  * <p>
- * Each node calls the handlers of a hub, except alterers, one at a time, in the order of
- * events on this node:
+ * Each node calls the handlers of a hub, except for alterers, one at a time and in the
+ * order in which the events occurred on that node. The sequences are:
  * <ul>
- * <li>start: caller: {@code CHILD_DATA_ALTER}; node: {@code PRE_CHILDREN_START},
- * {@code REGISTRY_INSERTED}, {@code POST_CHILDREN_START}, {@code PROCESS_STARTUPS}</li>
- * <li>move: old node: {@code PRE_CHILDREN_REDISTRIBUTION}; new node:
- * {@code PRE_CHILDREN_START}, {@code POST_CHILDREN_START}, {@code PROCESS_STARTUPS}; old
- * node: {@code CHILDREN_MIGRATED}</li>
- * <li>join: others: {@code PRE_CLUSTER_JOIN}, {@code POST_CLUSTER_JOIN},
- * {@code PRE_NODES_REDISTRIBUTION}, {@code LOCK_STATE_UPDATED}, moves,
- * {@code POST_NODES_REDISTRIBUTION}, {@code LOCK_STATE_UPDATED}</li>
- * <li>shutdown: node: {@code COORDINATOR_SHUTDOWN}, moves; others:
- * {@code PRE_CLUSTER_LEAVE}, {@code PRE_NODES_REDISTRIBUTION},
- * {@code POST_NODES_REDISTRIBUTION}, {@code POST_CLUSTER_LEAVE}</li>
- * <li>killed node: others: {@code PRE_CLUSTER_LEAVE}, {@code POST_CLUSTER_LEAVE},
- * {@code PRE_NODES_REDISTRIBUTION}, {@code LOCK_STATE_UPDATED},
- * {@code PRE_CHILDREN_START}, {@code POST_NODES_REDISTRIBUTION},
- * {@code LOCK_STATE_UPDATED}; {@code POST_CHILDREN_START} and {@code PROCESS_STARTUPS}
- * when the instances are up</li>
+ * <li>A process is started. On the caller's node: {@code CHILD_DATA_ALTER}. On the node
+ * that runs the process: {@code PRE_CHILDREN_START}, {@code REGISTRY_INSERTED},
+ * {@code POST_CHILDREN_START}, {@code PROCESS_STARTUPS}.</li>
+ * <li>A process moves. On the old node: {@code PRE_CHILDREN_REDISTRIBUTION}. Then on the
+ * new node: {@code PRE_CHILDREN_START}, {@code POST_CHILDREN_START},
+ * {@code PROCESS_STARTUPS}. Then on the old node: {@code CHILDREN_MIGRATED}.</li>
+ * <li>A node joins. On the other nodes: {@code PRE_CLUSTER_JOIN},
+ * {@code POST_CLUSTER_JOIN}, {@code PRE_NODES_REDISTRIBUTION},
+ * {@code LOCK_STATE_UPDATED}, the events of the moves, {@code POST_NODES_REDISTRIBUTION},
+ * {@code LOCK_STATE_UPDATED}.</li>
+ * <li>A node shuts down. On that node: {@code COORDINATOR_SHUTDOWN}, then the events of
+ * the moves. On the other nodes: {@code PRE_CLUSTER_LEAVE},
+ * {@code PRE_NODES_REDISTRIBUTION}, {@code POST_NODES_REDISTRIBUTION},
+ * {@code POST_CLUSTER_LEAVE}.</li>
+ * <li>A node is killed. On the other nodes: {@code PRE_CLUSTER_LEAVE},
+ * {@code POST_CLUSTER_LEAVE}, {@code PRE_NODES_REDISTRIBUTION},
+ * {@code LOCK_STATE_UPDATED}, {@code PRE_CHILDREN_START},
+ * {@code POST_NODES_REDISTRIBUTION}, {@code LOCK_STATE_UPDATED}.
+ * {@code POST_CHILDREN_START} and {@code PROCESS_STARTUPS} are published when the
+ * instances have started.</li>
  * </ul>
  *
  * @since 0.1.0
@@ -54,12 +58,12 @@ public enum HookKey {
 	POST_CLUSTER_LEAVE(PostClusterLeave.class),
 
 	/**
-	 * A process has become known.
+	 * A process was added to this node's registry.
 	 */
 	REGISTRY_INSERTED(RegistryInserted.class),
 
 	/**
-	 * A process no longer exists.
+	 * A process was removed from this node's registry.
 	 */
 	REGISTRY_REMOVED(RegistryRemoved.class),
 
@@ -69,12 +73,12 @@ public enum HookKey {
 	CHILDREN_MIGRATED(ChildrenMigrated.class),
 
 	/**
-	 * Processes that belong on another node were passed on.
+	 * A request to start processes was forwarded to the node that they belong on.
 	 */
 	FORWARDED_MIGRATION(ForwardedMigration.class),
 
 	/**
-	 * The hub has begun to move processes, or is done with it.
+	 * This node has started or finished moving or taking over processes.
 	 */
 	LOCK_STATE_UPDATED(LockStateUpdated.class),
 
@@ -84,17 +88,17 @@ public enum HookKey {
 	PRE_NODES_REDISTRIBUTION(PreNodesRedistribution.class),
 
 	/**
-	 * Processes are where they belong after a change of the nodes.
+	 * This node has finished redistributing processes after the nodes have changed.
 	 */
 	POST_NODES_REDISTRIBUTION(PostNodesRedistribution.class),
 
 	/**
-	 * Instances are about to start here.
+	 * Instances are about to start on this node.
 	 */
 	PRE_CHILDREN_START(PreChildrenStart.class),
 
 	/**
-	 * Instances have started here, or failed to.
+	 * Instances have started on this node, or have failed to start.
 	 */
 	POST_CHILDREN_START(PostChildrenStart.class),
 
@@ -109,12 +113,12 @@ public enum HookKey {
 	COORDINATOR_SHUTDOWN(CoordinatorShutdown.class),
 
 	/**
-	 * Processes have come up here.
+	 * Processes have started on this node.
 	 */
 	PROCESS_STARTUPS(ProcessStartups.class),
 
 	/**
-	 * A process was restarted here.
+	 * A process was restarted on this node.
 	 */
 	PROCESS_RESTARTED(ProcessRestarted.class),
 
@@ -130,18 +134,18 @@ public enum HookKey {
 	}
 
 	/**
-	 * Return what a handler is given.
-	 * @return the class of the payload, which no other key has
+	 * Return the type of the payload that the handlers of this key receive.
+	 * @return the payload type, which is unique to this key
 	 */
 	public Class<? extends HookPayload> payloadType() {
 		return this.payloadType;
 	}
 
 	/**
-	 * Return the key of a payload.
+	 * Return the key for the given payload type.
 	 * @param payloadType the class of the payload
 	 * @return the key
-	 * @throws IllegalArgumentException if no key has it
+	 * @throws IllegalArgumentException if the class is not the payload type of any key
 	 */
 	public static HookKey of(Class<?> payloadType) {
 		for (HookKey key : values()) {

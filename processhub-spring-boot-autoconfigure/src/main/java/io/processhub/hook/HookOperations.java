@@ -6,21 +6,23 @@
 package io.processhub.hook;
 
 /**
- * Hooks of one hub at run time. Thread-safe.
+ * Operations to register and remove the hook handlers of one hub at run time.
+ * Thread-safe.
  *
  * @since 0.1.0
  */
 public interface HookOperations {
 
 	/**
-	 * Register a handler for something that happens in the hub on this node.
+	 * Register a handler for an event of the hub on this node.
 	 * @param <P> the type of the payload
-	 * @param payloadType the payload of the {@link HookKey} to handle
+	 * @param payloadType the payload type of the {@link HookKey} to handle
 	 * @param handlerId the id of the handler, unique among the handlers of that key
-	 * @param priority the priority; handlers with a lower one are called first
+	 * @param priority the priority; handlers with lower values are called first
 	 * @param handler the handler
-	 * @throws IllegalArgumentException if there is a handler of that id, or
-	 * {@link ChildDataAlter} is given, which has alterers instead
+	 * @throws IllegalArgumentException if the key already has a handler with this id, or
+	 * if the payload type is {@link ChildDataAlter}, which requires a
+	 * {@link ChildDataAlterer}
 	 */
 	<P extends HookPayload> void registerHook(Class<P> payloadType, String handlerId, int priority,
 			HookHandler<? super P> handler);
@@ -28,10 +30,10 @@ public interface HookOperations {
 	/**
 	 * Register a handler with the default priority.
 	 * @param <P> the type of the payload
-	 * @param payloadType the payload
-	 * @param handlerId the id of the handler
+	 * @param payloadType the payload type of the {@link HookKey} to handle
+	 * @param handlerId the id of the handler, unique among the handlers of that key
 	 * @param handler the handler
-	 * @throws IllegalArgumentException if there is a handler of that id
+	 * @throws IllegalArgumentException if the key already has a handler with this id
 	 */
 	default <P extends HookPayload> void registerHook(Class<P> payloadType, String handlerId,
 			HookHandler<? super P> handler) {
@@ -48,10 +50,10 @@ public interface HookOperations {
 	void registerHook(String handlerId, int priority, ChildDataAlterer alterer);
 
 	/**
-	 * Remove a handler, without waiting for it if it is being called.
-	 * @param key the key that it is registered under
-	 * @param handlerId its id
-	 * @return whether there was one
+	 * Remove a handler. Does not wait for a call of the handler that is in progress.
+	 * @param key the key that the handler is registered under
+	 * @param handlerId the id of the handler
+	 * @return whether the handler was registered
 	 */
 	boolean cancelHook(HookKey key, String handlerId);
 

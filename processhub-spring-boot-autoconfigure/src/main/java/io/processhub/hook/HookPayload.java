@@ -6,7 +6,7 @@
 package io.processhub.hook;
 
 /**
- * What the handlers of a hook are told.
+ * The details of an event, as passed to hook handlers.
  *
  * @since 0.1.0
  */
@@ -16,14 +16,14 @@ public sealed interface HookPayload permits ChildDataAlter, ChildrenMigrated, Co
 		ProcessRestarted, ProcessStartups, RegistryInserted, RegistryRemoved {
 
 	/**
-	 * Return the hub that something happens in.
+	 * Return the id of the hub in which the event occurred.
 	 * @return the hub id
 	 */
 	String hub();
 
 	/**
-	 * Return what happens.
-	 * @return the key
+	 * Return the key that identifies the kind of event.
+	 * @return the hook key
 	 */
 	default HookKey key() {
 		return HookKey.of(getClass());

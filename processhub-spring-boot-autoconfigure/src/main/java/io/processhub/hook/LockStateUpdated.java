@@ -6,10 +6,10 @@
 package io.processhub.hook;
 
 /**
- * The hub has begun to move processes or to take some over on this node, or has finished.
+ * Published when this node starts or finishes moving or taking over processes.
  *
  * @param hub the id of the hub
- * @param locked whether it is at work
+ * @param locked {@code true} if the work has started, {@code false} if it has finished
  * @since 0.1.0
  */
 public record LockStateUpdated(String hub, boolean locked) implements HookPayload {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Instances of processes have started on this node, or failed to.
+ * Published when process instances have started on this node, or have failed to start.
  *
  * @param hub the id of the hub
- * @param cause why they were started
- * @param processIds the ids of those that are up
- * @param failures what went wrong with the others, by process id
+ * @param cause the reason for the start
+ * @param processIds the ids of the processes that started successfully
+ * @param failures the exceptions of the processes that failed to start, by process id
  * @since 0.1.0
  */
 public record PostChildrenStart(String hub, StartCause cause, List<String> processIds,

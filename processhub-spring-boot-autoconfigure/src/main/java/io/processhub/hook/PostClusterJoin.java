@@ -10,11 +10,11 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * Another node has joined the hub, and takes processes from now on.
+ * Published when another node has joined the hub and accepts processes.
  *
  * @param hub the id of the hub
- * @param node the node
- * @param nodes all nodes of the hub, the oldest first
+ * @param node the node that has joined
+ * @param nodes all nodes of the hub, oldest first
  * @since 0.1.0
  */
 public record PostClusterJoin(String hub, HubNode node, List<HubNode> nodes) implements HookPayload {

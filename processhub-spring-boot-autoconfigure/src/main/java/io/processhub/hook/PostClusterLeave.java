@@ -10,12 +10,12 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * Another node has left the hub, by a shutdown or a crash, or is on another side of the
- * cluster.
+ * Published when another node has left the hub because of a shutdown, a crash or a
+ * network partition.
  *
  * @param hub the id of the hub
- * @param node the node
- * @param nodes the nodes that are left, the oldest first
+ * @param node the node that has left
+ * @param nodes the remaining nodes, oldest first
  * @since 0.1.0
  */
 public record PostClusterLeave(String hub, HubNode node, List<HubNode> nodes) implements HookPayload {

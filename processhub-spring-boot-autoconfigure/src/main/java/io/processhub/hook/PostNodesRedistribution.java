@@ -10,13 +10,13 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * The nodes that take processes have changed, and this node has moved the processes that
- * now belong elsewhere, and taken over those that belong here, which may still be
- * starting.
+ * Published when this node has finished reacting to a change in the set of nodes that
+ * accept processes. It has moved the processes that now belong elsewhere, and has taken
+ * over those that belong on this node, which may still be starting.
  *
  * @param hub the id of the hub
- * @param joined the nodes that take processes since then
- * @param left the nodes that take none any more
+ * @param joined the nodes that have started to accept processes
+ * @param left the nodes that no longer accept processes
  * @since 0.1.0
  */
 public record PostNodesRedistribution(String hub, List<HubNode> joined, List<HubNode> left) implements HookPayload {

@@ -10,10 +10,10 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * Processes of this node are about to move to another one.
+ * Published before processes move from this node to another one.
  *
  * @param hub the id of the hub
- * @param node the node that they are to move to
+ * @param node the target node
  * @param processIds the process ids
  * @since 0.1.0
  */

@@ -8,10 +8,10 @@ package io.processhub.hook;
 import java.util.List;
 
 /**
- * Instances of processes are about to start on this node.
+ * Published before process instances start on this node.
  *
  * @param hub the id of the hub
- * @param cause why they start
+ * @param cause the reason for the start
  * @param processIds the process ids
  * @since 0.1.0
  */

@@ -8,11 +8,11 @@ package io.processhub.hook;
 import io.processhub.HubNode;
 
 /**
- * Another node is about to join the hub: it has said who it is, and takes no processes
- * yet.
+ * Published when another node is about to join the hub: it has announced itself, but does
+ * not accept processes yet.
  *
  * @param hub the id of the hub
- * @param node the node
+ * @param node the joining node
  * @since 0.1.0
  */
 public record PreClusterJoin(String hub, HubNode node) implements HookPayload {

@@ -8,11 +8,12 @@ package io.processhub.hook;
 import io.processhub.HubNode;
 
 /**
- * Another node is about to leave the hub, and takes no processes any more; or it was
- * lost, and {@link PostClusterLeave} follows at once.
+ * Published when another node is about to leave the hub and no longer accepts processes.
+ * Also published for a node that was lost, in which case {@link PostClusterLeave} follows
+ * immediately.
  *
  * @param hub the id of the hub
- * @param node the node
+ * @param node the leaving node
  * @since 0.1.0
  */
 public record PreClusterLeave(String hub, HubNode node) implements HookPayload {

@@ -10,12 +10,12 @@ import java.util.List;
 import io.processhub.HubNode;
 
 /**
- * The nodes that take processes have changed, and this node is about to move or take over
- * processes.
+ * Published when the set of nodes that accept processes has changed, before this node
+ * moves or takes over processes.
  *
  * @param hub the id of the hub
- * @param joined the nodes that take processes since then
- * @param left the nodes that take none any more
+ * @param joined the nodes that have started to accept processes
+ * @param left the nodes that no longer accept processes
  * @since 0.1.0
  */
 public record PreNodesRedistribution(String hub, List<HubNode> joined, List<HubNode> left) implements HookPayload {

@@ -10,11 +10,11 @@ import java.util.List;
 import io.processhub.ProcessInfo;
 
 /**
- * Processes have come up on this node for the first time, after a move or after a
- * takeover.
+ * Published when processes have started on this node: initially, after a move, or after a
+ * failover.
  *
  * @param hub the id of the hub
- * @param processes the processes
+ * @param processes the processes that have started
  * @since 0.1.0
  */
 public record ProcessStartups(String hub, List<ProcessInfo> processes) implements HookPayload {

@@ -8,7 +8,8 @@ package io.processhub.hook;
 import io.processhub.ProcessInfo;
 
 /**
- * This node has learned of a process, wherever it runs.
+ * Published when a process is added to this node's registry, regardless of which node
+ * runs it.
  *
  * @param hub the id of the hub
  * @param process the process

@@ -6,7 +6,8 @@
 package io.processhub.hook;
 
 /**
- * This node has learned that a process no longer exists.
+ * Published when a process is removed from this node's registry, because it has ended or
+ * was passivated.
  *
  * @param hub the id of the hub
  * @param processId the process id

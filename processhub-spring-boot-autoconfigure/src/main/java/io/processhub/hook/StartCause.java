@@ -6,25 +6,26 @@
 package io.processhub.hook;
 
 /**
- * Why an instance of a process starts on a node.
+ * The reason why a process instance is started on a node.
  *
  * @since 0.1.0
  */
 public enum StartCause {
 
 	/**
-	 * Somebody has asked for the process.
+	 * The start of the process was requested.
 	 */
 	REQUESTED,
 
 	/**
-	 * It has moved here from another node, or is one more instance of a process that runs
-	 * elsewhere.
+	 * The process has moved from another node, or this is an additional replica of a
+	 * process that runs elsewhere.
 	 */
 	MOVED,
 
 	/**
-	 * Its node is gone, or it was to run here and did not.
+	 * The previous node of the process is gone, or the process was assigned to this node
+	 * but was not running.
 	 */
 	TAKEN_OVER
 

@@ -4,7 +4,8 @@
  */
 
 /**
- * Hooks, which are called when something happens in a hub.
+ * Hooks, which notify an application of events in a hub, and the payloads of these
+ * events. In hook names, "child" means process.
  */
 @NullMarked
 package io.processhub.hook;
