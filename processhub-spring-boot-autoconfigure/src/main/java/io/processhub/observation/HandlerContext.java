@@ -11,7 +11,7 @@ import io.micrometer.observation.transport.Kind;
 import io.micrometer.observation.transport.ReceiverContext;
 
 /**
- * The context of a message where it is handled.
+ * Observation context for the handling of a message, on the node that runs the process.
  *
  * @since 0.1.0
  */
@@ -30,11 +30,11 @@ public final class HandlerContext extends ReceiverContext<Map<String, String>> {
 	/**
 	 * Create a new {@code HandlerContext}.
 	 * @param hub the id of the hub
-	 * @param activity whether it is a call, a message without answer, or that of a timer
+	 * @param activity the kind of message: a call, a one-way message or a timer message
 	 * @param processType the process type
 	 * @param processId the process id
-	 * @param messageType the name of the type of the message
-	 * @param trace what came with the message from its sender, for the trace to go on
+	 * @param messageType the name of the message type
+	 * @param trace the trace context that the sender has propagated with the message
 	 */
 	public HandlerContext(String hub, HubActivity activity, String processType, String processId, String messageType,
 			Map<String, String> trace) {
@@ -56,8 +56,9 @@ public final class HandlerContext extends ReceiverContext<Map<String, String>> {
 	}
 
 	/**
-	 * Return whether it is a call, a message without answer, or that of a timer.
-	 * @return whether it is a call, a message without answer, or that of a timer
+	 * Return the kind of message.
+	 * @return {@link HubActivity#CALL}, {@link HubActivity#SEND} or
+	 * {@link HubActivity#TIMER}
 	 */
 	public HubActivity getActivity() {
 		return this.activity;

@@ -12,7 +12,8 @@ import io.micrometer.observation.transport.Kind;
 import io.micrometer.observation.transport.ReceiverContext;
 
 /**
- * The context of processes that another node has handed over to this one.
+ * Observation context for starting the processes that another node has handed over to
+ * this one.
  *
  * @since 0.1.0
  */
@@ -26,7 +27,7 @@ public final class HandoverContext extends ReceiverContext<Map<String, String>> 
 	 * Create a new {@code HandoverContext}.
 	 * @param hub the id of the hub
 	 * @param processIds the process ids
-	 * @param trace what came with them from that node, for the trace to go on
+	 * @param trace the trace context that the previous node has propagated
 	 */
 	public HandoverContext(String hub, Collection<String> processIds, Map<String, String> trace) {
 		super(Map::get, Kind.CONSUMER);

@@ -8,19 +8,19 @@ package io.processhub.observation;
 import java.util.Locale;
 
 /**
- * What is observed: the values of the key {@code kind}.
+ * The kinds of activity that are observed, which are the values of the {@code kind} key.
  *
  * @since 0.1.0
  */
 public enum HubActivity {
 
 	/**
-	 * A message that is answered.
+	 * A message that expects a reply.
 	 */
 	CALL,
 
 	/**
-	 * A message without answer.
+	 * A one-way message.
 	 */
 	SEND,
 
@@ -30,17 +30,17 @@ public enum HubActivity {
 	TIMER,
 
 	/**
-	 * Processes are started because somebody asked for it.
+	 * A requested start of processes.
 	 */
 	START,
 
 	/**
-	 * Processes move to another node.
+	 * The migration of processes to another node.
 	 */
 	MIGRATION,
 
 	/**
-	 * Processes are taken over from a node that is gone.
+	 * The failover of processes from a lost node.
 	 */
 	TAKEOVER;
 

@@ -13,39 +13,41 @@ import io.processhub.ProcessState;
 import io.processhub.StateProblems;
 
 /**
- * What can be read of a hub that runs on this node, from local memory. Thread-safe.
+ * Live statistics of a hub that is running on this node. All values are read from local
+ * memory. Thread-safe.
  *
  * @since 0.1.0
  */
 public interface HubFigures {
 
 	/**
-	 * Return how many nodes of the hub this one sees.
-	 * @return the number, this node counted
+	 * Return the number of nodes in this node's view of the hub.
+	 * @return the number of nodes, including this one
 	 */
 	int nodes();
 
 	/**
-	 * Return whether this side of the cluster may work.
-	 * @return whether there is a quorum, or none is demanded
+	 * Return whether this node has a quorum.
+	 * @return {@code true} if there is a quorum, or if the hub does not require one
 	 */
 	boolean hasQuorum();
 
 	/**
-	 * Return how many messages wait in the mailboxes of this node.
-	 * @return the number
+	 * Return the number of messages that are queued in the mailboxes of this node.
+	 * @return the number of messages
 	 */
 	int waitingMessages();
 
 	/**
-	 * Return for how long the registry of this node has differed from the directory.
-	 * @return the time since the difference was found; zero if none is known
+	 * Return how long this node's registry has been out of sync with the directory.
+	 * @return the time since a difference was detected, or zero if none is known
 	 */
 	Duration registryLag();
 
 	/**
-	 * Return how many answers wait until the states that they rest on are saved.
-	 * @return the number
+	 * Return the number of replies that are held back until the state that they depend on
+	 * has been saved.
+	 * @return the number of replies
 	 */
 	default int heldAnswers() {
 		return 0;
@@ -60,24 +62,24 @@ public interface HubFigures {
 	}
 
 	/**
-	 * Return for how long the store of the processes has not answered.
-	 * @return the time since its last answer or, if that is later, since something began
-	 * to wait for one; zero if nothing does
+	 * Return how long the process store has been unresponsive.
+	 * @return the time since its last response or, if that is later, since a request
+	 * began to wait for one; zero if no request is waiting
 	 */
 	default Duration storeLag() {
 		return Duration.ZERO;
 	}
 
 	/**
-	 * Return the processes of this node whose state cannot be handed over.
-	 * @return their numbers, and some of the reasons
+	 * Return the processes on this node whose state cannot be handed over.
+	 * @return the counts of such processes, and some of the reasons
 	 */
 	default StateProblems stateProblems() {
 		return StateProblems.NONE;
 	}
 
 	/**
-	 * Return the heap that the queues of all hubs of this node take.
+	 * Return the heap memory that the queues of all hubs on this node are using.
 	 * @return the number of bytes that count against the {@link #memoryLimit()}
 	 */
 	default long memoryUsed() {
@@ -85,7 +87,7 @@ public interface HubFigures {
 	}
 
 	/**
-	 * Return the heap that the queues of all hubs of this node may take.
+	 * Return the heap memory that the queues of all hubs on this node may use.
 	 * @return the number of bytes
 	 */
 	default long memoryLimit() {
@@ -94,59 +96,63 @@ public interface HubFigures {
 
 	/**
 	 * Return the number of nodes whose heartbeats are overdue.
-	 * @return the number, which is 0 in a hub without a quorum
+	 * @return the number of nodes; always 0 if the hub does not require a quorum
 	 */
 	default int suspectedNodes() {
 		return 0;
 	}
 
 	/**
-	 * Return the last known numbers of durable messages that have not been handled. If
-	 * they are older than 30 seconds, the store is read again in the background.
-	 * @return the numbers by {@code waiting}, {@code retrying}, {@code stuck} and
-	 * {@code dead}; empty unless this is the oldest node of a hub with durable messages
+	 * Return the last known counts of unhandled durable messages. If the counts are older
+	 * than 30 seconds, they are refreshed from the store in the background.
+	 * @return the counts under the keys {@code waiting}, {@code retrying}, {@code stuck}
+	 * and {@code dead}; empty unless this is the oldest node of a hub with durable
+	 * messages
 	 */
 	default Map<String, Long> durableBacklog() {
 		return Map.of();
 	}
 
 	/**
-	 * Return how often a hook handler has failed, took too long, or was skipped.
-	 * @return the number since the hub was made
+	 * Return how often a hook handler has failed, timed out or been skipped.
+	 * @return the count since the hub was created
 	 */
 	long hookErrors();
 
 	/**
-	 * Walk through the registry.
-	 * @param census told of each process
+	 * Report every process in the registry to the given callback.
+	 * @param census the callback
 	 */
 	void count(Census census);
 
 	/**
-	 * Counts processes.
+	 * Callback for counting processes.
 	 */
 	interface Census {
 
 		/**
-		 * There is a process, wherever it is.
-		 * @param state its state
+		 * Called for each process of the hub, regardless of which node runs it.
+		 * @param state the state of the process
 		 */
 		void process(ProcessState state);
 
 		/**
-		 * An instance of a process is assigned to this node.
-		 * @param type the type of the process
+		 * Called for each instance that is assigned to this node.
+		 * @param type the process type
 		 * @param role the role of the instance
-		 * @param state its state
+		 * @param state the state of the instance
 		 */
 		void instance(String type, ProcessRole role, ProcessState state);
 
 		/**
-		 * Processes of a type on this node have running handlers or waiting messages.
-		 * @param type the type
-		 * @param busyThreads the number of threads that work for them
-		 * @param deepestMailbox the largest number of messages in one of their mailboxes
-		 * @param longestHandler the age of their oldest handler, or zero below 200 ms
+		 * Called for each process type that has running handlers or queued messages on
+		 * this node.
+		 * @param type the process type
+		 * @param busyThreads the number of threads that are busy with processes of this
+		 * type
+		 * @param deepestMailbox the size of the largest mailbox of these processes
+		 * @param longestHandler how long the oldest handler has been running, or zero if
+		 * less than 200 ms
 		 */
 		default void load(String type, int busyThreads, int deepestMailbox, Duration longestHandler) {
 		}

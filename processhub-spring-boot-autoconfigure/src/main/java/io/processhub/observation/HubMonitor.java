@@ -13,138 +13,146 @@ import io.processhub.ProcessHubException;
 import io.processhub.hook.StartCause;
 
 /**
- * Told what a hub does on this node, so that it can be measured. Called on threads of the
- * hub and of its callers; must be quick, must not block, and must not throw.
+ * Callbacks for collecting metrics about a hub on this node. The methods are called on
+ * the threads of the hub and of its callers. They must be fast, and must neither block
+ * nor throw.
  *
  * @since 0.1.0
  */
 public interface HubMonitor {
 
 	/**
-	 * Measures nothing.
+	 * A monitor that does nothing.
 	 */
 	HubMonitor NONE = new HubMonitor() {
 	};
 
 	/**
-	 * Return who is told of the processes of a type. Called once for each type that the
-	 * node knows, before the hub runs.
-	 * @param type the name of the type
-	 * @return the monitor of these processes
+	 * Return the monitor for the processes of a type. Called once for each type that this
+	 * node knows, before the hub starts.
+	 * @param type the name of the process type
+	 * @return the monitor for these processes
 	 */
 	default ProcessMonitor processes(String type) {
 		return ProcessMonitor.NONE;
 	}
 
 	/**
-	 * The hub runs here, or is about to.
-	 * @param figures what can be read of it until it is gone
+	 * Called when the hub is starting or has started on this node.
+	 * @param figures the statistics of the hub, which can be read until {@link #gone()}
+	 * is called
 	 */
 	default void running(HubFigures figures) {
 	}
 
 	/**
-	 * The hub does not run here any more. It may run again.
+	 * Called when the hub has stopped on this node. The hub may be started again.
 	 */
 	default void gone() {
 	}
 
 	/**
-	 * A method has been handled, or a call of it has failed, for the first time since the
-	 * hub began to run here.
-	 * @param figures the figures of the method, which stay up to date
+	 * Called the first time, since the hub started on this node, that a method is handled
+	 * or a call to it fails.
+	 * @param figures the live statistics of the method
 	 */
 	default void method(MethodFigures figures) {
 	}
 
 	/**
-	 * Instances were started here.
-	 * @param cause why
-	 * @param started how many run
-	 * @param withState how many of these began with the state of the previous instance
-	 * @param failed how many do not run
+	 * Called when instances have been started on this node.
+	 * @param cause the reason for the start
+	 * @param started the number of instances that started successfully
+	 * @param withState how many of these received the state of the previous instance
+	 * @param failed the number of instances that failed to start
 	 */
 	default void started(StartCause cause, int started, int withState, int failed) {
 	}
 
 	/**
-	 * Processes were to move from here to another node.
-	 * @param moved how many did
-	 * @param givenUp how many stay here
-	 * @param duration how long it took, until the last of them ran
+	 * Called when a migration of processes from this node to another one has ended.
+	 * @param moved the number of processes that have moved
+	 * @param givenUp the number of processes whose move was aborted, and that stay on
+	 * this node
+	 * @param duration the time until the last of the processes was running again
 	 */
 	default void moved(int moved, int givenUp, Duration duration) {
 	}
 
 	/**
-	 * Processes of nodes that are gone run here.
-	 * @param count how many
-	 * @param duration how long the first of these nodes had been gone, as this one saw it
+	 * Called when this node has taken over processes from lost nodes.
+	 * @param count the number of processes that are now running on this node
+	 * @param duration the time since this node detected the loss of the first of those
+	 * nodes
 	 */
 	default void takenOver(int count, Duration duration) {
 	}
 
 	/**
-	 * A call that was made here, and had to wait for another thread or node, is over.
-	 * @param remote whether another node had it at last
-	 * @param failure why there is no answer, or {@code null} if there is one
-	 * @param duration how long it took
+	 * Called when a call from this node has completed, if it had to wait for another
+	 * thread or node.
+	 * @param remote whether the call was last routed to another node
+	 * @param failure the failure, or {@code null} if the call received a reply
+	 * @param duration how long the call took
 	 */
 	default void called(boolean remote, @Nullable ProcessHubException failure, Duration duration) {
 	}
 
 	/**
-	 * The state of a process was saved before the answers that rest on it went out.
-	 * @param duration how long that took
+	 * Called when the state of a process has been saved, before the replies that depend
+	 * on it are released.
+	 * @param duration how long the save took
 	 */
 	default void saved(Duration duration) {
 	}
 
 	/**
-	 * States could not be saved. It is tried again.
-	 * @param states how many
-	 * @param duration how long that took
+	 * Called when an attempt to save state has failed. The save will be retried.
+	 * @param states the number of processes whose state was not saved
+	 * @param duration how long the attempt took
 	 */
 	default void notSaved(int states, Duration duration) {
 	}
 
 	/**
-	 * An instance was stopped here because it could not save its state: another one has
-	 * its process.
+	 * Called when an instance on this node is stopped because its save was rejected:
+	 * another instance now owns the process.
 	 */
 	default void fenced() {
 	}
 
 	/**
-	 * A message was refused because the mailbox of its process is full, or the memory
-	 * budget of this node has no room for it.
+	 * Called when a message is rejected because the mailbox of its process is full, or
+	 * the memory budget of this node is exhausted.
 	 */
 	default void mailboxFull() {
 	}
 
 	/**
-	 * Items of streams from this node did not fit into the buffers of their subscribers.
-	 * @param items how many
+	 * Called when items of streams from this node are dropped because the buffers of
+	 * their subscribers are full.
+	 * @param items the number of dropped items
 	 */
 	default void itemsDropped(long items) {
 	}
 
 	/**
-	 * This node tells others of changes, or compares with them.
-	 * @param bytes how much it sends
+	 * Called when this node sends registry changes or digests to other nodes.
+	 * @param bytes the number of bytes sent
 	 */
 	default void synchronizing(long bytes) {
 	}
 
 	/**
-	 * A process on this node has handled a durable message.
+	 * Called when a process on this node has handled a durable message.
 	 */
 	default void durableMessageHandled() {
 	}
 
 	/**
-	 * An attempt of a process on this node to handle a durable message has failed.
-	 * @param last whether the message is kept as failed now
+	 * Called when a process on this node has failed to handle a durable message.
+	 * @param last whether this was the last attempt, so that the message is now kept as a
+	 * dead letter
 	 */
 	default void durableMessageFailed(boolean last) {
 	}

@@ -6,7 +6,7 @@
 package io.processhub.observation;
 
 /**
- * Makes the monitors of the hubs of an application.
+ * Creates a {@link HubMonitor} for each hub of an application.
  *
  * @since 0.1.0
  */
@@ -14,7 +14,7 @@ package io.processhub.observation;
 public interface HubMonitorFactory {
 
 	/**
-	 * Make the monitor of a hub, which does not run yet.
+	 * Create the monitor for a hub. Called before the hub starts.
 	 * @param hubId the hub id
 	 * @return the monitor
 	 */

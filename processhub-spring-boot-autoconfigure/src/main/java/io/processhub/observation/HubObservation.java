@@ -12,14 +12,15 @@ import io.micrometer.observation.Observation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is being observed. Never throws, whatever handlers and conventions do.
+ * A started observation. Its methods never throw, even if an observation handler or
+ * convention fails.
  *
  * @since 0.1.0
  */
 public final class HubObservation {
 
 	/**
-	 * Something that nobody observes.
+	 * An observation that does nothing.
 	 */
 	public static final HubObservation NONE = new HubObservation(HubObservations.NONE, Observation.NOOP, Map.of());
 
@@ -42,16 +43,16 @@ public final class HubObservation {
 	}
 
 	/**
-	 * Return what another node or thread needs for the trace to go on there.
-	 * @return the string pairs, empty if there is no trace
+	 * Return the trace context to propagate to another node or thread.
+	 * @return the fields of the trace context, or an empty map if there is no trace
 	 */
 	public Map<String, String> trace() {
 		return this.trace;
 	}
 
 	/**
-	 * Make it the current observation of this thread.
-	 * @return whether anybody observes it
+	 * Open a scope that makes this the current observation of the calling thread.
+	 * @return {@code false} if this is {@link #NONE}
 	 */
 	public boolean enter() {
 		if (this == NONE) {
@@ -66,7 +67,8 @@ public final class HubObservation {
 	}
 
 	/**
-	 * Make what was the current observation of this thread before the current one again.
+	 * Close the scope that {@link #enter()} has opened, and restore the previous
+	 * observation of the calling thread.
 	 */
 	public void leave() {
 		Observation.Scope entered = this.scope;
@@ -78,17 +80,17 @@ public final class HubObservation {
 	}
 
 	/**
-	 * End the observation, unless it has ended already.
-	 * @param error what went wrong, or {@code null}
+	 * Stop the observation, unless it has already been stopped.
+	 * @param error the failure, or {@code null} on success
 	 */
 	public void end(@Nullable Throwable error) {
 		end((error != null) ? ObservationOutcome.FAILURE : ObservationOutcome.SUCCESS, error);
 	}
 
 	/**
-	 * End the observation, unless it has ended already.
-	 * @param outcome what came of it
-	 * @param error what went wrong, or {@code null}
+	 * Stop the observation with the given outcome, unless it has already been stopped.
+	 * @param outcome the outcome
+	 * @param error the failure, or {@code null} if there is none
 	 */
 	public void end(ObservationOutcome outcome, @Nullable Throwable error) {
 		if (this == NONE || !this.ended.compareAndSet(false, true)) {

@@ -11,14 +11,14 @@ import io.micrometer.observation.ObservationConvention;
 import io.micrometer.observation.docs.ObservationDocumentation;
 
 /**
- * What can be observed of a hub.
+ * The observations that a hub records.
  *
  * @since 0.1.0
  */
 public enum HubObservationDocumentation implements ObservationDocumentation {
 
 	/**
-	 * A message to a process, at its sender.
+	 * The sending of a message to a process.
 	 */
 	MESSAGE("processhub.message.send", MessageObservationConvention.class,
 			"A message to a process, on the node that sends it: a `call` until the answer arrives, a `send` until "
@@ -38,7 +38,7 @@ public enum HubObservationDocumentation implements ObservationDocumentation {
 			keys(HubObservationKey.PROCESS_ID)),
 
 	/**
-	 * Something that is done with several processes.
+	 * An operation on one or more processes: a start, a migration or a failover.
 	 */
 	OPERATION("processhub.operation", OperationObservationConvention.class,
 			"An operation of a node on processes: a `start`, the `migration` of a batch to another node, or the "
@@ -47,7 +47,7 @@ public enum HubObservationDocumentation implements ObservationDocumentation {
 			keys(HubObservationKey.PROCESSES, HubObservationKey.NODE)),
 
 	/**
-	 * The part that the new node has in a migration.
+	 * The part of a migration that runs on the new node.
 	 */
 	HANDOVER("processhub.handover", HandoverObservationConvention.class,
 			"The start of processes that another node has handed over to this one: the part of the new node in a "
@@ -79,7 +79,7 @@ public enum HubObservationDocumentation implements ObservationDocumentation {
 	}
 
 	/**
-	 * Return the name that observations have by default.
+	 * Return the default name of this observation.
 	 * @return the name
 	 */
 	public String defaultName() {
@@ -87,7 +87,7 @@ public enum HubObservationDocumentation implements ObservationDocumentation {
 	}
 
 	/**
-	 * Return what is observed.
+	 * Return a description of what this observation covers.
 	 * @return the description
 	 */
 	public String description() {

@@ -9,7 +9,7 @@ import io.micrometer.common.KeyValue;
 import io.micrometer.common.docs.KeyName;
 
 /**
- * The keys that observations of a hub have by default.
+ * The default keys of a hub's observations.
  *
  * @since 0.1.0
  */
@@ -21,7 +21,7 @@ public enum HubObservationKey implements KeyName {
 	HUB("hub", "Id of the hub."),
 
 	/**
-	 * What is observed, as a {@link HubActivity}.
+	 * The kind of activity, as a {@link HubActivity}.
 	 */
 	KIND("kind", "`call`, `send`, `timer`, `start`, `migration` or `takeover`."),
 
@@ -36,7 +36,7 @@ public enum HubObservationKey implements KeyName {
 	MESSAGE_TYPE("message.type", "Class of the message, or method of the typed proxy, without the package."),
 
 	/**
-	 * What came of it, as an {@link ObservationOutcome}.
+	 * The outcome, as an {@link ObservationOutcome}.
 	 */
 	OUTCOME("outcome", "`success`, `partial` or `failure`; `unknown` while it is under way."),
 
@@ -46,12 +46,12 @@ public enum HubObservationKey implements KeyName {
 	PROCESS_ID("process.id", "Id of the process."),
 
 	/**
-	 * The ids of several processes.
+	 * The ids of the affected processes.
 	 */
 	PROCESSES("processes", "Ids of the processes: the first three, and how many more there are."),
 
 	/**
-	 * The name of another node.
+	 * The name of the node that the processes move to.
 	 */
 	NODE("node", "Name of the node that the processes move to; `none` if they do not move.");
 
@@ -70,7 +70,7 @@ public enum HubObservationKey implements KeyName {
 	}
 
 	/**
-	 * Return what the key says.
+	 * Return a description of this key.
 	 * @return the description
 	 */
 	public String description() {

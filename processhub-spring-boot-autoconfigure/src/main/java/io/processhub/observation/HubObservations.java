@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.logging.RateLimitedLog;
 
 /**
- * Makes the observations of a hub. Thread-safe.
+ * Creates the observations of a hub. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -30,7 +30,7 @@ public final class HubObservations {
 	private static final int SHOWN = 3;
 
 	/**
-	 * Observes nothing.
+	 * An instance that records no observations.
 	 */
 	public static final HubObservations NONE = new HubObservations(ObservationRegistry.NOOP);
 
@@ -43,17 +43,17 @@ public final class HubObservations {
 	private final RateLimitedLog warnings = new RateLimitedLog(logger, System::nanoTime);
 
 	/**
-	 * Create observations with the names and keys that are documented.
-	 * @param registry where they are registered
+	 * Create an instance that uses the default conventions.
+	 * @param registry the observation registry
 	 */
 	public HubObservations(ObservationRegistry registry) {
 		this(registry, Conventions.DEFAULTS);
 	}
 
 	/**
-	 * Create observations.
-	 * @param registry where they are registered
-	 * @param conventions how they are named, and with which keys
+	 * Create an instance that uses the given conventions.
+	 * @param registry the observation registry
+	 * @param conventions the conventions that define names and key values
 	 */
 	public HubObservations(ObservationRegistry registry, Conventions conventions) {
 		this.registry = registry;
@@ -62,36 +62,36 @@ public final class HubObservations {
 	}
 
 	/**
-	 * Return whether anybody wants to know. To be asked before a context is made, which
-	 * costs more than this does.
-	 * @return whether there is a registry with a handler
+	 * Return whether observations are recorded. Check this first to avoid the cost of
+	 * creating a context.
+	 * @return whether there is a registry with at least one handler
 	 */
 	public boolean isActive() {
 		return this.registered && !this.registry.isNoop();
 	}
 
 	/**
-	 * Begin to observe a message where it is sent.
-	 * @param context the message
-	 * @return the observation
+	 * Start an observation for sending a message.
+	 * @param context describes the message
+	 * @return the started observation
 	 */
 	public HubObservation message(MessageContext context) {
 		return start(HubObservationDocumentation.MESSAGE, this.conventions.message(), context, context.getCarrier());
 	}
 
 	/**
-	 * Begin to observe a message where it is handled.
-	 * @param context the message
-	 * @return the observation
+	 * Start an observation for handling a message.
+	 * @param context describes the message
+	 * @return the started observation
 	 */
 	public HubObservation handler(HandlerContext context) {
 		return start(HubObservationDocumentation.HANDLER, this.conventions.handler(), context, null);
 	}
 
 	/**
-	 * Begin to observe something that this node does with processes.
-	 * @param context what it does
-	 * @return the observation
+	 * Start an observation for a start, migration or failover of processes.
+	 * @param context describes the operation
+	 * @return the started observation
 	 */
 	public HubObservation operation(OperationContext context) {
 		return start(HubObservationDocumentation.OPERATION, this.conventions.operation(), context,
@@ -99,9 +99,9 @@ public final class HubObservations {
 	}
 
 	/**
-	 * Begin to observe how processes come up that another node has handed over.
-	 * @param context the processes
-	 * @return the observation
+	 * Start an observation for starting the processes that another node has handed over.
+	 * @param context describes the handover
+	 * @return the started observation
 	 */
 	public HubObservation handover(HandoverContext context) {
 		return start(HubObservationDocumentation.HANDOVER, this.conventions.handover(), context, null);
@@ -125,15 +125,17 @@ public final class HubObservations {
 	}
 
 	/**
-	 * Make sure that a handler that failed leaves nothing on this thread.
+	 * Reset the current scope, so that a failed observation handler cannot leave a scope
+	 * open on this thread.
 	 */
 	void restore(Observation.@Nullable Scope scope) {
 		this.registry.setCurrentObservationScope(scope);
 	}
 
 	/**
-	 * Run what calls handlers and conventions: a process must not crash, nor a caller
-	 * wait for ever, because one of them fails, or was made for another version.
+	 * Run a task that calls observation handlers or conventions, and log any failure. A
+	 * handler that throws, or that was compiled against another version, must not crash a
+	 * process or leave a caller waiting forever.
 	 */
 	void guard(Runnable task) {
 		try {
@@ -160,18 +162,19 @@ public final class HubObservations {
 	}
 
 	/**
-	 * How observations are named, and with which keys.
+	 * The conventions that define the names and key values of observations.
 	 *
-	 * @param message of messages where they are sent
-	 * @param handler of messages where they are handled
-	 * @param operation of what nodes do with processes
-	 * @param handover of processes that come up on another node
+	 * @param message the convention for sending a message
+	 * @param handler the convention for handling a message
+	 * @param operation the convention for starts, migrations and failovers
+	 * @param handover the convention for starting processes that another node has handed
+	 * over
 	 */
 	public record Conventions(MessageObservationConvention message, HandlerObservationConvention handler,
 			OperationObservationConvention operation, HandoverObservationConvention handover) {
 
 		/**
-		 * The names and keys that are documented.
+		 * The default conventions, with the documented names and keys.
 		 */
 		public static final Conventions DEFAULTS = new Conventions(MessageObservationConvention.DEFAULT,
 				HandlerObservationConvention.DEFAULT, OperationObservationConvention.DEFAULT,

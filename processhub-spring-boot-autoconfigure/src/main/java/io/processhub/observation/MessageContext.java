@@ -12,8 +12,8 @@ import io.micrometer.observation.transport.Kind;
 import io.micrometer.observation.transport.SenderContext;
 
 /**
- * The context of a message where it is sent. What is put into its carrier goes with the
- * message to wherever it is handled.
+ * Observation context for sending a message. The entries of its carrier are propagated
+ * with the message to the handler.
  *
  * @since 0.1.0
  */
@@ -32,10 +32,10 @@ public final class MessageContext extends SenderContext<Map<String, String>> {
 	/**
 	 * Create a new {@code MessageContext}.
 	 * @param hub the id of the hub
-	 * @param activity whether it is a call
+	 * @param activity the kind of message: a call or a one-way message
 	 * @param processType the process type
 	 * @param processId the process id
-	 * @param messageType the name of the type of the message
+	 * @param messageType the name of the message type
 	 */
 	public MessageContext(String hub, HubActivity activity, String processType, String processId, String messageType) {
 		super(HubObservations::put, (activity == HubActivity.CALL) ? Kind.CLIENT : Kind.PRODUCER);
@@ -56,8 +56,8 @@ public final class MessageContext extends SenderContext<Map<String, String>> {
 	}
 
 	/**
-	 * Return whether it is a call.
-	 * @return whether it is a call
+	 * Return the kind of message.
+	 * @return {@link HubActivity#CALL} or {@link HubActivity#SEND}
 	 */
 	public HubActivity getActivity() {
 		return this.activity;

@@ -10,15 +10,16 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
 /**
- * Defines the names and keys of observations of messages. A bean that implements it
- * replaces the default, and overrides only what should differ.
+ * Defines the names and key values of the observations for sending a message. A bean of
+ * this type replaces the default convention, and only needs to override the methods that
+ * should differ.
  *
  * @since 0.1.0
  */
 public interface MessageObservationConvention extends ObservationConvention<MessageContext> {
 
 	/**
-	 * The names and keys that are documented.
+	 * The default convention, with the documented names and keys.
 	 */
 	MessageObservationConvention DEFAULT = new MessageObservationConvention() {
 	};

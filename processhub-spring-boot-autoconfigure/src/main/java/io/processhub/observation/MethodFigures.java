@@ -8,7 +8,7 @@ package io.processhub.observation;
 import java.time.Duration;
 
 /**
- * The messages of one method of a process type on this node, since the hub has started.
+ * Statistics for one method of a process type on this node, since the hub started.
  * Thread-safe.
  *
  * @since 0.1.0
@@ -22,14 +22,15 @@ public interface MethodFigures {
 	String type();
 
 	/**
-	 * Return the interface and the method, or the class of the messages.
-	 * @return the name without its package
+	 * Return the name of the interface and method, or of the message class.
+	 * @return the name, without the package
 	 */
 	String method();
 
 	/**
-	 * Return the number of messages that this node has handled, including the errors.
-	 * @return the number
+	 * Return the number of messages that this node has handled, including those whose
+	 * handler failed.
+	 * @return the number of messages
 	 */
 	long handled();
 
@@ -52,9 +53,10 @@ public interface MethodFigures {
 	long rejections();
 
 	/**
-	 * Return a percentile of the durations of the handlers in the last minute.
-	 * @param fraction the fraction of the handlers that took no longer, such as 0.99
-	 * @return the duration with an error of up to 13 %, or zero if no handler has ended
+	 * Return a percentile of the handler durations in the last minute.
+	 * @param fraction the percentile as a fraction, such as 0.99
+	 * @return the duration, with an error of up to 13 %, or zero if no handler has
+	 * completed
 	 */
 	Duration duration(double fraction);
 

@@ -10,47 +10,47 @@ import java.util.Locale;
 import io.micrometer.observation.Observation;
 
 /**
- * What came of something that was observed: the values of the key {@code outcome}.
+ * The outcomes of an observed activity, which are the values of the {@code outcome} key.
  *
  * @since 0.1.0
  */
 public enum ObservationOutcome {
 
 	/**
-	 * It was done.
+	 * The activity has succeeded.
 	 */
 	SUCCESS,
 
 	/**
-	 * It was done for some of the processes, and failed for others.
+	 * The activity has succeeded for some processes and failed for others.
 	 */
 	PARTIAL,
 
 	/**
-	 * It failed.
+	 * The activity has failed.
 	 */
 	FAILURE,
 
 	/**
-	 * It is still under way.
+	 * The activity is still in progress.
 	 */
 	UNKNOWN;
 
 	private final String value = name().toLowerCase(Locale.ROOT);
 
 	/**
-	 * Return what came of an observation.
+	 * Return the outcome of an observation.
 	 * @param context the context of the observation
-	 * @return the outcome
+	 * @return the outcome, or {@link #UNKNOWN} if the observation has not ended
 	 */
 	public static ObservationOutcome of(Observation.ContextView context) {
 		return context.getOrDefault(ObservationOutcome.class, UNKNOWN);
 	}
 
 	/**
-	 * Return what came of something that was done for several processes.
-	 * @param done the number of those for which it was done
-	 * @param failed the number of those for which it failed
+	 * Return the outcome of an operation on several processes.
+	 * @param done the number of processes for which the operation succeeded
+	 * @param failed the number of processes for which it failed
 	 * @return the outcome
 	 */
 	public static ObservationOutcome of(int done, int failed) {

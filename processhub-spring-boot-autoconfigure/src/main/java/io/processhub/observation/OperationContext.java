@@ -14,8 +14,8 @@ import io.micrometer.observation.transport.SenderContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context of something that a node does with processes. What is put into its carrier
- * goes to the node that they move to.
+ * Observation context for a start, migration or failover of processes. In a migration,
+ * the entries of its carrier are propagated to the target node.
  *
  * @since 0.1.0
  */
@@ -32,9 +32,10 @@ public final class OperationContext extends SenderContext<Map<String, String>> {
 	/**
 	 * Create a new {@code OperationContext}.
 	 * @param hub the id of the hub
-	 * @param activity what is done
+	 * @param activity the kind of operation
 	 * @param processIds the process ids
-	 * @param node the name of the node that they move to, or {@code null}
+	 * @param node the name of the node that the processes move to, or {@code null} if
+	 * they do not move
 	 */
 	public OperationContext(String hub, HubActivity activity, Collection<String> processIds, @Nullable String node) {
 		super(HubObservations::put, Kind.PRODUCER);
@@ -54,8 +55,9 @@ public final class OperationContext extends SenderContext<Map<String, String>> {
 	}
 
 	/**
-	 * Return what is done.
-	 * @return what is done
+	 * Return the kind of operation.
+	 * @return {@link HubActivity#START}, {@link HubActivity#MIGRATION} or
+	 * {@link HubActivity#TAKEOVER}
 	 */
 	public HubActivity getActivity() {
 		return this.activity;
@@ -70,8 +72,8 @@ public final class OperationContext extends SenderContext<Map<String, String>> {
 	}
 
 	/**
-	 * Return the name of the node that they move to, or {@code null}.
-	 * @return the name of the node that they move to, or {@code null}
+	 * Return the name of the node that the processes move to.
+	 * @return the node name, or {@code null} if the processes do not move
 	 */
 	public @Nullable String getNode() {
 		return this.node;

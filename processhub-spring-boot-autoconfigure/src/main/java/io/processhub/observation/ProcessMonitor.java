@@ -8,15 +8,16 @@ package io.processhub.observation;
 import io.processhub.StopReason;
 
 /**
- * Told what happens to the processes of one type on this node, and to each of their
- * messages. Called within every call of a process, so it must do no more than count.
+ * Callbacks for collecting metrics about the processes of one type on this node and their
+ * messages. The methods are called for every message, so they must do no more than update
+ * counters.
  *
  * @since 0.1.0
  */
 public interface ProcessMonitor {
 
 	/**
-	 * Counts nothing.
+	 * A monitor that does nothing.
 	 */
 	ProcessMonitor NONE = new ProcessMonitor() {
 
@@ -28,60 +29,64 @@ public interface ProcessMonitor {
 	};
 
 	/**
-	 * Return whether it is worth while to measure how long messages wait.
-	 * @return whether anybody wants to know
+	 * Return whether this monitor records anything. If not, the hub does not measure how
+	 * long messages wait.
+	 * @return {@code true} by default
 	 */
 	default boolean isActive() {
 		return true;
 	}
 
 	/**
-	 * A message has waited in the mailbox and is handled now.
-	 * @param nanos how long it has waited
+	 * Called when a message is taken from the mailbox to be handled.
+	 * @param nanos how long the message has waited, in nanoseconds
 	 */
 	default void waited(long nanos) {
 	}
 
 	/**
-	 * A handler has returned, or thrown.
-	 * @param nanos how long it took
+	 * Called when a handler has returned or thrown an exception.
+	 * @param nanos how long the handler took, in nanoseconds
 	 */
 	default void handled(long nanos) {
 	}
 
 	/**
-	 * A handler has thrown, or the answer that it promised has failed.
+	 * Called when a handler has thrown an exception, or its asynchronous result has
+	 * failed.
 	 */
 	default void failed() {
 	}
 
 	/**
-	 * A call was dropped before its handler, because its reply would have been late.
+	 * Called when a call is dropped without being handled, because its reply would arrive
+	 * too late.
 	 */
 	default void expired() {
 	}
 
 	/**
-	 * An instance has crashed.
+	 * Called when an instance has crashed.
 	 */
 	default void crashed() {
 	}
 
 	/**
-	 * An instance runs in the place of one that crashed or ended.
+	 * Called when a new instance has replaced one that crashed or ended.
 	 */
 	default void restarted() {
 	}
 
 	/**
-	 * A process has crashed more often than allowed and was given up.
+	 * Called when a process has failed permanently, because it has exceeded its restart
+	 * limit.
 	 */
 	default void givenUp() {
 	}
 
 	/**
-	 * An instance stops, other than by a crash.
-	 * @param reason why
+	 * Called when an instance stops for a reason other than a crash.
+	 * @param reason the reason for the stop
 	 */
 	default void stopped(StopReason reason) {
 	}

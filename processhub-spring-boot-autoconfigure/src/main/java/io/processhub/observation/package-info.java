@@ -4,7 +4,8 @@
  */
 
 /**
- * What a hub reports about its work, for metrics and traces.
+ * Instrumentation of a hub: Micrometer observations for tracing, and monitor callbacks
+ * for metrics.
  */
 @NullMarked
 package io.processhub.observation;
