@@ -16,12 +16,12 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.PropertyMapping;
 
 /**
- * Configures a test with hubs whose cluster is in memory, instead of a real one: no port
- * is opened. Each hub has one node, and the beans {@link ProcessHubTester} and
- * {@link ManualTime} are there for the test. The hubs are reset after each test method.
+ * Replaces the real cluster of each hub with an in-memory one, so that a test opens no
+ * ports. Each hub starts with one node, and {@link ProcessHubTester} and
+ * {@link ManualTime} are available as beans. The hubs are reset after each test method.
  * <p>
- * For tests of a whole application, as with {@code @SpringBootTest};
- * {@link ProcessHubTest @ProcessHubTest} has it already.
+ * Use this annotation in tests of a whole application, for example with
+ * {@code @SpringBootTest}. {@link ProcessHubTest @ProcessHubTest} already includes it.
  *
  * @since 0.1.0
  */
@@ -34,8 +34,9 @@ import org.springframework.boot.test.context.PropertyMapping;
 public @interface AutoConfigureTestProcessHub {
 
 	/**
-	 * The time that the hubs use.
-	 * @return by default one that stands still until the test moves it
+	 * The source of time for the hubs. By default, time stands still until the test
+	 * advances it.
+	 * @return the source of time
 	 */
 	TestTime time() default TestTime.MANUAL;
 

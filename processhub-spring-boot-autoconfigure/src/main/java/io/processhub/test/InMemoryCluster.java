@@ -19,7 +19,7 @@ import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotReply;
 
 /**
- * The cluster of one hub, in the memory of this JVM: its members and its directory.
+ * The in-memory cluster of one hub, which consists of its members and its directory.
  * Thread-safe.
  */
 final class InMemoryCluster {
@@ -57,7 +57,8 @@ final class InMemoryCluster {
 	}
 
 	/**
-	 * Carry out commands as their owner would, on copies, so that nothing is shared.
+	 * Execute commands as the owners of their slots would. Commands and replies are
+	 * copied through serialization, so that no objects are shared.
 	 */
 	Map<Integer, SlotReply> execute(Map<Integer, SlotCommand> commands) {
 		Map<Integer, SlotReply> replies = new HashMap<>();
@@ -76,7 +77,7 @@ final class InMemoryCluster {
 	}
 
 	/**
-	 * Forget all that the directory holds.
+	 * Remove all entries from the directory.
 	 */
 	void clear() {
 		synchronized (this.slots) {

@@ -42,7 +42,7 @@ import io.processhub.time.HubScheduler;
 import io.processhub.work.WorkerThreads;
 
 /**
- * Makes the hubs of a test, each with a cluster in memory.
+ * Creates the hub engines of a test, each with its own in-memory cluster.
  */
 final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
@@ -78,14 +78,10 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	/**
 	 * Create a new {@code InMemoryEngineFactory}.
-	 * @param work counts what is under way
-	 * @param scheduler the source of time
-	 * @param observations makes the observations of the hubs
-	 * @param deserializationAllowed the prefixes of the names of classes that may be
-	 * deserialized with Java serialization
-	 * @param classLoader knows the classes of what is sent
+	 * @param deserializationAllowed the class name prefixes that are allowed for Java
+	 * deserialization
+	 * @param classLoader the class loader for deserializing messages
 	 * @param virtual whether user code runs on virtual threads
-	 * @param store the store of processes that survive all nodes
 	 */
 	InMemoryEngineFactory(Work work, HubScheduler scheduler, HubObservations observations, Propagation propagation,
 			List<String> deserializationAllowed, @Nullable ClassLoader classLoader, boolean virtual, ProcessStore store,
@@ -133,7 +129,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	}
 
 	/**
-	 * Forget the stored processes of a hub, unless the store is the application's own.
+	 * Remove the stored processes of a hub, if the store is an in-memory one.
 	 */
 	void clearStore(String hub) {
 		if (this.store instanceof InMemoryProcessStore inMemory) {
@@ -142,8 +138,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	}
 
 	/**
-	 * Return whether nothing of what was done in a test is left, not even a process that
-	 * sleeps or a message that waits.
+	 * Return whether the test has left nothing behind, not even a passivated process or a
+	 * pending durable message.
 	 */
 	boolean isUntouched() {
 		return this.hubs.values()
@@ -153,7 +149,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	}
 
 	/**
-	 * Return whether reminders are due whose processes sleep.
+	 * Return whether a reminder of a passivated process, or a durable message, is due but
+	 * has not been picked up yet.
 	 */
 	boolean isAnyLate() {
 		Instant now = Instant.ofEpochMilli(this.scheduler.currentTimeMillis());

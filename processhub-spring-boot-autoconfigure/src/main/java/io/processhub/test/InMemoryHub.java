@@ -23,7 +23,8 @@ import io.processhub.engine.HubEngineStrategies;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * One hub of a test: the node of the application, and those that the test has added.
+ * A hub under test, which consists of the application's node and any nodes that the test
+ * has added.
  */
 final class InMemoryHub {
 
@@ -64,7 +65,7 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Add a node, which is not started yet.
+	 * Add a node without starting it.
 	 */
 	InMemoryNode add(String name) {
 		Assert.isTrue(this.nodes.stream().noneMatch((node) -> node.name().equals(name)),
@@ -77,7 +78,7 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Take a node out, which the others see at once.
+	 * Remove a node from the cluster. The other nodes notice this immediately.
 	 */
 	void remove(InMemoryNode node) {
 		this.nodes.remove(node);
@@ -89,7 +90,7 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Return the node of the application.
+	 * Return the application's own node.
 	 */
 	InMemoryNode first() {
 		return this.nodes.get(0);
@@ -100,7 +101,7 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Return whether processes can sleep in the store.
+	 * Return whether any process type can be passivated to the store.
 	 */
 	boolean hasSleepers() {
 		return first().engine().isAlive() && this.types.values()
@@ -109,7 +110,8 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Return whether the nodes have nothing left of what was done in a test.
+	 * Return whether the test has left no nodes or processes behind, so that the hub
+	 * needs no reset.
 	 */
 	boolean isUntouched() {
 		HubEngine engine = first().engine();
@@ -118,8 +120,8 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Return whether all nodes that run see the same nodes, and every process is on one
-	 * of them.
+	 * Return whether all running nodes see each other, no move or failover is in
+	 * progress, and every process is assigned to a running node.
 	 */
 	boolean isSettled() {
 		List<HubEngine> running = this.nodes.stream().map(InMemoryNode::engine).filter(HubEngine::isAlive).toList();
@@ -129,7 +131,7 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Forget all that has been, while no node runs.
+	 * Clear the directory. Must be called only while no node is running.
 	 */
 	void clear() {
 		this.cluster.clear();

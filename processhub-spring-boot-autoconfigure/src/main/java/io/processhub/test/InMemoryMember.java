@@ -28,8 +28,8 @@ import io.processhub.directory.SlotReply;
 import io.processhub.directory.Slots;
 
 /**
- * A member of a cluster in memory. What comes in is handled by the executor, on each lane
- * in the order in which it was sent.
+ * A member of an in-memory cluster. Incoming messages are handled on the executor, and
+ * those of one lane are handled in the order in which they were sent.
  */
 final class InMemoryMember implements Membership, Directory, Messaging, Broadcast {
 
@@ -40,7 +40,7 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 	private final Executor executor;
 
 	/**
-	 * What was handed in last on each lane.
+	 * The most recently enqueued task of each lane.
 	 */
 	private final Map<Lane, CompletableFuture<Void>> last = new EnumMap<>(Lane.class);
 
@@ -60,7 +60,7 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 	}
 
 	/**
-	 * Leave the cluster. From now on this member is alone in one of its own.
+	 * Leave the cluster and continue as the only member of a new one.
 	 */
 	void leave() {
 		InMemoryCluster left = this.cluster;
@@ -140,7 +140,7 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 	}
 
 	/**
-	 * Have a task run after those before it on the same lane.
+	 * Run a task after the earlier tasks of the same lane.
 	 */
 	private synchronized void enqueue(Lane lane, Runnable task) {
 		CompletableFuture<Void> before = this.last.getOrDefault(lane, CompletableFuture.completedFuture(null));

@@ -33,8 +33,8 @@ import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 
 /**
- * The durable messages of an {@link InMemoryProcessStore}. Whoever needs both locks takes
- * that of the processes first.
+ * The durable messages of an {@link InMemoryProcessStore}. Code that needs the locks of
+ * both stores must acquire that of the process store first.
  */
 final class InMemoryMessageStore implements MessageStore {
 
@@ -215,7 +215,8 @@ final class InMemoryMessageStore implements MessageStore {
 		private final NewMessage message;
 
 		/**
-		 * {@code null} if only the key is left.
+		 * The status, or {@code null} if the message was handled and is kept only for its
+		 * idempotency key.
 		 */
 		private @Nullable MessageStatus status;
 

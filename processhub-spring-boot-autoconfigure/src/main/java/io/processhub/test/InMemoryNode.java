@@ -14,10 +14,8 @@ import io.processhub.core.ProcessHubTemplate;
 import io.processhub.engine.HubEngine;
 
 /**
- * One node of a hub of a test.
- *
- * @param member its place in the cluster
- * @param engine the hub on it
+ * A node of a hub under test, which consists of a cluster member and the engine that runs
+ * on it.
  */
 record InMemoryNode(InMemoryMember member, HubEngine engine) {
 
@@ -34,7 +32,7 @@ record InMemoryNode(InMemoryMember member, HubEngine engine) {
 	}
 
 	/**
-	 * Return the instance of a process, without proxies.
+	 * Return the instance of a process, unwrapping any AOP proxies.
 	 */
 	<T> T process(String id, Class<T> type) {
 		Object instance = this.engine.instance(id);

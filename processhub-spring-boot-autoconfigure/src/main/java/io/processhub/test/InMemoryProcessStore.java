@@ -34,7 +34,8 @@ import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 
 /**
- * A store in memory, for processes whose states are to survive all nodes of a test.
+ * In-memory {@link ProcessStore} for tests, in which the state of processes survives the
+ * loss of all nodes.
  *
  * @since 0.1.0
  */
@@ -45,7 +46,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	private @Nullable InMemoryMessageStore messages;
 
 	/**
-	 * Forget all processes of a hub.
+	 * Remove all processes and durable messages of a hub.
 	 * @param hub the id of the hub
 	 */
 	public synchronized void clear(String hub) {
@@ -54,7 +55,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	}
 
 	/**
-	 * Return whether there is neither a process nor a message of a hub.
+	 * Return whether the store has neither processes nor messages for a hub.
 	 */
 	synchronized boolean isEmpty(String hub) {
 		return entries(hub).isEmpty() && messageStore().isEmpty(hub);
@@ -307,7 +308,7 @@ public class InMemoryProcessStore implements ProcessStore {
 		private Instant changedAt = Instant.now();
 
 		/**
-		 * The processes of the same id that were removed before.
+		 * The incarnations of this process id that have been removed.
 		 */
 		private final Set<Long> ended = new HashSet<>();
 

@@ -21,8 +21,8 @@ import io.processhub.store.StoreTransaction;
 import io.processhub.store.jdbc.TransactionEnd;
 
 /**
- * A transaction of the application, whichever database it is on. The store gets the state
- * when it commits.
+ * Joins the application's current transaction, on any database, and applies the changes
+ * to the in-memory store when that transaction commits.
  */
 final class InMemoryTransaction implements StoreTransaction, MessageTransaction {
 
@@ -39,8 +39,8 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 	}
 
 	/**
-	 * Return the transaction that the calling thread has open, or {@code null} if there
-	 * is none.
+	 * Join the transaction of the calling thread, or return {@code null} if there is
+	 * none.
 	 */
 	static @Nullable InMemoryTransaction open(InMemoryProcessStore store) {
 		return (AVAILABLE && TransactionEnd.isOpen()) ? new InMemoryTransaction(store) : null;

@@ -26,16 +26,17 @@ import io.processhub.time.Durations;
 import io.processhub.time.HubScheduler;
 
 /**
- * The time of hubs under test, which stands still until the test advances it. It applies
- * to timers, pauses before restarts, the window that restarts are counted over, and the
- * timeouts of calls, starts and stops. Thread-safe.
+ * A source of time for hubs under test that stands still until the test advances it. It
+ * controls timers, the backoff before restarts, the window in which restarts are counted,
+ * and the timeouts of calls, starts and stops. Thread-safe.
  * <p>
- * While the hubs of an application start and stop, it runs by itself, as fast as the time
- * of the system.
+ * While the hubs of an application start or stop, this time advances automatically at the
+ * speed of the system clock.
  * <p>
- * It also does so while the test waits for an answer that needs time. If a handler hangs,
- * time begins to run after ten seconds. If a reminder is due whose process sleeps,
- * {@code advance} goes on until it is awake, for about a second at most.
+ * It also advances automatically while the test is blocked on a reply that cannot arrive
+ * unless time passes. If a handler hangs, time starts to advance after ten seconds. If a
+ * reminder of a passivated process is due, {@code advance} adds up to about one second
+ * until the process has been activated.
  *
  * @since 0.1.0
  */
@@ -65,7 +66,8 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	private volatile BooleanSupplier late = () -> false;
 
 	/**
-	 * Create a time that goes on without looking at what becomes of what is due.
+	 * Create an instance that advances without waiting for the effects of the tasks that
+	 * it runs.
 	 */
 	public ManualTime() {
 		this(() -> {
@@ -73,9 +75,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Create a time that waits.
-	 * @param settle waits until what was due has had its effect; run before time goes on,
-	 * and after each task
+	 * Create an instance that waits for the effects of the tasks that it runs.
+	 * @param settle waits until the tasks that were due have had their effect; run before
+	 * time advances, and after each task
 	 */
 	public ManualTime(Runnable settle) {
 		this(Instant.now(), settle);
@@ -105,13 +107,14 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Let time pass. What is due meanwhile happens one after the other, each at its time,
-	 * and time goes on only once all of its effects are complete: when this returns,
-	 * messages of timers have been handled, and processes restarted. If a reminder is due
-	 * whose process sleeps, time goes on until it is awake, for a second at most.
-	 * @param duration the time, not negative
-	 * @throws IllegalStateException if something does not end within ten seconds, such as
-	 * a handler that hangs, or if time runs by itself
+	 * Advance the time. Tasks that become due run in order, each at its scheduled time,
+	 * and their effects complete before time advances further. When this method returns,
+	 * timer messages have been handled and due restarts have taken place. If a reminder
+	 * of a passivated process is due, time advances by up to about one more second, until
+	 * the process has been activated.
+	 * @param duration the amount of time, which must not be negative
+	 * @throws IllegalStateException if the hubs are still busy after ten seconds, for
+	 * example because a handler hangs, or if time is currently advancing automatically
 	 */
 	public void advance(Duration duration) {
 		synchronized (this.advancing) {
@@ -123,7 +126,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Let happen what is due at this moment, unless time runs by itself.
+	 * Run the tasks that are due now, unless time is advancing automatically.
 	 */
 	void runDue() {
 		synchronized (this.advancing) {
@@ -134,16 +137,18 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Set what tells whether something is late that hubs look after at intervals.
+	 * Set the check for overdue work that the hubs discover only by polling. While it
+	 * returns {@code true}, {@link #advance(Duration)} adds a limited number of small
+	 * steps.
 	 */
 	void lateWhile(BooleanSupplier late) {
 		this.late = late;
 	}
 
 	/**
-	 * Let time pass without waiting for what is under way, such as a handler that hangs
-	 * and is to reach a timeout. What is due happens one after the other.
-	 * @param duration the time, not negative
+	 * Advance the time without waiting for work in progress, for example to let a hanging
+	 * handler run into a timeout. Tasks that become due run in order.
+	 * @param duration the amount of time, which must not be negative
 	 */
 	public void advanceWithoutWaiting(Duration duration) {
 		advance(duration, () -> {
@@ -151,9 +156,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Let time pass.
-	 * @param duration the time, not negative
-	 * @param settle run before time goes on, and after each task that was due
+	 * Advance the time, using the given action to wait for the effects of tasks.
+	 * @param duration the amount of time, which must not be negative
+	 * @param settle run before time advances, and after each task that was due
 	 */
 	public void advance(Duration duration, Runnable settle) {
 		Assert.notNull(duration, "'duration' must not be null");
@@ -171,9 +176,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Let time pass in which nothing happens, as while a machine is suspended. What was
-	 * due meanwhile is late, and happens when time goes on.
-	 * @param duration the time, not negative
+	 * Jump forward in time without running any tasks, as if the machine had been
+	 * suspended. Tasks that became due run late, the next time that time advances.
+	 * @param duration the amount of time, which must not be negative
 	 */
 	public synchronized void skip(Duration duration) {
 		Assert.notNull(duration, "'duration' must not be null");
@@ -219,8 +224,8 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Return how many tasks are still to run.
-	 * @return the number
+	 * Return the number of scheduled tasks that have not run yet.
+	 * @return the number of tasks
 	 */
 	public synchronized int pending() {
 		return this.tasks.size();
@@ -241,7 +246,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Go on as fast as the time of the system.
+	 * Start advancing automatically, at the speed of the system clock.
 	 */
 	synchronized void flow() {
 		if (this.flow == null) {
@@ -257,7 +262,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Stand still.
+	 * Stop advancing automatically.
 	 */
 	synchronized void halt() {
 		this.nowNanos = nanoTime();
@@ -284,14 +289,14 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Something that is to happen later.
+	 * A scheduled task. Its number orders tasks that are due at the same time.
 	 */
 	private record Task(long dueNanos, long number, Runnable action) {
 
 	}
 
 	/**
-	 * Lets time go on.
+	 * Runs the due tasks on a background thread while time advances automatically.
 	 */
 	private final class Flow implements Runnable {
 

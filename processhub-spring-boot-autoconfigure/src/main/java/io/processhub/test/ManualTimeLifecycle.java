@@ -11,7 +11,8 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 
 /**
- * Lets time stand still while an application runs whose hubs have started.
+ * Halts {@link ManualTime} once the hubs have started, and lets it advance automatically
+ * again when they stop.
  */
 final class ManualTimeLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
 
@@ -36,7 +37,8 @@ final class ManualTimeLifecycle implements SmartLifecycle, ApplicationListener<C
 	}
 
 	/**
-	 * Let time go on for what hubs do first when their context closes.
+	 * Let time advance as soon as the context starts to close, because the hubs begin
+	 * their shutdown before {@link #stop()} is called.
 	 */
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {

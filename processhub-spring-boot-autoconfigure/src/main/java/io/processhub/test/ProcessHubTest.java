@@ -24,14 +24,14 @@ import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * For a test of processes alone: only {@code @HubProcess} beans, hooks and strategies are
- * scanned, and only what hubs need is auto-configured. Regular {@code @Component} and
- * {@code @ConfigurationProperties} beans are not: mock, import or enable those that
- * processes need.
+ * Annotation for a test slice that focuses on processes. Only {@code @HubProcess} beans,
+ * hooks and strategies are scanned, and only the auto-configuration that hubs need is
+ * applied. Regular {@code @Component} and {@code @ConfigurationProperties} beans are not
+ * scanned: mock, import or enable those that the processes need.
  * <p>
- * Each hub has one node in memory, which starts in milliseconds and opens no port, with
- * time that stands still unless {@link #time()} says otherwise. The beans
- * {@link ProcessHubTester} and {@link ManualTime} are there for the test. The hubs are
+ * Each hub has one in-memory node, which starts in milliseconds and opens no ports. By
+ * default, {@linkplain #time() time} stands still until the test advances it.
+ * {@link ProcessHubTester} and {@link ManualTime} are available as beans. The hubs are
  * reset after each test method.
  *
  * @since 0.1.0
@@ -56,8 +56,9 @@ public @interface ProcessHubTest {
 	String[] properties() default {};
 
 	/**
-	 * The time that the hubs use.
-	 * @return by default one that stands still until the test moves it
+	 * The source of time for the hubs. By default, time stands still until the test
+	 * advances it.
+	 * @return the source of time
 	 */
 	@AliasFor(annotation = AutoConfigureTestProcessHub.class)
 	TestTime time() default TestTime.MANUAL;
@@ -80,27 +81,28 @@ public @interface ProcessHubTest {
 	boolean verifySerialization() default false;
 
 	/**
-	 * Whether the default filters are used: processes, hooks and strategies are scanned.
-	 * @return whether they are used
+	 * Whether to use the default filters, which include processes, hooks and strategies
+	 * in the component scan.
+	 * @return whether the default filters are used
 	 * @see #includeFilters()
 	 * @see #excludeFilters()
 	 */
 	boolean useDefaultFilters() default true;
 
 	/**
-	 * Filters for beans that are scanned as well.
+	 * Filters for additional beans to include in the component scan.
 	 * @return the filters
 	 */
 	Filter[] includeFilters() default {};
 
 	/**
-	 * Filters for beans that are not scanned.
+	 * Filters for beans to exclude from the component scan.
 	 * @return the filters
 	 */
 	Filter[] excludeFilters() default {};
 
 	/**
-	 * Auto-configuration that is not applied.
+	 * Auto-configuration classes to exclude.
 	 * @return the classes
 	 */
 	@AliasFor(annotation = ImportAutoConfiguration.class, attribute = "exclude")

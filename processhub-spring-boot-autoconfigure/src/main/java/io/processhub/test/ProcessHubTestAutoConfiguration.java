@@ -35,8 +35,8 @@ import io.processhub.store.ProcessStore;
 import io.processhub.time.HubScheduler;
 
 /**
- * Auto-configuration for tests: hubs whose cluster is in memory, and what a test does
- * with them.
+ * Auto-configuration for tests, which provides in-memory hubs, {@link ProcessHubTester}
+ * and {@link ManualTime}.
  *
  * @since 0.1.0
  */
@@ -93,7 +93,7 @@ public final class ProcessHubTestAutoConfiguration {
 	}
 
 	/**
-	 * Time that stands still.
+	 * Configuration for {@link TestTime#MANUAL}.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnProperty(name = "processhub-test.time", havingValue = "manual", matchIfMissing = true)

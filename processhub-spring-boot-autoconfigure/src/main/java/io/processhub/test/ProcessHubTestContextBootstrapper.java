@@ -8,7 +8,7 @@ package io.processhub.test;
 import org.springframework.boot.test.autoconfigure.TestSliceTestContextBootstrapper;
 
 /**
- * Starts the contexts of {@link ProcessHubTest @ProcessHubTest}.
+ * Bootstraps the application context of a {@link ProcessHubTest @ProcessHubTest}.
  */
 final class ProcessHubTestContextBootstrapper extends TestSliceTestContextBootstrapper<ProcessHubTest> {
 

@@ -12,13 +12,14 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /**
- * Watches each test method, resets the hubs after it, and fails it if a value could not
- * be serialized.
+ * Runs the {@link TestWatch} during each test method, resets the hubs afterwards, and
+ * fails the test if a value could not be serialized.
  */
 final class ProcessHubTestExecutionListener extends AbstractTestExecutionListener {
 
 	/**
-	 * After a test the last is the first: before mocks are reset, and contexts closed.
+	 * Listeners run in reverse order after a test, so this one runs before mocks are
+	 * reset and contexts are closed.
 	 */
 	@Override
 	public int getOrder() {

@@ -25,18 +25,19 @@ import io.processhub.core.ProcessHubs;
 import io.processhub.engine.HubEngine;
 
 /**
- * Gives a test access to the hubs of its application, beyond what the application itself
- * can do with them. A bean of tests with {@link ProcessHubTest @ProcessHubTest} or
+ * Lets a test inspect and control the hubs of its application: access process instances,
+ * wait until the hubs are idle, and add nodes. Available as a bean in tests that use
+ * {@link ProcessHubTest @ProcessHubTest} or
  * {@link AutoConfigureTestProcessHub @AutoConfigureTestProcessHub}.
  * <p>
- * To be used by one thread at a time.
+ * This class is not thread-safe.
  *
  * @since 0.1.0
  */
 public final class ProcessHubTester {
 
 	/**
-	 * How long to wait for hubs to be quiet by default.
+	 * The default timeout for {@link #awaitQuiet()}.
 	 */
 	public static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -61,30 +62,30 @@ public final class ProcessHubTester {
 	}
 
 	/**
-	 * Return the instance of a process of the primary hub.
-	 * @param <T> the type
+	 * Return the instance of a process of the primary hub. Changes that the instance has
+	 * made before {@link #awaitQuiet()} returned are visible to the calling thread.
+	 * @param <T> the expected type
 	 * @param id the process id
-	 * @param type its class, or a type that it has
-	 * @return the object itself, even if the process is proxied; with several instances,
-	 * the active one. What it did before {@link #awaitQuiet()} is visible to the calling
-	 * thread
-	 * @throws IllegalStateException if there is no such process, or it is not up
-	 * @throws IllegalArgumentException if it is of another type
+	 * @param type the class of the process, or one of its supertypes
+	 * @return the target object, even if the process is proxied; the active instance if
+	 * the process is replicated
+	 * @throws IllegalStateException if the process does not exist or is not running
+	 * @throws IllegalArgumentException if the process is not of the given type
 	 */
 	public <T> T process(String id, Class<T> type) {
 		return process(primary(), id, type);
 	}
 
 	/**
-	 * Return the instance of a process.
-	 * @param <T> the type
+	 * Return the instance of a process of the given hub.
+	 * @param <T> the expected type
 	 * @param hubId the hub id
 	 * @param id the process id
-	 * @param type its class, or a type that it has
-	 * @return the object itself, as with {@link #process(String, Class)}
-	 * @throws IllegalStateException if there is no such process, or it is not up
+	 * @param type the class of the process, or one of its supertypes
+	 * @return the target object, as for {@link #process(String, Class)}
+	 * @throws IllegalStateException if the process does not exist or is not running
 	 * @throws io.processhub.HubNotFoundException if there is no such hub
-	 * @throws IllegalArgumentException if the process is of another type
+	 * @throws IllegalArgumentException if the process is not of the given type
 	 */
 	public <T> T process(String hubId, String id, Class<T> type) {
 		Assert.notNull(id, "'id' must not be null");
@@ -97,21 +98,21 @@ public final class ProcessHubTester {
 	}
 
 	/**
-	 * Wait until nothing is under way in any hub: no message waits in a mailbox or is
-	 * being handled, and nothing is being started, stopped, restarted or moved. With
-	 * manual time, what waits for its time counts as quiet. The loop of a
-	 * {@link io.processhub.process.HubRunnable} is not waited for.
-	 * @throws IllegalStateException if this takes longer than ten seconds; the message
-	 * says what is under way
+	 * Wait until all hubs are idle: no message is queued or being handled, and no process
+	 * is being started, stopped, restarted or moved. With manual time, work that is
+	 * scheduled for later is ignored. This method does not wait for a running
+	 * {@link io.processhub.process.HubRunnable}.
+	 * @throws IllegalStateException if the hubs are still busy after ten seconds; the
+	 * message describes the remaining work
 	 */
 	public void awaitQuiet() {
 		awaitQuiet(PATIENCE);
 	}
 
 	/**
-	 * Wait until nothing is under way in any hub, as with {@link #awaitQuiet()}.
-	 * @param timeout how long to wait at most, in the time of the system
-	 * @throws IllegalStateException if this takes longer
+	 * Wait until all hubs are idle, as described for {@link #awaitQuiet()}.
+	 * @param timeout the maximum time to wait, measured by the system clock
+	 * @throws IllegalStateException if the hubs are still busy after the timeout
 	 */
 	public void awaitQuiet(Duration timeout) {
 		Assert.notNull(timeout, "'timeout' must not be null");
@@ -156,25 +157,25 @@ public final class ProcessHubTester {
 	}
 
 	/**
-	 * Let one more node join the primary hub. It has the process types and the strategies
-	 * of this application, and runs until it is stopped or killed, or the test method
-	 * ends. Returns when processes have moved to where they belong now. Manual time goes
-	 * on by a second or a little more.
+	 * Add a node to the primary hub, and wait until the processes have been
+	 * redistributed. The node has the process types and strategies of this application.
+	 * It runs until it is stopped or killed, or until the test method ends. Manual time
+	 * advances by one second or slightly more.
 	 * @param name the name of the node
-	 * @return the node
-	 * @throws IllegalArgumentException if there is a node of this name
+	 * @return the new node
+	 * @throws IllegalArgumentException if a node with this name already exists
 	 */
 	public TestHubNode startNode(String name) {
 		return startNode(primary(), name);
 	}
 
 	/**
-	 * Let one more node join a hub, as with {@link #startNode(String)}.
+	 * Add a node to the given hub, as described for {@link #startNode(String)}.
 	 * @param hubId the hub id
 	 * @param name the name of the node
-	 * @return the node
+	 * @return the new node
 	 * @throws io.processhub.HubNotFoundException if there is no such hub
-	 * @throws IllegalArgumentException if there is a node of this name
+	 * @throws IllegalArgumentException if a node with this name already exists
 	 */
 	public TestHubNode startNode(String hubId, String name) {
 		Assert.hasText(name, "'name' must not be empty");
@@ -186,7 +187,7 @@ public final class ProcessHubTester {
 	}
 
 	/**
-	 * Let a node hand its processes over, and leave.
+	 * Shut a node down gracefully, so that it hands over its processes before it leaves.
 	 */
 	void stop(InMemoryHub hub, InMemoryNode node) {
 		if (hub.nodes().contains(node)) {
@@ -197,7 +198,8 @@ public final class ProcessHubTester {
 	}
 
 	/**
-	 * Let a node be gone for the others, and stop what runs on it.
+	 * Simulate a crash: remove a node from the cluster first, and then stop its
+	 * instances.
 	 */
 	void kill(InMemoryHub hub, InMemoryNode node) {
 		if (hub.nodes().contains(node)) {
@@ -245,17 +247,16 @@ public final class ProcessHubTester {
 	}
 
 	/**
-	 * Remember what a reset is to bring back.
+	 * Record the current hook handlers, which {@link #reset()} restores.
 	 */
 	void prepare() {
 		this.hooks = this.engines.hubs().stream().map((hub) -> hub.first().engine().hooks().remember()).toList();
 	}
 
 	/**
-	 * Reset all hubs to their state before the test method: what it has started is
-	 * stopped, nodes that it added are gone, handlers that it registered are cancelled,
-	 * and the processes of the configuration are started again. Done after each test
-	 * method.
+	 * Reset all hubs to their state before the test method. The processes, nodes and hook
+	 * handlers that the test has added are removed, and the configured processes are
+	 * started again. Called automatically after each test method.
 	 */
 	public void reset() {
 		this.hooks.forEach(Runnable::run);
@@ -269,7 +270,8 @@ public final class ProcessHubTester {
 			for (InMemoryHub hub : this.engines.hubs()) {
 				hub.nodes().stream().skip(1).forEach((node) -> discard(hub, node));
 				this.hubs.stop(hub.id());
-				// What is still under way would put back what is to be forgotten
+				// Wait first, because tasks in flight could write to the directory or the
+				// store after these have been cleared
 				this.engines.work().await(PATIENCE);
 				hub.clear();
 				this.engines.clearStore(hub.id());

@@ -24,7 +24,7 @@ import io.processhub.strategy.StrategyFactory;
 import io.processhub.strategy.SynchronizationStrategy;
 
 /**
- * Leaves out what is no process, hook or strategy.
+ * Excludes all components from scanning, except for processes, hooks and strategies.
  */
 final class ProcessHubTypeExcludeFilter extends StandardAnnotationCustomizableTypeExcludeFilter<ProcessHubTest> {
 

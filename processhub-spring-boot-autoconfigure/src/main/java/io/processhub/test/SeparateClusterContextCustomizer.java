@@ -19,10 +19,10 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.support.TestPropertySourceUtils;
 
 /**
- * Gives each context of a test run a cluster of its own. Contexts are kept for later
- * tests, and would run processes for each other, with other beans than a test has
- * replaced by mocks; those of an application that uses Hazelcast itself may even share an
- * instance. What a test itself says of the cluster counts.
+ * Gives each test context its own cluster. Otherwise, contexts that are cached for later
+ * tests would form one cluster and run each other's processes, without the mocks of the
+ * current test. If the application uses Hazelcast itself, they might even share a
+ * Hazelcast instance. Cluster properties that the test sets inline take precedence.
  */
 record SeparateClusterContextCustomizer() implements ContextCustomizer {
 
@@ -42,8 +42,8 @@ record SeparateClusterContextCustomizer() implements ContextCustomizer {
 	}
 
 	/**
-	 * Makes the customizer, which is the same for all contexts, so that they can be
-	 * shared as without it.
+	 * Creates the customizer. All instances are equal, so that context caching is not
+	 * affected.
 	 */
 	static final class Factory implements ContextCustomizerFactory {
 

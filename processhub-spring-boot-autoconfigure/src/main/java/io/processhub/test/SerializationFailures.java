@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.MessageSerializationException;
 
 /**
- * Collects the failures of states and messages during a test that verifies serialization.
- * A message may have no caller that could notice them.
+ * Collects serialization failures of state and messages during a test that verifies
+ * serialization. They could otherwise go unnoticed, because not every message has a
+ * waiting caller.
  */
 final class SerializationFailures implements Consumer<MessageSerializationException> {
 

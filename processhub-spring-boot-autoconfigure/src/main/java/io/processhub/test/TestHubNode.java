@@ -8,8 +8,8 @@ package io.processhub.test;
 import io.processhub.core.ProcessHubTemplate;
 
 /**
- * A node that a test has added to a hub. Hooks of the application are not called for what
- * happens on it.
+ * A node that a test has added to a hub. The application's hook handlers are not called
+ * for events on this node.
  *
  * @since 0.1.0
  * @see ProcessHubTester#startNode(String)
@@ -37,39 +37,41 @@ public final class TestHubNode {
 	}
 
 	/**
-	 * Return the hub as this node sees it.
-	 * @return its operations; hooks are told of what happens on this node
+	 * Return the operations of the hub on this node.
+	 * @return a template for this node; hook handlers that are registered through it
+	 * receive the events of this node
 	 */
 	public ProcessHubTemplate operations() {
 		return this.node.template();
 	}
 
 	/**
-	 * Return the instance of a process that is on this node.
-	 * @param <T> the type
+	 * Return the instance of a process that runs on this node.
+	 * @param <T> the expected type
 	 * @param id the process id
-	 * @param type its class, or a type that it has
-	 * @return the object itself, also if the process is proxied
-	 * @throws IllegalStateException if there is no such process, or it is not up here
-	 * @throws IllegalArgumentException if it is of another type
+	 * @param type the class of the process, or one of its supertypes
+	 * @return the target object, even if the process is proxied
+	 * @throws IllegalStateException if the process does not exist or is not running on
+	 * this node
+	 * @throws IllegalArgumentException if the process is not of the given type
 	 */
 	public <T> T process(String id, Class<T> type) {
 		return this.node.process(id, type);
 	}
 
 	/**
-	 * Shut the node down: it hands its processes over to the other nodes. Returns when
-	 * they are there. Manual time goes on by a second or a little more.
+	 * Shut this node down gracefully, and wait until it has handed its processes over to
+	 * the other nodes. Manual time advances by one second or slightly more.
 	 */
 	public void stop() {
 		this.tester.stop(this.hub, this.node);
 	}
 
 	/**
-	 * Kill the node: the other nodes notice it at once, and take over its processes, with
-	 * the last copies of their states. Returns when they have. Manual time goes on by a
-	 * second or a little more. The instances on the node are told to stop after the
-	 * others have noticed.
+	 * Simulate a crash of this node, and wait for the failover. The other nodes detect
+	 * the loss immediately, and restart the processes from their last checkpoints. The
+	 * instances on this node are stopped after it has been removed from the cluster.
+	 * Manual time advances by one second or slightly more.
 	 */
 	public void kill() {
 		this.tester.kill(this.hub, this.node);

@@ -6,19 +6,19 @@
 package io.processhub.test;
 
 /**
- * The time that the hubs of a test use.
+ * The source of time for the hubs of a test.
  *
  * @since 0.1.0
  */
 public enum TestTime {
 
 	/**
-	 * Time stands still until the test moves it with {@link ManualTime}.
+	 * Time stands still until the test advances it with {@link ManualTime}.
 	 */
 	MANUAL,
 
 	/**
-	 * The time of the system.
+	 * The hubs use the system clock.
 	 */
 	SYSTEM
 

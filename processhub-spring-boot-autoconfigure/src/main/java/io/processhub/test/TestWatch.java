@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.work.WorkerFuture;
 
 /**
- * Lets time go on, as fast as that of the system, while a test waits for an answer that
- * needs it: nobody else would advance it.
+ * Advances manual time at the speed of the system clock while the test thread is blocked
+ * on a reply that cannot arrive unless time passes. Without this, the test would wait
+ * forever.
  */
 final class TestWatch {
 
@@ -30,15 +31,13 @@ final class TestWatch {
 	private final long patience;
 
 	/**
-	 * What watches the present test.
+	 * The thread that watches the current test.
 	 */
 	private volatile @Nullable Thread watch;
 
 	/**
 	 * Create a new {@code TestWatch}.
-	 * @param time the time that stands still
-	 * @param work what is under way
-	 * @param patience how long to wait for a handler that may hang
+	 * @param patience how long to wait for a busy handler before assuming that it hangs
 	 */
 	TestWatch(ManualTime time, Work work, Duration patience) {
 		this.time = time;
@@ -47,7 +46,7 @@ final class TestWatch {
 	}
 
 	/**
-	 * Watch the test that the calling thread runs.
+	 * Start watching the test that runs on the calling thread.
 	 */
 	void begin() {
 		Thread test = Thread.currentThread();
@@ -97,7 +96,7 @@ final class TestWatch {
 	}
 
 	/**
-	 * Return whether a thread waits for an answer of a hub.
+	 * Return whether a thread is blocked on a reply from a hub.
 	 */
 	private static boolean isWaiting(Thread thread) {
 		return (thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.TIMED_WAITING)

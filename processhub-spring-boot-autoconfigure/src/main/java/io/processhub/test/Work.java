@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.time.HubScheduler;
 
 /**
- * Keeps count of what is under way on the threads of hubs. Thread-safe.
+ * Tracks the tasks that are queued or running on the threads of the hubs. Thread-safe.
  */
 final class Work {
 
@@ -32,7 +32,7 @@ final class Work {
 	private int open;
 
 	/**
-	 * Return an executor whose tasks count from the moment they are handed in.
+	 * Wrap an executor so that its tasks are tracked from submission to completion.
 	 */
 	Executor count(Executor executor) {
 		return (task) -> {
@@ -48,7 +48,7 @@ final class Work {
 	}
 
 	/**
-	 * Return a scheduler whose tasks count while they run.
+	 * Wrap a scheduler so that its tasks are tracked only while they run.
 	 */
 	HubScheduler count(HubScheduler scheduler) {
 		return new HubScheduler() {
@@ -110,9 +110,8 @@ final class Work {
 	}
 
 	/**
-	 * Wait until nothing is under way.
-	 * @param timeout how long to wait at most
-	 * @return whether nothing is
+	 * Wait until no task is queued or running.
+	 * @return {@code false} if the timeout elapsed first
 	 */
 	synchronized boolean await(Duration timeout) {
 		long until = System.nanoTime() + timeout.toNanos();
@@ -133,9 +132,9 @@ final class Work {
 	}
 
 	/**
-	 * Return whether nothing can go on by itself.
-	 * @param waiting whether a thread waits for something else
-	 * @return whether nothing is under way but on threads that wait
+	 * Return whether no progress is possible, because there are no tasks or all of them
+	 * are blocked.
+	 * @param waiting tests whether a thread is blocked
 	 */
 	boolean isStuck(Predicate<Thread> waiting) {
 		List<Thread> running;
@@ -149,7 +148,7 @@ final class Work {
 	}
 
 	/**
-	 * Return what is under way, in words.
+	 * Describe the pending tasks for an error message.
 	 */
 	String describe() {
 		List<Thread> running;
@@ -167,7 +166,7 @@ final class Work {
 	}
 
 	/**
-	 * Return where a thread is, leaving out the JDK.
+	 * Return the innermost stack frame of a thread that is outside of the JDK.
 	 */
 	static Optional<StackTraceElement> code(Thread thread) {
 		return Arrays.stream(thread.getStackTrace())

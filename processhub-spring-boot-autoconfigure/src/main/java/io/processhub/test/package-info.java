@@ -4,7 +4,8 @@
  */
 
 /**
- * Support for tests of applications that have processes. Only for test code.
+ * Support for testing applications that use ProcessHub, with in-memory hubs and manually
+ * controlled time. Not for use in production code.
  */
 @NullMarked
 package io.processhub.test;
