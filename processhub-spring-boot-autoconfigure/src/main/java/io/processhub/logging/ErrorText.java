@@ -8,15 +8,15 @@ package io.processhub.logging;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What exceptions say. Those of the user's code may throw when they are asked, have no
- * end of causes, or say too much.
+ * Describes exceptions safely. An exception from user code may throw from its own
+ * methods, have an endless chain of causes, or have a very long message.
  *
  * @since 0.1.0
  */
 public final class ErrorText {
 
 	/**
-	 * The length that texts are cut off at.
+	 * The length at which descriptions are truncated.
 	 */
 	public static final int MAX_LENGTH = 8192;
 
@@ -26,9 +26,8 @@ public final class ErrorText {
 	}
 
 	/**
-	 * Return the class of an exception and what it says.
-	 * @param error the exception
-	 * @return the text
+	 * Return the {@code toString()} of an exception, which is normally its class name and
+	 * message.
 	 */
 	public static String of(Throwable error) {
 		try {
@@ -40,10 +39,8 @@ public final class ErrorText {
 	}
 
 	/**
-	 * Return the class of an exception and what it says, with what the last of its causes
-	 * says if that is something else.
-	 * @param error the exception
-	 * @return the text
+	 * Return the class name and message of an exception, followed by the message of its
+	 * root cause unless that is already included.
 	 */
 	public static String withRoot(Throwable error) {
 		String text = of(error);
@@ -52,9 +49,7 @@ public final class ErrorText {
 	}
 
 	/**
-	 * Return what an exception says.
-	 * @param error the exception
-	 * @return its message, or its class if it has none
+	 * Return the message of an exception, or its class name if it has no message.
 	 */
 	public static String message(Throwable error) {
 		try {
@@ -67,9 +62,8 @@ public final class ErrorText {
 	}
 
 	/**
-	 * Return what the last of the causes of an exception says.
-	 * @param error the exception
-	 * @return the message of the cause, or its class if it has none
+	 * Return the message of the root cause of an exception, or its class name if it has
+	 * no message.
 	 */
 	public static String rootMessage(Throwable error) {
 		Throwable root = error;

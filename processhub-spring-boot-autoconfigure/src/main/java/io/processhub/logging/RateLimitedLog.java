@@ -13,8 +13,8 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log for warnings that may come in floods: some are written in each stretch of time,
- * the others are counted. Thread-safe.
+ * Logs a limited number of warnings in each ten-second window. Further warnings are
+ * counted, and their number is appended to the next one that is logged. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -37,19 +37,14 @@ public final class RateLimitedLog {
 	private long left;
 
 	/**
-	 * Create a log that writes five warnings in ten seconds.
-	 * @param log where the warnings are written to
-	 * @param nanoTime the time
+	 * Create a log that writes at most five warnings in ten seconds.
 	 */
 	public RateLimitedLog(Log log, LongSupplier nanoTime) {
 		this(log, nanoTime, USUAL_BURST);
 	}
 
 	/**
-	 * Create a log.
-	 * @param log where the warnings are written to
-	 * @param nanoTime the time
-	 * @param burst how many warnings are written in ten seconds
+	 * Create a log that writes at most {@code burst} warnings in ten seconds.
 	 */
 	public RateLimitedLog(Log log, LongSupplier nanoTime, int burst) {
 		this.log = log;
@@ -59,17 +54,16 @@ public final class RateLimitedLog {
 	}
 
 	/**
-	 * Write a warning, or count it.
-	 * @param text the text, asked for only if it is written
+	 * Log a warning unless the limit has been reached, in which case the supplier is not
+	 * called.
 	 */
 	public void warn(Supplier<String> text) {
 		warn(text, null);
 	}
 
 	/**
-	 * Write a warning, or count it.
-	 * @param text the text, asked for only if it is written
-	 * @param error what is to be shown with it, or {@code null}
+	 * Log a warning with an optional exception unless the limit has been reached, in
+	 * which case the supplier is not called.
 	 */
 	public void warn(Supplier<String> text, @Nullable Throwable error) {
 		long notWritten = admit();

@@ -9,8 +9,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs exceptions of the user's code: their methods may throw, and most loggers let that
- * through.
+ * Logs exceptions from user code. The methods of such an exception may throw, and most
+ * loggers propagate that failure. In that case, the message is logged without the stack
+ * trace.
  *
  * @since 0.1.0
  */
@@ -19,12 +20,6 @@ public final class SafeLog {
 	private SafeLog() {
 	}
 
-	/**
-	 * Write a warning.
-	 * @param log where to
-	 * @param text the text
-	 * @param error what is to be shown with it, or {@code null}
-	 */
 	public static void warn(Log log, String text, @Nullable Throwable error) {
 		try {
 			log.warn(text, error);
@@ -34,12 +29,6 @@ public final class SafeLog {
 		}
 	}
 
-	/**
-	 * Write an error.
-	 * @param log where to
-	 * @param text the text
-	 * @param error what is to be shown with it, or {@code null}
-	 */
 	public static void error(Log log, String text, @Nullable Throwable error) {
 		try {
 			log.error(text, error);

@@ -27,7 +27,8 @@ import org.springframework.util.ClassUtils;
 public final class StartupWatchdog implements AutoCloseable {
 
 	/**
-	 * The time until a step of the startup is reported, and between two reports.
+	 * The delay before a slow startup step is first logged, and the interval between
+	 * further reports.
 	 */
 	public static final Duration INTERVAL = Duration.ofSeconds(30);
 

@@ -4,7 +4,8 @@
  */
 
 /**
- * Logging that neither floods nor fails, whatever it is given.
+ * Logging utilities: rate limiting, safe handling of exceptions from user code, and
+ * reports of slow startup steps.
  */
 @NullMarked
 package io.processhub.logging;

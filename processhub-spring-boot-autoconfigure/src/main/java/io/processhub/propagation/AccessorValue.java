@@ -12,14 +12,13 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.propagation.ThreadPropagation.ThreadValue;
 
 /**
- * A value that a {@link ThreadLocalAccessor} knows.
- *
- * @param accessor the accessor
+ * A thread-local value that is read and written through a {@link ThreadLocalAccessor}.
  */
 record AccessorValue(ThreadLocalAccessor<Object> accessor) implements ThreadValue {
 
 	/**
-	 * Find the accessor with a key. It may be registered at any time.
+	 * Find the accessor for a key. The result is not cached, because accessors can be
+	 * registered at any time.
 	 */
 	@SuppressWarnings("unchecked")
 	static @Nullable ThreadValue find(String key) {

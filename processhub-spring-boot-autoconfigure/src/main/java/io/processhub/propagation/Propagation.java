@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Takes the values of a thread that go with what it sends, and gives them to the thread
- * that handles it. Thread-safe.
+ * Captures thread-local values from the sender of a message, and sets them on the thread
+ * that handles the message. Thread-safe.
  *
  * @since 0.1.0
  */
 public interface Propagation {
 
 	/**
-	 * Nothing goes along.
+	 * Propagates nothing.
 	 */
 	Propagation NONE = new Propagation() {
 
@@ -39,15 +39,13 @@ public interface Propagation {
 	};
 
 	/**
-	 * Return the values of the calling thread that go with what it sends.
-	 * @return the values by name
+	 * Capture the propagated values of the calling thread, by name.
 	 */
 	Map<String, Object> capture();
 
 	/**
-	 * Return those of the values that go with what is stored: text, which can be read
-	 * after all nodes were down, and does not expire.
-	 * @return the values by their names
+	 * Capture only the {@code String} values, by name. Only these are persisted, because
+	 * a string can still be read after a full cluster restart and does not expire.
 	 */
 	default Map<String, String> captureTexts() {
 		Map<String, String> texts = new HashMap<>();
@@ -60,28 +58,26 @@ public interface Propagation {
 	}
 
 	/**
-	 * Give the calling thread the values of a sender.
-	 * @param values the values by name
-	 * @return takes them away again
+	 * Set the values captured from a sender on the calling thread.
+	 * @return a scope that restores the previous values
 	 */
 	Scope open(Map<String, Object> values);
 
 	/**
-	 * Let the log know which process the calling thread works for.
-	 * @param hub the hub id
-	 * @param processId the process id
-	 * @return lets it forget that
+	 * Add the hub id and the process id to the logging context (MDC) of the calling
+	 * thread.
+	 * @return a scope that restores the previous logging context
 	 */
 	Scope label(String hub, String processId);
 
 	/**
-	 * What a thread has until this is closed. Closing it never fails.
+	 * Restores the previous values of a thread when it is closed. Closing never fails.
 	 */
 	@FunctionalInterface
 	interface Scope extends AutoCloseable {
 
 		/**
-		 * Nothing.
+		 * A scope that restores nothing.
 		 */
 		Scope NONE = () -> {
 		};

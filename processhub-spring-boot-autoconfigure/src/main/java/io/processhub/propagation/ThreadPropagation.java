@@ -20,9 +20,9 @@ import org.springframework.util.ClassUtils;
 import io.processhub.logging.ErrorText;
 
 /**
- * Propagates the values that the application has named: keys of the MDC, and those of a
- * {@code ThreadLocalAccessor} if there is one with that key. The log knows the process of
- * each handler.
+ * Propagates the values whose names the application has configured. A name refers to the
+ * {@code ThreadLocalAccessor} with that key if there is one, and otherwise to an MDC
+ * entry. Also adds the hub id and the process id to the MDC of each handler.
  *
  * @since 0.1.0
  */
@@ -39,10 +39,6 @@ public final class ThreadPropagation implements Propagation {
 
 	private final List<String> names;
 
-	/**
-	 * Create a new {@code ThreadPropagation}.
-	 * @param names the names of the values that go along
-	 */
 	public ThreadPropagation(List<String> names) {
 		this.names = List.copyOf(names);
 	}
@@ -82,7 +78,8 @@ public final class ThreadPropagation implements Propagation {
 					ThreadValue current = value(name);
 					Object before = current.get();
 					if (before == null) {
-						// What cannot be taken away again must not be given
+						// Check that the value can be cleared before setting it, or it
+						// would leak to the next task on this thread
 						current.set(null);
 					}
 					restored.add(() -> restore(name, current, before));
@@ -102,7 +99,8 @@ public final class ThreadPropagation implements Propagation {
 			value.set(before);
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error("The value '%s' stays on a thread after its handler".formatted(name), ex);
+			logger.error("The propagated value '%s' could not be reset after a handler and stays on a thread"
+				.formatted(name), ex);
 		}
 	}
 
@@ -131,7 +129,7 @@ public final class ThreadPropagation implements Propagation {
 	}
 
 	/**
-	 * A value of the calling thread.
+	 * Reads and writes one thread-local value.
 	 */
 	interface ThreadValue {
 

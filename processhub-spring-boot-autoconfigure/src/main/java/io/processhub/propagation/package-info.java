@@ -4,7 +4,8 @@
  */
 
 /**
- * The values of a thread that go with what it sends, such as the tenant of a request.
+ * Propagation of thread-local values, such as the tenant of a request, from the sender of
+ * a message to its handler.
  */
 @NullMarked
 package io.processhub.propagation;
