@@ -15,7 +15,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.store.RemoveRequest;
 
 /**
- * Removes processes from the store that have ended where they are not stored.
+ * Removes the rows of processes that have ended on a node that does not store their type.
  */
 final class EndedElsewhere {
 
@@ -33,8 +33,9 @@ final class EndedElsewhere {
 	}
 
 	/**
-	 * Remove a process soon, with others that end at the same time.
-	 * @param process the process, with the revision of its removal
+	 * Queue the row of a process for removal. Rows that are queued at about the same time
+	 * are removed in one request.
+	 * @param process the record of the process, with the revision of its removal
 	 */
 	void add(ProcessRecord process) {
 		synchronized (this.waiting) {
@@ -47,8 +48,9 @@ final class EndedElsewhere {
 	}
 
 	/**
-	 * Remove what has ended until now. What is started again must not find it.
-	 * @return completes when the store has done so
+	 * Remove all queued rows now, so that a process that is started again does not find
+	 * its old row.
+	 * @return completes when these and all earlier removals are done
 	 */
 	CompletionStage<?> remove() {
 		synchronized (this.waiting) {

@@ -35,8 +35,9 @@ import io.processhub.store.StoredProcess;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Puts processes from the store back into the directory that this has lost: all of them
- * when all nodes were down, or those of slots whose members were lost together.
+ * Restores directory records from the store. After a full cluster restart, all records
+ * are restored. If the owner and the backups of a slot were lost together, only the
+ * records of that slot are.
  *
  * @since 0.1.0
  */
@@ -45,12 +46,12 @@ public final class LostProcesses {
 	private static final Log logger = LogFactory.getLog(LostProcesses.class);
 
 	/**
-	 * How long a slot without any processes is not looked at again.
+	 * The minimum time between two searches of the store for the same empty slot.
 	 */
 	private static final long BLANK_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/**
-	 * How many slots are read at a time.
+	 * The maximum number of slots that one query reads.
 	 */
 	private static final int SLOTS = 16;
 
@@ -67,12 +68,13 @@ public final class LostProcesses {
 	private final SpecForm specs;
 
 	/**
-	 * How far the slots had come when all that the store has of them was there.
+	 * The revision of each slot when it was last known to contain all of its stored
+	 * processes.
 	 */
 	private final Map<Integer, Seen> seen = new ConcurrentHashMap<>();
 
 	/**
-	 * The slots of which it is being found out what they have lost, until that is done.
+	 * The restores in progress, by slot.
 	 */
 	private final Map<Integer, CompletableFuture<@Nullable Void>> reviews = new ConcurrentHashMap<>();
 
@@ -87,11 +89,12 @@ public final class LostProcesses {
 	}
 
 	/**
-	 * Put the processes back that only the store knows because all nodes were down. If
-	 * others are up, they have done so, and what the directory has lost since then they
-	 * know better.
-	 * @param others whether there are nodes that take processes
-	 * @return completes when the directory has them
+	 * Restore the stored processes after a full cluster restart. If other nodes are
+	 * already running, they have done so and are better placed to detect later losses, so
+	 * only empty slots are checked.
+	 * @param others whether other nodes already accept processes
+	 * @return completes when the directory has the records; does not wait for the store
+	 * if other nodes are running
 	 */
 	public CompletionStage<Void> restore(boolean others) {
 		if (!this.store.isUsed()) {
@@ -100,8 +103,8 @@ public final class LostProcesses {
 		if (others) {
 			return this.directory.ask(Slots.all(), new SlotCommand.Digest()).thenAccept((replies) -> {
 				remember(replies);
-				// They may have just been lost. The store may be away, so this does not
-				// wait
+				// Empty slots may have just been lost. Do not wait for their restore,
+				// because the store may be unavailable
 				restoreAll(blank(replies));
 			});
 		}
@@ -136,10 +139,11 @@ public final class LostProcesses {
 	}
 
 	/**
-	 * Put back what slots have lost since this node has seen them, and what no other node
-	 * may know.
-	 * @param replies what the slots have just said, whatever they were asked
-	 * @return completes when the directory has it, with whether anything was lost
+	 * Restore the slots that have lost data since this node last saw them, including
+	 * records that no other node may know.
+	 * @param replies recent replies of the slots, to any command
+	 * @return completes when the directory has the records, with whether any slot needed
+	 * a restore
 	 */
 	public CompletionStage<Boolean> restoreLost(Map<Integer, SlotReply> replies) {
 		return restoreAll(replies.entrySet()
@@ -176,12 +180,11 @@ public final class LostProcesses {
 	}
 
 	/**
-	 * Look for a process in the store that the directory does not know, if it may be
-	 * there.
-	 * @param id the process id
-	 * @param answer the answer of the directory
-	 * @return completes when the directory has what it had lost; {@code null} if there is
-	 * no such process
+	 * Search the store for a process that the directory does not know, if its slot may
+	 * have lost data.
+	 * @param answer the reply in which the directory did not find the process
+	 * @return completes when the slot has been restored; {@code null} if the slot is
+	 * intact, so that the process does not exist
 	 */
 	public @Nullable CompletionStage<?> search(String id, DirectoryClient.Answer answer) {
 		if (!this.store.isUsed()) {
@@ -193,16 +196,18 @@ public final class LostProcesses {
 			return review;
 		}
 		Seen now = new Seen(answer.slotRevision(), answer.unsure(), this.context.now());
-		// One that has nothing may have lost all since it was looked at
+		// The revision of an empty slot does not show whether it has been filled and lost
+		// since the last check
 		boolean blank = now.revision() == 0
 				&& now.at() - this.seen.getOrDefault(slot, Seen.NOTHING).at() > BLANK_INTERVAL_NANOS;
 		return (blank || hasLost(slot, now)) ? restoreAll(Set.of(slot)) : null;
 	}
 
 	/**
-	 * Put the processes of some slots back.
-	 * @param inUse whether the slots may have got some back already. These know better
-	 * who has them: in the store that may be another side of the cluster, which is gone
+	 * Restore the stored processes of the given slots.
+	 * @param inUse whether the slots may already have records again. Existing records are
+	 * then kept, because a row may name a node on another side of a partition that no
+	 * longer exists
 	 */
 	private CompletionStage<Void> restore(Collection<Integer> slots, boolean inUse) {
 		return restore(new TreeSet<>(slots), 0, inUse);
@@ -248,8 +253,8 @@ public final class LostProcesses {
 	}
 
 	/**
-	 * Return whether a process survives when all nodes are down. If its type is not
-	 * stored any more, it would run again without its state.
+	 * Return whether a process should be restored. If its type is no longer stored, it is
+	 * skipped, because it would restart without its state.
 	 */
 	boolean isStored(ProcessRecord process) {
 		ProcessType type = this.types.get(process.spec().type());
@@ -265,8 +270,9 @@ public final class LostProcesses {
 	}
 
 	/**
-	 * Return the record of a process on a node that is gone. That of any node which knows
-	 * better has a higher epoch.
+	 * Create a directory record from a row, assigned to a node that is gone. Its epoch is
+	 * one below that of the row, so that the record of any node that still knows the
+	 * process takes precedence.
 	 */
 	ProcessRecord record(StoredProcess process) {
 		return new ProcessRecord(this.specs.read(process.id(), process.spec()), process.node(), process.incarnation(),
@@ -274,7 +280,8 @@ public final class LostProcesses {
 	}
 
 	/**
-	 * How far a slot had come. It falls back when it is lost.
+	 * The revision of a slot at one moment. A lower revision later on means that the slot
+	 * was lost.
 	 */
 	private record Seen(long revision, long unsure, long at) {
 

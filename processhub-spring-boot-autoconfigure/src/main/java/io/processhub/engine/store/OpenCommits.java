@@ -11,9 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.processhub.store.StateSave;
 
 /**
- * The commits with durable messages whose outcome this node has not heard. One may still
- * land after its instance has ended, so the next instance needs a higher epoch: under the
- * same one it could read the state before that commit, and write over it. Thread-safe.
+ * Tracks the commits with durable messages whose outcome this node does not know. Such a
+ * commit may still take effect after its instance has ended, so the next instance needs a
+ * higher epoch. Under the same epoch, it could read the state from before that commit and
+ * then overwrite the commit. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -27,14 +28,16 @@ public final class OpenCommits {
 	}
 
 	/**
-	 * Note that a state is saved or fenced, so that no earlier one can land.
+	 * Record that a save has succeeded or was fenced, so that no earlier commit can take
+	 * effect any more.
 	 */
 	public void end(StateSave save) {
 		this.newest.computeIfPresent(save.id(), (id, open) -> (open.revision() > save.revision()) ? open : null);
 	}
 
 	/**
-	 * Return whether a commit may still land if a process is taken under an epoch.
+	 * Return whether an in-doubt commit could still take effect after the process is
+	 * taken under the given epoch.
 	 */
 	boolean mayLand(String id, long epoch) {
 		return this.newest.computeIfPresent(id, (key, open) -> (open.epoch() == epoch) ? open : null) != null;

@@ -117,7 +117,7 @@ public final class OrphanedRowRecovery {
 	}
 
 	/**
-	 * Scan regularly until the hub stops.
+	 * Start scanning periodically, until the hub stops.
 	 */
 	public void start() {
 		if (this.store.isUsed()) {
@@ -142,7 +142,8 @@ public final class OrphanedRowRecovery {
 			if (!this.clearance.isRunning()) {
 				return;
 			}
-			// An exception must not end the checks
+			// Call scanIfDue() inside a stage, so that an exception does not end the
+			// periodic checks
 			CompletableFuture.completedStage(null).thenCompose((none) -> scanIfDue()).whenComplete((done, failure) -> {
 				if (failure != null) {
 					logger.debug("The search for orphaned rows has failed, and is repeated", failure);

@@ -29,14 +29,16 @@ import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * The processes that are in the store alone, because nobody has needed them for a while.
+ * Manages passivated processes, which have been idle for a while and exist only in the
+ * store.
  *
  * @since 0.1.0
  */
 public final class SleepingProcesses {
 
 	/**
-	 * When a process is woken again that did not come up for a reminder.
+	 * The delay before the next attempt to activate a process that failed to start for a
+	 * due reminder.
 	 */
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
@@ -51,7 +53,7 @@ public final class SleepingProcesses {
 	private final boolean used;
 
 	/**
-	 * The processes that were woken, until they are up.
+	 * The processes that are being activated and have not started yet.
 	 */
 	private final Map<String, Woken> woken = new ConcurrentHashMap<>();
 
@@ -68,15 +70,14 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Return whether there can be such processes.
-	 * @return whether any type is idle at times and stored
+	 * Return whether any process type is passivated to the store when it is idle.
 	 */
 	public boolean areAny() {
 		return this.used;
 	}
 
 	/**
-	 * Return the names of the types whose processes sleep in the store.
+	 * Return the names of the types whose processes are passivated to the store.
 	 */
 	public List<String> types() {
 		return this.types.values().stream().filter(SleepingProcesses::isStoredWhenIdle).map(ProcessType::name).toList();
@@ -87,10 +88,9 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Put processes to sleep whose last states have been saved.
-	 * @param requests the processes
-	 * @return completes with the ids of those that sleep; fails if the store does not
-	 * answer, and then some may sleep
+	 * Passivate processes whose final state has been saved.
+	 * @return completes with the ids of the passivated processes; fails if the store does
+	 * not respond, in which case some of them may have been passivated
 	 */
 	public CompletionStage<Set<String>> sleep(List<SleepRequest> requests) {
 		return this.store.attempt(requests, this::sleep, (request, refusal) -> List.of(false)).thenApply((asleep) -> {
@@ -109,9 +109,7 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Return what processes are that sleep, among some.
-	 * @param ids the process ids
-	 * @return completes with those that sleep, when the store has answered
+	 * Return the specs of those of the given processes that are passivated.
 	 */
 	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::maySleep).toList() : List.of();
@@ -134,9 +132,8 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Return the processes whose reminders are due.
-	 * @param limit how many at most
-	 * @return completes with the processes; fails if the store does not answer
+	 * Return up to {@code limit} passivated processes whose reminders are due.
+	 * @return completes with the processes; fails if the store does not respond
 	 */
 	public CompletionStage<List<Due>> due(int limit) {
 		Instant now = now();
@@ -147,10 +144,8 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Wake processes later that could not be woken, so that they do not keep others from
-	 * it.
-	 * @param processes the processes
-	 * @return completes when the store has answered
+	 * Postpone the activation of processes that could not be activated, so that they do
+	 * not block other due processes.
 	 */
 	public CompletionStage<?> postpone(List<Due> processes) {
 		Instant later = later();
@@ -161,8 +156,8 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Put a process to sleep again that the store gave to a node which does not want it
-	 * any more.
+	 * Passivate a process again that this node has taken from the store but should no
+	 * longer run.
 	 */
 	void giveBack(Activation activation, StoredState state) {
 		if (activation.type().idle(activation.spec().id()) != null) {
@@ -177,9 +172,8 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Remove processes that sleep.
-	 * @param ids the process ids
-	 * @return completes with the ids of those that slept
+	 * Remove those of the given processes that are passivated.
+	 * @return completes with the ids of the removed processes
 	 */
 	public CompletionStage<Set<String>> remove(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::maySleep).toList() : List.of();
@@ -190,7 +184,9 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Note that a process was woken, and may not come up.
+	 * Record that a process is being activated, so that it can be passivated again if it
+	 * fails to start.
+	 * @return {@code false} if the process is never passivated
 	 */
 	boolean wake(Activation activation, StoredState state) {
 		String id = activation.spec().id();
@@ -202,7 +198,7 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Note that processes are up.
+	 * Record that processes have started.
 	 */
 	void up(Collection<String> ids) {
 		if (!this.woken.isEmpty()) {
@@ -211,7 +207,7 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * Put processes to sleep again that did not come up.
+	 * Passivate the processes again that were being activated and failed to start.
 	 */
 	CompletionStage<?> sleepAgain(Collection<ProcessRecord> records) {
 		List<SleepRequest> requests = new ArrayList<>();
@@ -236,16 +232,17 @@ public final class SleepingProcesses {
 	}
 
 	/**
-	 * A process that sleeps, and whose reminder is due.
+	 * A passivated process whose reminder is due.
 	 *
-	 * @param spec the process
-	 * @param epoch the epoch of its entry
+	 * @param spec the spec of the process
+	 * @param epoch the epoch of its row
 	 */
 	public record Due(StoredSpec spec, long epoch) {
 	}
 
 	/**
-	 * A process that slept.
+	 * An activation in progress, with the time at which the next reminder of the process
+	 * is due.
 	 */
 	private record Woken(long epoch, @Nullable Instant wakeAt) {
 	}

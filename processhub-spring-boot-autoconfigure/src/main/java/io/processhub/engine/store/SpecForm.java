@@ -19,8 +19,8 @@ import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Turns the specs of processes into JSON for the store, and back. The arguments of
- * processes that are stored are JSON everywhere.
+ * Converts process specs to and from JSON for the store. The argument of a stored process
+ * is already JSON, in the directory as well as in the store.
  */
 final class SpecForm {
 
@@ -61,10 +61,11 @@ final class SpecForm {
 	}
 
 	/**
-	 * A spec as it is stored.
+	 * The persistence format of a spec.
 	 *
-	 * @param argument JSON as text, so that numbers stay as they are
-	 * @param nodes the {@linkplain StoredSpec#places() places}
+	 * @param argument the JSON of the argument, embedded as a string so that its numbers
+	 * are preserved exactly
+	 * @param nodes the {@linkplain StoredSpec#places() placement constraints}
 	 */
 	record Json(String type, @Nullable String argument, RestartPolicy restart, long shutdownTimeout,
 			@Nullable String tag, @Nullable Map<String, String> metadata, @Nullable List<String> nodes) {

@@ -23,8 +23,8 @@ import io.processhub.store.StoreRefusedException;
 import io.processhub.store.StoreTransaction;
 
 /**
- * Sends requests to the store, and tracks their {@linkplain StoreLag lag}. An entry that
- * the store refuses harms no other of the same request.
+ * Sends blocking requests to the store, and tracks their {@linkplain StoreLag lag}. If
+ * the store refuses one entry of a batch, the other entries are not affected.
  *
  * @since 0.1.0
  */
@@ -33,7 +33,7 @@ public final class StoreAccess {
 	private static final Log logger = LogFactory.getLog(StoreAccess.class);
 
 	/**
-	 * The lag from which a warning is logged.
+	 * The lag at which a warning is logged.
 	 */
 	private static final Duration LONG = Duration.ofSeconds(5);
 
@@ -67,15 +67,14 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Return the threads that may ask the store.
+	 * Return the executor for blocking requests to the store.
 	 */
 	public Executor executor() {
 		return this.executor;
 	}
 
 	/**
-	 * Ask the store, and wait for its answer.
-	 * @return the answer
+	 * Send a request to the store, and wait for the result.
 	 */
 	<T extends @Nullable Object> T ask(RequestKind kind, Request<T> request) {
 		ProcessStore current = this.store;
@@ -105,10 +104,11 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Ask the store about several entries, and wait for its answers. If it refuses one of
-	 * them, the others are asked about without it.
-	 * @param refused returns the answers for an entry that the store will never accept
-	 * @return the answers, in the order of the entries
+	 * Send a request for a batch of entries, and wait for the results. If the store
+	 * refuses an entry, the batch is split in halves and retried until that entry is
+	 * isolated.
+	 * @param refused supplies the results for an entry that the store refuses permanently
+	 * @return the results, in the order of the entries
 	 */
 	public <E, T extends @Nullable Object> List<T> ask(RequestKind kind, List<E> entries, EntryRequest<E, T> request,
 			BiFunction<E, StoreRefusedException, List<T>> refused) {
@@ -139,8 +139,8 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Return whether a write has succeeded since a time.
-	 * @param time a reading of the monotonic clock
+	 * Return whether a write has succeeded since the given reading of the monotonic
+	 * clock.
 	 */
 	boolean hasWrittenSince(long time) {
 		return this.lag.hasWrittenSince(time);
@@ -161,7 +161,7 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Log once when the lag has become long, and once when it has ended.
+	 * Log once when the lag exceeds the threshold, and once when it has recovered.
 	 */
 	private void watch() {
 		Duration lag = lag();
@@ -186,8 +186,8 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Return for how long requests have been waiting for the store.
-	 * @return the longest lag of reads and writes; zero if nothing waits
+	 * Return how long requests have been waiting for the store.
+	 * @return the longest lag of reads and writes, or zero if no request is waiting
 	 */
 	public Duration lag() {
 		return this.lag.get();
@@ -196,7 +196,7 @@ public final class StoreAccess {
 	/**
 	 * A request to the store.
 	 *
-	 * @param <T> the type of the answer
+	 * @param <T> the type of the result
 	 */
 	@FunctionalInterface
 	public interface Request<T extends @Nullable Object> {
@@ -206,10 +206,10 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * A request to the store about several entries.
+	 * A request to the store for a batch of entries.
 	 *
 	 * @param <E> the type of the entries
-	 * @param <T> the type of the answers
+	 * @param <T> the type of the results
 	 */
 	@FunctionalInterface
 	public interface EntryRequest<E, T extends @Nullable Object> {

@@ -26,14 +26,15 @@ import io.processhub.store.ProcessStore;
 import io.processhub.store.StoredState;
 
 /**
- * Shows what is in the store, without waking any process.
+ * Lists the stored processes and reads their state, without activating any of them.
  *
  * @since 0.1.0
  */
 public final class StoreCatalog {
 
 	/**
-	 * Type and tag are in no column, so rows are read in parts and filtered here.
+	 * The page size for reading rows. The type and the tag have no columns of their own,
+	 * so rows are filtered in memory.
 	 */
 	private static final int PART = 1000;
 

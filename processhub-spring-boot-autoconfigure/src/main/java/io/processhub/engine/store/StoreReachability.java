@@ -32,15 +32,15 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.wire.WireReader;
 
 /**
- * Detects that this node cannot reach the store while other nodes can, and announces it
+ * Detects that this node cannot reach the store while other nodes can, and announces this
  * so that stored processes are placed elsewhere.
  * <p>
- * When requests to the store lag, the node probes it once a second. If the probes fail
- * too, it asks a few other nodes to probe. It steps back only if one of them succeeds, so
- * an outage of the store itself moves nothing. It takes stored processes again once its
- * own probes have succeeded for some seconds.
+ * When requests to the store lag, the node probes the store once a second. If the probes
+ * fail too, it asks a few other nodes to probe. It hands over its stored processes only
+ * if one of those nodes succeeds, so an outage of the store itself moves nothing. It
+ * accepts stored processes again once its own probes have succeeded for several seconds.
  * <p>
- * A probe is a write that matches no entry, because a node that can only read the store,
+ * A probe is a write that matches no row, because a node that can only read the store,
  * for example from a standby, cannot run stored processes either.
  *
  * @since 0.1.0
@@ -52,14 +52,15 @@ public final class StoreReachability {
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
 	/**
-	 * How long this node keeps failing after another one was first seen to succeed.
+	 * How long this node's probes must keep failing after another node has first reported
+	 * success, before the stored processes are handed over.
 	 */
 	private static final Duration FAILOVER_DELAY = Duration.ofSeconds(2);
 
 	/**
-	 * The same after the other nodes have failed as well. The nodes reconnect at
-	 * different times when an outage ends: a connection pool backs off, and a request on
-	 * a silent connection takes ten seconds to time out.
+	 * The delay that applies instead if the other nodes have failed as well. Nodes
+	 * reconnect at different times when an outage ends: a connection pool backs off, and
+	 * a request on an unresponsive connection takes ten seconds to time out.
 	 */
 	private static final Duration FAILOVER_DELAY_AFTER_OUTAGE = Duration.ofSeconds(15);
 
@@ -74,7 +75,8 @@ public final class StoreReachability {
 	private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
-	 * The save of a probe. No process has an id that begins with a space.
+	 * The write that a probe sends. It matches no row, because no process id begins with
+	 * a space.
 	 */
 	private static final StateSave PROBE = new StateSave(" probe", 0, 0, StoredState.NONE);
 
@@ -95,14 +97,14 @@ public final class StoreReachability {
 	private @Nullable CompletableFuture<Boolean> probe;
 
 	/**
-	 * When the first probe began that has not succeeded, or {@code null} if a write has
-	 * succeeded since.
+	 * The start time of the first probe that has not succeeded, or {@code null} if a
+	 * write has succeeded since.
 	 */
 	private @Nullable Long failingSince;
 
 	/**
-	 * When to step back if other nodes reach the store, or {@code null} if they have not
-	 * been asked since the probes began to fail.
+	 * The time at which to hand over the stored processes if other nodes can reach the
+	 * store, or {@code null} if they have not been asked since the probes began to fail.
 	 */
 	private @Nullable Long failoverAt;
 
@@ -217,7 +219,8 @@ public final class StoreReachability {
 	private void sendProbe() {
 		StoreAccess.Request<?> request = (store) -> store.save(this.context.hubId(), List.of(PROBE));
 		if (this.steppedBack) {
-			// No save keeps up the lag any more, and health must still report it
+			// This node sends no saves any more, so the probes must count towards the lag
+			// that the health indicator reports
 			this.store.ask(RequestKind.WRITE, request);
 		}
 		else {
@@ -226,9 +229,10 @@ public final class StoreReachability {
 	}
 
 	/**
-	 * Ask a few nodes whether they reach the store: the last one that did, and different
-	 * others each time. A round of failing nodes only would look like a general outage.
-	 * @return completes with whether any does
+	 * Ask a few nodes whether they can reach the store: the last one that could, and a
+	 * rotating selection of others. If only failing nodes were asked, the failure would
+	 * look like a general outage.
+	 * @return completes with whether any of them can reach the store
 	 */
 	private CompletionStage<Boolean> askPeers() {
 		Cluster cluster = this.nodes.cluster();

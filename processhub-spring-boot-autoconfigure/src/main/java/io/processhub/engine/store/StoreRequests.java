@@ -28,7 +28,8 @@ import io.processhub.store.StoreRefusedException;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Asks the store on threads that may wait for it, and again if it does not answer.
+ * Sends requests to the store asynchronously, on threads that may block, and optionally
+ * retries them when they fail.
  *
  * @since 0.1.0
  */
@@ -41,7 +42,8 @@ public final class StoreRequests {
 	private static final Duration REFUSED_DELAY = Duration.ofSeconds(30);
 
 	/**
-	 * Longer than calls wait, unless they are told to.
+	 * How long a request is retried on behalf of a caller. Longer than the default call
+	 * timeout.
 	 */
 	private static final Duration CALLERS_PATIENCE = Duration.ofMinutes(1);
 
@@ -61,31 +63,32 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Return whether there is a store, and processes are kept in it.
+	 * Return whether there is a store and at least one process type uses it.
 	 */
 	boolean isUsed() {
 		return this.used;
 	}
 
 	/**
-	 * Return whether nothing has waited long for the store.
+	 * Return whether the store is responsive, which means that its lag is less than a
+	 * second.
 	 */
 	boolean isAnswering() {
 		return this.store.lag().compareTo(RETRY_DELAY) < 0;
 	}
 
 	/**
-	 * Query the store, and retry until it has answered. A refused query is retried after
-	 * a longer delay, in case an operator has removed the cause.
+	 * Query the store, and retry until it responds. A refused query is retried after a
+	 * longer delay, in case an operator has removed the cause.
 	 */
 	<T extends @Nullable Object> CompletionStage<T> untilDone(StoreAccess.Request<T> request) {
 		return repeat(() -> attempt(request), Long.MAX_VALUE);
 	}
 
 	/**
-	 * Write several entries, and retry until the store has answered.
-	 * @param refused the answers for an entry that the store will never accept
-	 * @return completes with the answers, in the order of the entries
+	 * Write a batch of entries, and retry until the store responds.
+	 * @param refused the results to use for an entry that the store refuses permanently
+	 * @return completes with the results, in the order of the entries
 	 */
 	<E, T extends @Nullable Object> CompletionStage<List<T>> untilDone(List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, List<T> refused) {
@@ -97,10 +100,9 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Ask the store once, for somebody who waits.
-	 * @param <T> the type of the answer
-	 * @param request the request
-	 * @return fails with a {@link ProcessUnavailableException} if the store does
+	 * Query the store once, on behalf of a waiting caller.
+	 * @return completes with the result, or fails with a
+	 * {@link ProcessUnavailableException} if the query fails
 	 */
 	public <T> CompletionStage<T> forCaller(StoreAccess.Request<T> request) {
 		return CompletableFuture.supplyAsync(() -> this.store.ask(RequestKind.READ, request), this.store.executor())
@@ -109,8 +111,9 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Remove processes from the store, however long that takes.
-	 * @return completes when the store has done so, but for entries that it refuses
+	 * Remove processes from the store, retrying without a time limit.
+	 * @return completes when all processes have been removed, except for those that the
+	 * store refuses
 	 */
 	CompletionStage<Void> remove(List<RemoveRequest> processes) {
 		return untilDone(processes, (store, some) -> {
@@ -120,8 +123,9 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Ask the store about several entries as {@link #untilDone} does, but fail if it
-	 * refuses to answer, or once nobody can be waiting any more.
+	 * Send a batch request with retries, like {@link #untilDone}, on behalf of a waiting
+	 * caller. Fails if the store refuses the whole request, or after
+	 * {@link #CALLERS_PATIENCE}.
 	 */
 	<E, T extends @Nullable Object> CompletionStage<List<T>> whileWanted(RequestKind kind, List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, List<T> refused) {
@@ -137,8 +141,8 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Return the answers for an entry that the store refuses, but not for one that could
-	 * be accepted if the store accepted anything.
+	 * Return a refusal handler that substitutes the given results if the store refuses a
+	 * single entry, and rethrows the exception if it refuses the whole request.
 	 */
 	private static <E, T extends @Nullable Object> BiFunction<E, StoreRefusedException, List<T>> ofEntry(
 			List<T> answers) {
@@ -179,9 +183,9 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Try once to write several entries.
-	 * @param refused returns the answers for an entry that the store will never accept
-	 * @return completes with the answers, in the order of the entries
+	 * Write a batch of entries once, without retrying.
+	 * @param refused supplies the results for an entry that the store refuses permanently
+	 * @return completes with the results, in the order of the entries
 	 */
 	<E, T extends @Nullable Object> CompletionStage<List<T>> attempt(List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, BiFunction<E, StoreRefusedException, List<T>> refused) {
@@ -202,8 +206,9 @@ public final class StoreRequests {
 	private <T extends @Nullable Object> CompletionStage<T> attempt(Supplier<T> task) {
 		return CompletableFuture.supplyAsync(task, this.store.executor()).whenCompleteAsync((answer, failure) -> {
 			if (failure != null) {
-				this.warnings.warn(() -> "The process store of hub '%s' does not answer, and is asked again: %s"
-					.formatted(this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
+				this.warnings
+					.warn(() -> "The process store of hub '%s' does not respond, and the request is retried: %s"
+						.formatted(this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
 			}
 		}, this.context.background());
 	}

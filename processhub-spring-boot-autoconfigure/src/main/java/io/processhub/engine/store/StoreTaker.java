@@ -43,15 +43,16 @@ import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Takes processes from the store for their next instances. These begin with the newest
- * state: that of the store, unless it did not answer, or the instance before ran on a
- * node that does not store the process. Then the directory has the state, and the store
- * gets it in the same step.
+ * Takes ownership of rows for the instances that are about to start, and loads their
+ * newest state. The newest state is normally in the store. It is in the directory instead
+ * after an outage of the store, or if the previous instance ran on a node that does not
+ * store the type. In that case, it is written to the store in the same request.
  */
 final class StoreTaker {
 
 	/**
-	 * The revision of a state that was handed over. All that are saved have higher ones.
+	 * The revision of a state that was handed over by a node that does not store the
+	 * type. Every regular save has a higher revision.
 	 */
 	private static final long HANDED_OVER = 1;
 
@@ -70,13 +71,14 @@ final class StoreTaker {
 	private final StateTranscoder states;
 
 	/**
-	 * Returns what an instance before has left that the store does not have.
+	 * Returns the state that the previous instance on this node has left behind, if the
+	 * store does not have it.
 	 */
 	private final Function<Activation, @Nullable StateSave> left;
 
 	/**
-	 * The processes that were assigned to this node again, with what was handed over,
-	 * until they are taken.
+	 * The records of processes that were reassigned to this node, with their handover
+	 * state, until their rows are taken.
 	 */
 	private final Map<String, ProcessRecord> assignedAgain = new ConcurrentHashMap<>();
 
@@ -93,10 +95,9 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Take processes.
-	 * @param activations the processes that are to run here
-	 * @return completes with the answers in the same order; fails if the store or the
-	 * directory did not answer
+	 * Take ownership of the rows of processes that are about to start on this node.
+	 * @return completes with the outcomes in the same order; fails if the store or the
+	 * directory does not respond
 	 */
 	CompletionStage<List<Answer>> take(List<Activation> activations) {
 		return this.store
@@ -119,7 +120,8 @@ final class StoreTaker {
 			String id = activation.spec().id();
 			ProcessRecord known = this.registry.get(id);
 			if (known == null) {
-				// It was stopped a moment ago, and would come back as another process
+				// The process has just been stopped, and taking its row would recreate it
+				// as a new process
 				continue;
 			}
 			try {
@@ -141,14 +143,15 @@ final class StoreTaker {
 
 	private TakeRequest request(Activation activation, long incarnation) {
 		StoredSpec spec = activation.spec();
-		// The node that was to wake it may have been lost before it asked the store
+		// Still an activation after a failover: the activating node may have been lost
+		// before it reached the store
 		TakeCause cause = HubContext.isWaking(incarnation) ? TakeCause.WOKEN : cause(activation);
 		return new TakeRequest(spec.id(), Slots.of(spec.id()), incarnation, activation.epoch(),
 				this.context.node().name(), spec(activation.type(), spec), cause, copy(activation));
 	}
 
 	/**
-	 * Return a spec as it is stored.
+	 * Serialize a spec for the store.
 	 */
 	byte[] spec(@Nullable ProcessType type, StoredSpec spec) {
 		return this.specs.write((type != null) ? this.states.stored(type, spec) : spec);
@@ -163,7 +166,8 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Return the state that only the directory has.
+	 * Return the state that may be newer than the row: an outage copy, or the handover
+	 * from a node that does not store the type.
 	 */
 	private @Nullable StateSave copy(Activation activation) {
 		String id = activation.spec().id();
@@ -182,8 +186,8 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Return the answer, with what the directory is to have from now on instead of what
-	 * was handed over.
+	 * Create the outcome for a taken row, including the checkpoint that must replace the
+	 * handover state in the directory, if one is needed.
 	 */
 	private Answer answer(Activation activation, TakeRequest request, TakeResult result) {
 		StoredState state = result.state();
@@ -197,8 +201,9 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Replace the states in the directory before anything newer can be saved in the
-	 * store: the next instance would take them for the newest.
+	 * Replace the handover state in the directory before the instances start. Once a
+	 * newer state has been saved in the store, the next instance would mistake the state
+	 * in the directory for the newest.
 	 */
 	private CompletionStage<List<Answer>> settle(List<Answer> answers) {
 		List<SlotOperation> operations = answers.stream()
@@ -214,9 +219,9 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Assign a process to this node again under an epoch that is higher than that in the
-	 * store. If two sides of the cluster do so in turn, the process continues on each of
-	 * them with the state of the other.
+	 * Reassign a process to this node, under an epoch that is higher than that of its
+	 * row. If two sides of a partition do so in turn, each continues with the state that
+	 * the other has saved.
 	 */
 	void assignAgain(Activation activation) {
 		String id = activation.spec().id();
@@ -235,30 +240,32 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Note that a process was taken.
+	 * Record that the row of a process has been taken.
 	 */
 	void taken(String id) {
 		this.assignedAgain.remove(id);
 	}
 
 	/**
-	 * What has become of a process.
+	 * The outcome of taking the row of one process.
 	 *
-	 * @param activation the process
-	 * @param incarnation tells it from others of the same id
-	 * @param result the answer of the store, or {@code null} if the process must not run
-	 * here
-	 * @param failure why the state that was handed over cannot be read or stored here, or
-	 * {@code null}
-	 * @param settlement what the directory has yet to do before the process may run, or
-	 * {@code null}
+	 * @param activation the activation of the process
+	 * @param incarnation distinguishes the process from earlier ones with the same id
+	 * @param result the result from the store, or {@code null} if the process must not
+	 * run on this node
+	 * @param failure the reason why the store has refused the process or its handover
+	 * state is unreadable, or {@code null}
+	 * @param settlement the directory update that must succeed before the process may
+	 * run, or {@code null}
 	 */
 	record Answer(Activation activation, long incarnation, @Nullable TakeResult result, @Nullable Throwable failure,
 			SlotOperation.@Nullable Checkpoint settlement) {
 
 		/**
-		 * Go on when the directory has answered. The assignment may continue under
-		 * another epoch; if another one has replaced it, that gets what was handed over.
+		 * Return the outcome after the directory has replied to the update. If the same
+		 * assignment continues under a new epoch, the update is retried with that epoch.
+		 * If another assignment has replaced it, the process does not run here, and the
+		 * handover state remains for the new owner.
 		 */
 		private Answer after(DirectoryClient.@Nullable Answer settled) {
 			SlotOperation.Checkpoint wanted = this.settlement;

@@ -43,8 +43,9 @@ import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * The processes of the hub that are in a store: takes them when they start here, and
- * removes them when they have ended. What the store does not carry out is repeated.
+ * Manages the rows of the hub's stored processes: takes ownership of a row when its
+ * process starts on this node, and removes the row when the process has ended. Failed
+ * requests to the store are retried.
  *
  * @since 0.1.0
  */
@@ -82,7 +83,8 @@ public final class StoredProcesses {
 	private final EndedElsewhere ended;
 
 	/**
-	 * The epochs of processes that are new in the store, and may not come up.
+	 * The epochs of the rows that were created for starts in progress. Such a row is
+	 * removed if its start fails.
 	 */
 	private final Map<String, Long> created = new ConcurrentHashMap<>();
 
@@ -103,17 +105,14 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Return whether the store answers as usual.
-	 * @return whether nothing has waited long for it
+	 * Return whether the store is responsive, or is not used at all.
 	 */
 	public boolean isAnswering() {
 		return !this.storing || this.store.isAnswering();
 	}
 
 	/**
-	 * Return whether the processes of a type are in the store.
-	 * @param type the name of the type
-	 * @return whether they are
+	 * Return whether the processes of the named type are kept in the store.
 	 */
 	public boolean isStored(String type) {
 		ProcessType known = this.types.get(type);
@@ -121,22 +120,21 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Take the processes among some activations that are stored, so that no other node
-	 * can save their states any more.
-	 * @param activations the processes that are to run here
-	 * @return completes with what can be started, once the store has answered
+	 * Take ownership of the rows of those activations whose type is stored, so that no
+	 * other node can save their state any more.
+	 * @return completes with the activations that can be started and the failures, once
+	 * the store has responded
 	 */
 	public CompletionStage<Taken> take(Collection<Activation> activations) {
 		return takeAndStart(activations, CompletableFuture::completedStage);
 	}
 
 	/**
-	 * Take processes as {@link #take(Collection)} does, and start them. Those that are
-	 * stored count as busy until that has begun, or they would seem to be missing.
-	 * @param <T> the type of the result
-	 * @param activations the processes that are to run here
-	 * @param start starts what can be started
-	 * @return completes as that does
+	 * Take ownership of rows as {@link #take(Collection)} does, and then start the
+	 * processes. The stored processes are marked as busy until {@code start} has been
+	 * called, because the reconciler would otherwise consider them missing.
+	 * @param start starts the activations that are ready
+	 * @return completes with the result of {@code start}
 	 */
 	public <T> CompletionStage<T> takeAndStart(Collection<Activation> activations,
 			Function<Taken, CompletionStage<T>> start) {
@@ -146,7 +144,8 @@ public final class StoredProcesses {
 		if (stored.isEmpty()) {
 			return CompletableFuture.completedStage(taken).thenCompose(start);
 		}
-		// The store may take longer than others wait before they look after a process
+		// The store may take longer than the reconciler waits before it starts a missing
+		// process itself
 		List<String> ids = stored.stream().map((each) -> each.spec().id()).toList();
 		this.busy.mark(ids);
 		List<CompletableFuture<?>> parts = new ArrayList<>();
@@ -192,7 +191,8 @@ public final class StoredProcesses {
 			unwanted(activation, taken);
 		}
 		else if (unsettled.contains(activation.spec().id())) {
-			// As if another node had it: it is taken again, under a higher epoch
+			// A commit is in doubt. Proceed as if another node owned the row, so that it
+			// is taken again under a higher epoch
 			taken(activation, new TakeResult(result.epoch(), result.removed(), null), taken);
 		}
 		else {
@@ -244,7 +244,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Return whether somebody wants a process that did not run.
+	 * Return whether an activation starts or activates a process, as opposed to
+	 * continuing one that was already running.
 	 */
 	private static boolean isStart(Activation activation) {
 		return StoreTaker.cause(activation) != TakeCause.CONTINUED;
@@ -256,7 +257,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Remove a process that was stopped where this node could not hear of it.
+	 * Add a tombstone for a process whose row shows that it was stopped without this node
+	 * noticing.
 	 */
 	private void bury(String id, long incarnation) {
 		this.directory.change(List.of(new SlotOperation.MarkRemoved(id, incarnation)))
@@ -274,7 +276,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Return whether a process is still to run here: the store may have taken its time.
+	 * Return whether a process is still assigned to this node. The assignment may have
+	 * changed during a slow request to the store.
 	 */
 	private boolean isWanted(Activation activation) {
 		ProcessRecord known = this.registry.get(activation.spec().id());
@@ -283,9 +286,9 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Add processes that another node has just been given, but may not have added.
-	 * @param processes the processes
-	 * @return completes when they are in the store
+	 * Create the rows of processes that have just been assigned to another node, which
+	 * may not have created them.
+	 * @return completes when the rows exist
 	 */
 	public CompletionStage<Void> add(Collection<ProcessRecord> processes) {
 		List<TakeRequest> requests = processes.stream()
@@ -300,9 +303,9 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Remove processes that have ended for good.
-	 * @param processes the processes, with the revisions of their removal
-	 * @return completes when the store has done so
+	 * Remove the rows of processes that have ended permanently.
+	 * @param processes the records of the processes, with the revisions of their removal
+	 * @return completes when the rows have been removed
 	 */
 	public CompletionStage<Void> removeEnded(Collection<ProcessRecord> processes) {
 		return remove(processes,
@@ -310,7 +313,7 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Record that the starts of some processes were taken back, so that their rows keep
+	 * Record that the starts of some processes were rolled back, so that their rows keep
 	 * their state.
 	 * @param processes the records that were removed from the directory
 	 */
@@ -324,8 +327,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Remove a process that has ended on a node which may not store it.
-	 * @param process the process, with the revision of its removal
+	 * Remove the row of a process that has ended on a node that may not store its type.
+	 * @param process the record of the process, with the revision of its removal
 	 */
 	public void endedElsewhere(ProcessRecord process) {
 		if (isStored(process.spec().type())) {
@@ -334,10 +337,11 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Remove processes that did not come up here, unless they came from or went to other
-	 * nodes: the same start may have succeeded on another side of the cluster.
-	 * @param processes the processes
-	 * @return completes when the store has done so
+	 * Clean up after processes that failed to start on this node. A process that was
+	 * being activated is passivated again. A row is removed only if this start created it
+	 * and no other node has taken it since, because the same start may have succeeded on
+	 * another side of a partition.
+	 * @return completes when the store has been updated
 	 */
 	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes) {
 		CompletionStage<?> asleep = this.sleeping.sleepAgain(processes);
@@ -357,8 +361,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Note that it is known of new processes whether they have come up.
-	 * @param ids the process ids
+	 * Record that the given processes no longer need the cleanup of
+	 * {@link #removeFailed}, normally because they have started.
 	 */
 	public void started(Collection<String> ids) {
 		this.sleeping.up(ids);
@@ -366,8 +370,7 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Let the store forget what has ended long ago.
-	 * @param age how long ago
+	 * Purge the tombstones in the store that are older than the given age.
 	 */
 	public void forgetRemoved(Duration age) {
 		if (this.storing) {
@@ -379,10 +382,11 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Processes that were taken from the store.
+	 * The result of taking rows from the store.
 	 *
-	 * @param activations what can be started, with the states from the store
-	 * @param failures what cannot, by process id
+	 * @param activations the activations that can be started, with their state from the
+	 * store
+	 * @param failures the reasons why the others cannot be started, by process id
 	 */
 	public record Taken(List<Activation> activations, Map<String, Throwable> failures) {
 

@@ -73,7 +73,8 @@ final class TombstonedRows {
 			ProcessType type = this.context.types().get(record.spec().type());
 			if ((type != null && type.idle(record.id()) != null)
 					|| (timedOut.test(record) && mayHaveState(store, record))) {
-				// A record that is made from a row has the epoch before that of the row
+				// A record that was created from a row has an epoch one below that of the
+				// row
 				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
 			}
 			else {
