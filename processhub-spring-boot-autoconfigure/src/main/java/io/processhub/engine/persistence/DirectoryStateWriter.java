@@ -35,9 +35,9 @@ import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * Writes states into the directory for processes that wait for it. Each slot gets one
- * command at a time, with all states that have gathered meanwhile. A write that fails is
- * repeated for as long as its instance is there.
+ * Writes state to the directory for processes that wait for the write to complete. Each
+ * slot has at most one command in flight, which batches all writes that have accumulated
+ * since the previous one. A failed write is retried for as long as its instance exists.
  *
  * @since 0.1.0
  */
@@ -48,7 +48,7 @@ public final class DirectoryStateWriter implements StateWriter {
 	private static final Duration DIRECTORY_LIMIT = Duration.ofSeconds(10);
 
 	/**
-	 * How many bytes one command should have at most.
+	 * The size in bytes at which no further writes are added to a command.
 	 */
 	private static final int MAX_SIZE = 1024 * 1024;
 
@@ -67,7 +67,8 @@ public final class DirectoryStateWriter implements StateWriter {
 	private final HubMonitor monitor;
 
 	/**
-	 * The states that wait, by slot. A slot that is written to has an entry.
+	 * The queued writes, by slot. A slot has an entry while a command for it is in
+	 * flight.
 	 */
 	private final Map<Integer, List<Write>> waiting = new HashMap<>();
 
@@ -94,26 +95,24 @@ public final class DirectoryStateWriter implements StateWriter {
 
 	/**
 	 * Write the state of a process.
-	 * @param id the process id
-	 * @param assignment returns what the instance runs under now, or {@code null} once it
-	 * has ended
-	 * @param state the state, or {@code null} if it has none
-	 * @return completes when the directory and its backups have it; never if the instance
-	 * is gone before
+	 * @param assignment returns the current assignment of the instance, or {@code null}
+	 * once it has ended
+	 * @param state the state, or {@code null} if there is none
+	 * @return completes when the directory and its backups have the state; never
+	 * completes if the instance ends first
 	 */
 	public CompletionStage<Void> save(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state) {
 		return write(id, assignment, state, Mode.BACKED_UP);
 	}
 
 	/**
-	 * Write a state that is also replicated by other means, so that a backup of the
-	 * directory that does not reply need not hold up the process.
-	 * @param id the process id
+	 * Write a state that is also replicated by other means, without waiting for the
+	 * backups of the directory. An unresponsive backup then does not block the process.
 	 * @param assignment returns the current assignment of the instance, or {@code null}
 	 * once it has ended
 	 * @param state the state, or {@code null} if there is none
-	 * @return completes when the directory has the state; never if the instance is gone
-	 * before
+	 * @return completes when the directory has the state; never completes if the instance
+	 * ends first
 	 */
 	public CompletionStage<Void> saveSecondary(String id, Supplier<@Nullable Assignment> assignment,
 			byte @Nullable [] state) {
@@ -121,25 +120,26 @@ public final class DirectoryStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Write the state of a process, unless its assignment goes on under another epoch:
-	 * after a split, another side may have taken the process meanwhile.
-	 * @param assignment returns what the instance may write under, or {@code null} once
-	 * it has ended
-	 * @return completes when the directory and its backups have it; never if it does not
-	 * get there
+	 * Write the state of a process only if the epoch of its assignment is unchanged. A
+	 * new epoch means that another side of a partition may have taken the process in the
+	 * meantime.
+	 * @param assignment returns the assignment to write under, or {@code null} once the
+	 * instance has ended
+	 * @return completes when the directory and its backups have the state; never
+	 * completes if the write is abandoned
 	 */
 	CompletionStage<Void> saveUnrenewed(String id, Supplier<@Nullable Assignment> assignment, byte[] state) {
 		return write(id, assignment, state, Mode.UNRENEWED);
 	}
 
 	/**
-	 * Confirm that the directory still assigns a process to an instance. The check is a
-	 * change that leaves the checkpoint alone, because only a change reaches the backups.
-	 * @param id the process id
+	 * Confirm that the directory still assigns a process to an instance. The check is
+	 * sent as a change that leaves the checkpoint untouched, because only changes reach
+	 * the backups.
 	 * @param assignment returns the current assignment of the instance, or {@code null}
 	 * once it has ended
 	 * @return completes when the directory and its backups have accepted the assignment;
-	 * never if the instance is gone before
+	 * never completes if the instance ends first
 	 */
 	@Override
 	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
@@ -147,7 +147,7 @@ public final class DirectoryStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Confirm an assignment, unless it continues under another epoch.
+	 * Confirm an assignment only if its epoch is unchanged.
 	 * @see #saveUnrenewed
 	 */
 	CompletionStage<Void> confirmUnrenewed(String id, Supplier<@Nullable Assignment> assignment) {
@@ -244,11 +244,13 @@ public final class DirectoryStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return what to write next time, or {@code null} if there is nothing. If the
-	 * assignment continues under a higher epoch, the instance may not know it before the
-	 * state is written. If the directory has lost the assignment, it gets it back. In
-	 * other cases another instance has the process, and this one ends at once: what moves
-	 * it may be waiting for the state.
+	 * Handle a write that the directory has rejected. If the assignment continues under a
+	 * higher epoch, the write is retried with that epoch, because the instance may not
+	 * learn of it until the write has completed. If the directory has lost the
+	 * assignment, the assignment is restored. Otherwise another instance owns the
+	 * process, and this one is stopped immediately, because a move may be waiting for the
+	 * write.
+	 * @return the write to retry, or {@code null} to abandon it
 	 */
 	private @Nullable Write refused(Write write, DirectoryClient.Answer answer) {
 		ProcessRecord current = this.synchronizer.learn(write.id(), answer);
@@ -272,16 +274,17 @@ public final class DirectoryStateWriter implements StateWriter {
 	}
 
 	/**
-	 * A state or a confirmation in flight.
+	 * A pending write of a state, or a pending confirmation of ownership.
 	 *
 	 * @param id the process id
-	 * @param assignment returns what the instance runs under, or {@code null} once it has
-	 * ended
-	 * @param epoch the epoch that the directory knows, or 0
+	 * @param assignment returns the current assignment of the instance, or {@code null}
+	 * once it has ended
+	 * @param epoch the epoch that the directory has reported, or 0 to use that of the
+	 * assignment
 	 * @param operation creates the operation for an expected epoch
 	 * @param size the size of the state in bytes
-	 * @param mode when the write counts as done
-	 * @param done completes when it is safe
+	 * @param mode defines when the write is complete
+	 * @param done completed when the write has been acknowledged
 	 */
 	private record Write(String id, Supplier<@Nullable Assignment> assignment, long epoch,
 			LongFunction<SlotOperation> operation, int size, Mode mode, CompletableFuture<Void> done) {
@@ -297,10 +300,13 @@ public final class DirectoryStateWriter implements StateWriter {
 		/** The backups must acknowledge the write. */
 		BACKED_UP,
 
-		/** In addition, the write is abandoned if the epoch of the assignment changes. */
+		/**
+		 * Like {@link #BACKED_UP}, but the write is abandoned if the epoch of the
+		 * assignment changes.
+		 */
 		UNRENEWED,
 
-		/** The owner of the slot must acknowledge the write. */
+		/** Only the owner of the slot must acknowledge the write. */
 		SECONDARY
 
 	}

@@ -37,24 +37,25 @@ import io.processhub.supervisor.persistence.StateWriter;
 
 /**
  * Decorates the {@link StoreStateWriter} for {@code when-store-fails: cluster}. While the
- * store is unavailable, snapshots are also written to the directory, so that replies need
- * not wait. The store gets the newest snapshot of each process when it is back. Until
- * then, the next instance starts from the copy in the directory.
+ * store is unavailable, snapshots are also written to the directory as <em>outage
+ * copies</em>, so that replies need not wait. The store receives the newest snapshot of
+ * each process when it is available again. Until then, a new instance starts from the
+ * outage copy.
  *
  * @since 0.1.0
  */
 public final class FailoverStateWriter implements StateWriter {
 
 	/**
-	 * How long the store may take to answer.
+	 * The lag at which the store is considered unavailable.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
 
 	/**
-	 * When the store is asked again to take a state that was answered and that it has
-	 * refused.
+	 * The delay before the last acknowledged state is sent to the store again after a
+	 * refusal.
 	 */
 	private static final Duration REFUSAL_DELAY = Duration.ofSeconds(1);
 
@@ -71,19 +72,19 @@ public final class FailoverStateWriter implements StateWriter {
 	private final DirectoryStateWriter checkpoints;
 
 	/**
-	 * The processes of which the store does not have the newest state yet.
+	 * The processes whose newest state is not in the store yet.
 	 */
 	private final Map<String, Pending> pending = new HashMap<>();
 
 	/**
-	 * The epochs that assignments have gone on under when the store still had their
-	 * processes as this node had taken them, by process id. So no other side of a split
-	 * had taken these until then.
+	 * The assignments that have continued under a new epoch, by process id. An entry is
+	 * added only after the store has confirmed that this node still owns the row, which
+	 * proves that no other side of a partition had taken the process by then.
 	 */
 	private final Map<String, Assignment> renewed = new HashMap<>();
 
 	/**
-	 * The confirmations that so far wait for the store alone.
+	 * The pending confirmations that have been sent only to the store so far.
 	 */
 	private final Set<Confirmation> unconfirmed = new LinkedHashSet<>();
 
@@ -122,9 +123,10 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Confirm that an instance still owns its process: against its row or, while the
-	 * store is unavailable, against the directory, under the same condition as a copy.
-	 * @param assignment returns the assignment that the process was taken under, or
+	 * Confirm that an instance still owns its process. Ownership is checked against the
+	 * row. While the store is unavailable, it is also checked against the directory,
+	 * where the epoch must be unchanged, as for an outage copy.
+	 * @param assignment returns the assignment under which the row was taken, or
 	 * {@code null} once the instance has ended
 	 */
 	@Override
@@ -164,10 +166,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return whether only other members have the newest state of a process, so that it
-	 * should stay where it is until the store has it, too.
-	 * @param id the process id
-	 * @return whether the store is behind
+	 * Return whether the newest state of a running process is in the directory but not in
+	 * the store yet. Such a process should not move until the store has caught up.
 	 */
 	public synchronized boolean isBehind(String id) {
 		Pending process = this.pending.get(id);
@@ -175,8 +175,7 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return whether the directory may have a copy of the state that is newer than what
-	 * the store has.
+	 * Return whether the directory may have an outage copy that is newer than the row.
 	 */
 	synchronized boolean isCopied(String id) {
 		Pending process = this.pending.get(id);
@@ -184,10 +183,10 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return the last state of an instance that has ended, if the store does not have it
-	 * and the next one runs under the same assignment: the directory hands over only what
-	 * comes from another.
-	 * @param next what is to run here
+	 * Return the last acknowledged state of an ended instance, if the store does not have
+	 * it and the next instance runs under the same assignment. This is needed because the
+	 * directory hands over state only from one assignment to another.
+	 * @param next the activation of the next instance
 	 * @return the state, or {@code null} if there is none
 	 */
 	public synchronized @Nullable StateSave left(Activation next) {
@@ -215,8 +214,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Look now and then whether the store has ceased to answer since states began to wait
-	 * for it.
+	 * Schedule a periodic check for as long as writes or confirmations are pending, and
+	 * fail them over to the directory if the store has become unavailable.
 	 */
 	private void look() {
 		synchronized (this) {
@@ -243,18 +242,20 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Write the newest state of a process into the directory.
+	 * Write the newest state of a process to the directory as an outage copy.
 	 */
 	private void copy(Pending process) {
 		Save save;
 		long epoch;
 		synchronized (this) {
 			save = process.newest;
-			// What the store has must not get a copy that nobody would remove
+			// Skip a state that is already copied, or already in the store: nothing would
+			// remove the copy of the latter
 			if (save == process.lastCopied || this.pending.get(process.id) != process) {
 				return;
 			}
-			// A copy would count without its durable messages
+			// A copy cannot hold durable messages, so it would acknowledge the state
+			// without them
 			if (!save.state().messages().isEmpty()) {
 				return;
 			}
@@ -271,8 +272,9 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return what copies may be written under: nobody else can have taken the process
-	 * before the directory accepts them.
+	 * Return the assignment under which outage copies may be written: the one under which
+	 * the row was taken, or a later epoch of it that the store has confirmed. If the
+	 * directory accepts that epoch, no other node can have taken the process.
 	 */
 	private synchronized @Nullable Assignment unrenewed(String id, Supplier<@Nullable Assignment> assignment) {
 		Assignment taken = assignment.get();
@@ -282,8 +284,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return what the instance of a process runs under now, if not what it was taken
-	 * under.
+	 * Return the current assignment of an instance if its epoch has changed since the row
+	 * was taken, and otherwise {@code null}.
 	 */
 	private @Nullable Assignment renewal(String id, Supplier<@Nullable Assignment> assignment) {
 		Assignment taken = assignment.get();
@@ -293,7 +295,7 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Write the newest state of a process into the store.
+	 * Write the newest state of a process to the store.
 	 */
 	private void write(Pending process) {
 		Save save;
@@ -318,9 +320,10 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Fail what rests on a state that the store never accepts. A copy of it would keep
-	 * the next instance from starting, and is removed like one that the store has, or
-	 * replaced by that of the last state that was answered.
+	 * Fail the writes up to a state that the store has refused permanently. An outage
+	 * copy of that state would prevent the next instance from starting. The copy is
+	 * therefore removed, or replaced by the last acknowledged state if the store does not
+	 * have that yet.
 	 */
 	private void refuse(Pending process, Save save, Throwable refusal) {
 		List<Save> lost;
@@ -342,8 +345,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Go on when the store has a state, or has refused it. A copy that is older does not
-	 * count any more, and is removed.
+	 * Continue after the store has accepted or refused a state: remove the outage copy
+	 * unless it is newer, and write the next state if there is one.
 	 */
 	private void written(Pending process, Save save) {
 		boolean newest;
@@ -361,7 +364,8 @@ public final class FailoverStateWriter implements StateWriter {
 		}
 		answer(process, save);
 		if (outdated) {
-			// What is copied from now on comes after this
+			// Writes to the directory are ordered, so this removal cannot overwrite a
+			// later copy
 			this.checkpoints.save(process.id, process.assignment, null).thenRun(() -> written(process, save));
 		}
 		else if (!newest) {
@@ -370,7 +374,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Let the answers go out that rest on a state, or on one before it.
+	 * Complete the writes up to the given state, which releases the replies that depend
+	 * on them.
 	 */
 	private void answer(Pending process, Save save) {
 		List<Save> safe;
@@ -402,7 +407,7 @@ public final class FailoverStateWriter implements StateWriter {
 			if (isBehind(id)) {
 				String hub = FailoverStateWriter.this.context.hubId();
 				throw new ProcessUnavailableException(hub, id,
-						"The store has just been away and does not have the last state of process '%s' of hub '%s' yet"
+						"The store has just been unavailable and does not have the last state of process '%s' of hub '%s' yet"
 							.formatted(id, hub));
 			}
 			this.transaction.write(id, assignment, state);
@@ -416,8 +421,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * A process of which the store does not have the newest state yet. Guarded by the
-	 * copies.
+	 * A process whose newest state is not in the store yet. Guarded by the lock of the
+	 * enclosing writer.
 	 */
 	private static final class Pending {
 
@@ -426,14 +431,14 @@ public final class FailoverStateWriter implements StateWriter {
 		private final Supplier<@Nullable Assignment> assignment;
 
 		/**
-		 * The states that answers wait for.
+		 * The writes that have not been acknowledged yet, oldest first.
 		 */
 		private final Deque<Save> waiting = new ArrayDeque<>();
 
 		private Save newest;
 
 		/**
-		 * The state that the directory may have a copy of.
+		 * The state of which the directory may have an outage copy.
 		 */
 		private @Nullable Save lastCopied;
 
@@ -445,12 +450,12 @@ public final class FailoverStateWriter implements StateWriter {
 		private long lastStored;
 
 		/**
-		 * Tells the assignment of the instance from others.
+		 * The token that identifies the assignment of the instance.
 		 */
 		private long token;
 
 		/**
-		 * The epoch that the last copy was made under.
+		 * The epoch under which the last outage copy was written.
 		 */
 		private long epoch;
 
@@ -470,7 +475,7 @@ public final class FailoverStateWriter implements StateWriter {
 		}
 
 		/**
-		 * Return the last state that was answered, if only the directory has it.
+		 * Return the last acknowledged state, if the store does not have it yet.
 		 */
 		@Nullable Save unstoredAnswer() {
 			Save last = this.lastAnswered;
@@ -493,7 +498,7 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * A state that is to be saved.
+	 * A requested write of a state.
 	 */
 	private record Save(Snapshot state, long revision, CompletableFuture<Void> done) {
 

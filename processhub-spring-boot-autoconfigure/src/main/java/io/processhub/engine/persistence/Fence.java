@@ -13,11 +13,12 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * Stops instances that cannot save their states because another one has the process.
+ * Stops instances that can no longer save their state because another instance owns the
+ * process.
  *
- * @param supervisor has the instances
- * @param trigger has others look what is to run here instead
- * @param monitor told of each
+ * @param supervisor runs the instances
+ * @param trigger triggers a reconciliation after an instance has stopped
+ * @param monitor is notified of each fenced instance
  * @since 0.1.0
  */
 public record Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubMonitor monitor) {

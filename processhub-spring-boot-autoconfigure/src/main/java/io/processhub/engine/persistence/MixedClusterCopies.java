@@ -77,11 +77,10 @@ public final class MixedClusterCopies {
 	}
 
 	/**
-	 * Return the state that an instance hands over to the next one.
-	 * @param id the process id
-	 * @param state the state that it has left, or {@code null}
-	 * @return the state, or {@code null} if the next instance finds it in the store or
-	 * the directory
+	 * Return the state that an instance should hand over to its successor.
+	 * @param state the final state of the instance, or {@code null}
+	 * @return the state to hand over, or {@code null} if the successor finds it in the
+	 * store or the directory
 	 */
 	public byte @Nullable [] handover(String id, byte @Nullable [] state) {
 		if (state != null) {
@@ -97,10 +96,9 @@ public final class MixedClusterCopies {
 	}
 
 	/**
-	 * Make copies when the first node comes that needs them, and remove them when the
-	 * last one has gone: old ones must not be there when the next comes.
-	 * @param before the cluster as it was
-	 * @param after the cluster as it is
+	 * Create the copies for a type when the first node joins that does not store it, and
+	 * remove them when the last such node has left. Otherwise, the next such node would
+	 * find stale copies.
 	 */
 	public void clusterChanged(Cluster before, Cluster after) {
 		if (before.agreement().equals(after.agreement())) {
@@ -119,10 +117,10 @@ public final class MixedClusterCopies {
 	}
 
 	/**
-	 * Remove a process from the store that has ended, be it that a node has removed it
-	 * from the directory which does not store it.
+	 * Remove the row of a process that has ended in a mixed cluster. The node that
+	 * removed the process from the directory may not store its type, and then leaves the
+	 * row behind.
 	 * @param before the record before the change, or {@code null}
-	 * @param change the change of the registry
 	 */
 	public void registryChanged(@Nullable ProcessRecord before, RegistryChange change) {
 		ProcessType type = (before != null) ? this.types.get(before.spec().type()) : null;

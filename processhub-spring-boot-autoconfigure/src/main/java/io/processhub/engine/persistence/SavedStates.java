@@ -26,7 +26,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Knows when the states of processes were saved, or asks their nodes.
+ * Looks up when the state of a process was last saved, either locally or by asking the
+ * node that runs the process.
  *
  * @since 0.1.0
  */
@@ -54,9 +55,9 @@ public final class SavedStates {
 	}
 
 	/**
-	 * Find out when the state of a process was saved.
-	 * @param id the process id
-	 * @return completes with nothing if its node does not know or does not answer
+	 * Look up when the state of a process was last saved.
+	 * @return completes with an empty result if the node of the process does not know or
+	 * does not reply
 	 */
 	public CompletionStage<Optional<StateInfo>> find(String id) {
 		ProcessRecord record = this.registry.get(id);
@@ -80,9 +81,9 @@ public final class SavedStates {
 	}
 
 	/**
-	 * Answer another node.
-	 * @param question the process id
-	 * @param answer where to write the answer
+	 * Handle a lookup from another node.
+	 * @param question contains the process id
+	 * @param answer receives the reply
 	 */
 	public void answer(WireReader question, WireWriter answer) {
 		StateInfo info = here(question.readString());

@@ -34,9 +34,9 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Suspended;
 
 /**
- * Copies the states that have changed into the directory at intervals, so that a process
- * whose node is lost continues with the last copy. Under load the copies follow each
- * other more slowly, and never hold up a message.
+ * Periodically writes checkpoints of changed state to the directory, so that a process
+ * whose node is lost continues from its last checkpoint. Checkpoints become less frequent
+ * under load, and no message waits for them to be written.
  *
  * @since 0.1.0
  */
@@ -45,27 +45,28 @@ public final class StateSaver {
 	private static final Log logger = LogFactory.getLog(StateSaver.class);
 
 	/**
-	 * How much longer a pause is than the work before it, so that copies take little from
-	 * the calls.
+	 * The ratio of the delay between two rounds to the time that the last round took, so
+	 * that checkpoints take little capacity from calls.
 	 */
 	private static final int PAUSE_FACTOR = 25;
 
 	private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
 	/**
-	 * How long to wait for processes that are busy.
+	 * How long to wait for a snapshot of a busy process.
 	 */
 	private static final Duration COPY_LIMIT = Duration.ofMillis(500);
 
 	private static final Duration DIRECTORY_LIMIT = Duration.ofSeconds(10);
 
 	/**
-	 * How many states may be on their way at a time.
+	 * The maximum number of checkpoints in flight.
 	 */
 	private static final int BATCH = 512;
 
 	/**
-	 * How many bytes should be on their way at a time.
+	 * The target for the bytes in flight. If a batch exceeds it, the batch size is
+	 * halved.
 	 */
 	private static final int BATCH_SIZE = 4 * 1024 * 1024;
 
@@ -94,7 +95,7 @@ public final class StateSaver {
 	private int batch = BATCH;
 
 	/**
-	 * How long the work has taken since the last pause.
+	 * The time spent on checkpoints in the current round.
 	 */
 	private long workNanos;
 
@@ -111,7 +112,8 @@ public final class StateSaver {
 	}
 
 	/**
-	 * Begin to save states, until the hub stops.
+	 * Schedule the next round of checkpoints. Each round schedules another one, until the
+	 * hub stops.
 	 */
 	public void start() {
 		long pause = Math.min(PAUSE_FACTOR * this.workNanos, MAX_PAUSE.toNanos());
@@ -123,22 +125,25 @@ public final class StateSaver {
 		if (!this.clearance.isRunning()) {
 			return;
 		}
-		// Alone, too: an old copy must not be there when another node comes
+		// Write checkpoints even on a single node, so that a joining node does not find a
+		// stale one
 		boolean saving = this.clearance.mayAct() && this.nodes.cluster().replicas() == 1;
 		if (saving) {
 			copyAgainIfLost();
 		}
 		this.savedBefore = saving;
 		List<String> changed = saving ? this.supervisor.states().takeChanged() : new ArrayList<>();
-		// Each slot is asked once then, rather than once for each batch
+		// Sort by slot, so that each slot receives one command rather than one for each
+		// batch
 		changed.sort(Comparator.comparingInt(Slots::of));
 		CompletionStage<Void> saved = save(new ConcurrentLinkedDeque<>(changed));
 		saved.whenComplete((done, failure) -> start());
 	}
 
 	/**
-	 * Copy all states anew after a member has left or this node has joined another side
-	 * of the cluster: slots may have been lost, or know nothing of them.
+	 * Checkpoint all processes again after a member has left or this node has merged into
+	 * another side of a partition. Slots may have been lost, or may never have received
+	 * the checkpoints.
 	 */
 	private void copyAgainIfLost() {
 		Set<String> current = Set.copyOf(this.membership.members());
@@ -158,7 +163,8 @@ public final class StateSaver {
 		long began = this.context.now();
 		return this.supervisor.states().copyStates(next, COPY_LIMIT, ids::addFirst).thenApply((copies) -> {
 			long took = this.context.now() - began;
-			// More would mean that a process was busy
+			// Reaching the timeout means that a process was busy, which does not count as
+			// checkpoint work
 			this.workNanos += (took < COPY_LIMIT.toNanos()) ? took : 0;
 			return copies;
 		}).thenComposeAsync(this::keep, this.context.background()).thenCompose((kept) -> save(ids));
@@ -193,7 +199,8 @@ public final class StateSaver {
 				DirectoryClient.Answer answer = answers.get(id);
 				return answer == null || !answer.done();
 			}).toList();
-			// Their epochs have just changed, or they are on their way to another node
+			// Retry the rejected checkpoints: their epochs have just changed, or their
+			// processes are moving to another node
 			this.supervisor.states().copyAgain(again);
 			copies.keySet().removeAll(again);
 			this.supervisor.states().copied(copies);

@@ -43,10 +43,11 @@ import io.processhub.supervisor.persistence.StateTransaction;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * Saves states in the store for processes that wait for it. A few writers save together
- * what has gathered while they were busy. If the store fails, they try again with fewer
- * states at a time, so that one that cannot be saved holds up no others. A state that the
- * store refuses for good is not sent again.
+ * Writes state to the store for processes that wait for the write to complete. A few
+ * concurrent writers each save, in one batch, the snapshots that have accumulated while
+ * they were busy. After a failure they retry with smaller batches, so that one snapshot
+ * that cannot be saved does not block the others. A snapshot that the store refuses
+ * permanently is not retried.
  *
  * @since 0.1.0
  */
@@ -55,14 +56,15 @@ public final class StoreStateWriter implements StateWriter {
 	private static final Log logger = LogFactory.getLog(StoreStateWriter.class);
 
 	/**
-	 * How many revisions there are in a millisecond, as a power of two.
+	 * The number of low bits of a revision that count the writes within one millisecond.
 	 */
 	private static final int REVISION_BITS = 20;
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
 	/**
-	 * How much longer the pauses become while the store fails.
+	 * The maximum backoff while the store is failing, as a multiple of
+	 * {@link #RETRY_DELAY}.
 	 */
 	private static final int MAX_DELAYS = 10;
 
@@ -93,7 +95,7 @@ public final class StoreStateWriter implements StateWriter {
 	private int batch;
 
 	/**
-	 * How often the store has failed in a row, up to a limit.
+	 * The number of consecutive failures, up to {@link #MAX_DELAYS}.
 	 */
 	private int failures;
 
@@ -112,8 +114,9 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return the revision of a state that is newer than all others of this node, and than
-	 * those that other nodes have given out some time ago.
+	 * Return a revision that is higher than all earlier ones of this node. Revisions are
+	 * based on the wall clock, so it is also higher than those that other nodes issued
+	 * some time ago.
 	 */
 	long nextRevision() {
 		long current = this.context.scheduler().currentTimeMillis() << REVISION_BITS;
@@ -137,14 +140,11 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Write a snapshot with a given revision.
-	 * @param id the process id
-	 * @param assignment returns what the process was taken under, or {@code null} once
-	 * the instance has ended
-	 * @param state the state
-	 * @param revision its revision
-	 * @return completes when the store has it, or exceptionally if it refuses it for
-	 * good; never if the instance is gone before
+	 * Write a snapshot with the given revision.
+	 * @param assignment returns the assignment under which the row was taken, or
+	 * {@code null} once the instance has ended
+	 * @return completes when the store has the snapshot, or fails if the store refuses it
+	 * permanently; never completes if the instance ends first
 	 */
 	CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot state, long revision) {
 		Save save = new Save(id, assignment, revision, state, changes(state, revision), new CompletableFuture<>());
@@ -196,7 +196,8 @@ public final class StoreStateWriter implements StateWriter {
 			more = !this.waiting.isEmpty();
 			this.batch = (failure != null) ? Math.max(1, saves.size() / 2) : Math.min(this.maxBatch, 2 * this.batch);
 			if (failure != null) {
-				// What cannot be saved comes after the others
+				// Requeue the failed writes at the end, so that they do not block the
+				// others
 				this.waiting.addAll(saves);
 			}
 		}
@@ -259,8 +260,8 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Stop an instance because another node has taken its process, and this one does not
-	 * know yet.
+	 * Stop an instance whose row another node has taken before this node has learned of
+	 * it.
 	 */
 	private void fence(String id) {
 		this.fence.stop(id, this.supervisor.epoch(id), StopReason.FENCED);
@@ -273,7 +274,7 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Saves a state in a transaction of the application.
+	 * Saves state in a transaction of the application.
 	 */
 	private final class Joined implements StateTransaction {
 
@@ -307,7 +308,8 @@ public final class StoreStateWriter implements StateWriter {
 
 		private boolean save(String hub, StateSave save, Snapshot state) {
 			this.written = save;
-			// The transaction may have messages of its own
+			// Track the commit even if the snapshot has no durable messages, because the
+			// transaction may contain some
 			StoreStateWriter.this.store.commits().begin(save);
 			return state.messages().isEmpty() ? this.transaction.save(hub, save)
 					: this.transaction.saveWithMessages(hub, new StateCommit(save, changes(state, save.revision())));
@@ -320,7 +322,8 @@ public final class StoreStateWriter implements StateWriter {
 					StoreStateWriter.this.store.commits().end(this.written);
 				}
 				if (failure != null && !this.id.isEmpty()) {
-					// Only the store knows what the next instance begins with
+					// The outcome of the commit is unknown, so the process must restart
+					// from the state in the store
 					fence(this.id);
 				}
 			});
@@ -329,7 +332,7 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	/**
-	 * A state that waits.
+	 * A queued write of a snapshot.
 	 */
 	private record Save(String id, Supplier<@Nullable Assignment> assignment, long revision, Snapshot state,
 			List<StateCommit.Change> changes, CompletableFuture<Void> done) {
