@@ -10,20 +10,21 @@ import java.util.concurrent.CompletionStage;
 import io.processhub.ProcessHubException;
 
 /**
- * The diagnosis of one running hub. No method blocks.
+ * Diagnostics for one running hub. No method blocks.
  *
  * @since 0.1.0
  */
 public interface HubDiagnostics {
 
 	/**
-	 * Collect the figures of all nodes. Requests within a second share one result.
-	 * @return the report, which does not wait for long for a node or for the store
+	 * Collect the statistics of all nodes. Requests within one second share a result.
+	 * @return completes with the report; slow nodes and a slow store are waited for only
+	 * briefly
 	 */
 	CompletionStage<HubReport> report();
 
 	/**
-	 * Make all messages of a group due now, with all their attempts.
+	 * Make all messages of a group due now, and reset their attempt counts.
 	 * @param group the group, whose messages are dead or retrying
 	 * @return the number of messages
 	 * @throws IllegalStateException if the hub has no table for durable messages
@@ -31,10 +32,8 @@ public interface HubDiagnostics {
 	CompletionStage<Long> retry(Backlog.Key group);
 
 	/**
-	 * Return the diagnosis of a hub.
-	 * @param hubs the bean with the hubs of the application
-	 * @param hubId the id of one of them
-	 * @return the diagnosis
+	 * Return the diagnostics of a hub.
+	 * @param hubs the {@code ProcessHubs} bean of the application
 	 * @throws ProcessHubException if the hub does not run on this node
 	 * @throws IllegalStateException if the bean is not a {@link Source}
 	 */
@@ -46,8 +45,8 @@ public interface HubDiagnostics {
 	}
 
 	/**
-	 * Implemented by the hubs of an application, whose public interface lacks this
-	 * method.
+	 * Implemented by the {@code ProcessHubs} bean, whose public interface does not expose
+	 * diagnostics.
 	 */
 	@FunctionalInterface
 	interface Source {

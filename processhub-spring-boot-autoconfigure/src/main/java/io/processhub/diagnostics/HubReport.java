@@ -14,11 +14,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The load of a whole hub, as one node has collected it.
+ * The load of a whole hub, as collected by one node.
  *
- * @param quorum whether the side of that node may work
+ * @param quorum whether the collecting node has a quorum
  * @param failedProcesses the number of processes that have failed permanently
- * @param nodes the nodes, the oldest first
+ * @param nodes the nodes, oldest first
  * @param backlog the durable messages, or {@code null} if the hub has no table for them
  * @since 0.1.0
  */
@@ -92,7 +92,7 @@ public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @
 	}
 
 	/**
-	 * A method on all nodes.
+	 * The statistics of one method, summed over all nodes.
 	 *
 	 * @param history its recent messages
 	 * @param rate the messages per second that were handled in the last minute

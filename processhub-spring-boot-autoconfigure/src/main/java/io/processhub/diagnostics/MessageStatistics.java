@@ -28,7 +28,8 @@ public final class MessageStatistics {
 	public static final String DROPPED = "(send)";
 
 	/**
-	 * Bounds the heap and the number of meters if classes of messages are generated.
+	 * Limits the heap usage and the number of meters if an application generates message
+	 * classes at run time.
 	 */
 	public static final int MAX_METHODS = 1000;
 

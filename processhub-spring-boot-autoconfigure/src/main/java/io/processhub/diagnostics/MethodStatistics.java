@@ -33,7 +33,7 @@ public final class MethodStatistics implements MethodFigures {
 	private final AtomicReferenceArray<@Nullable Interval> ring = new AtomicReferenceArray<>(Intervals.COUNT);
 
 	/**
-	 * The failures of the intervals that have left the ring.
+	 * The failure counts of the intervals that have been rotated out of the ring buffer.
 	 */
 	private final long[] retiredFailures = new long[Failure.values().length];
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.diagnostics.Histogram.Failure;
 
 /**
- * Derives from a report what is wrong with a hub, and where.
+ * Analyzes a report to find the problems of a hub and their locations.
  */
 final class Problems {
 
@@ -104,7 +104,8 @@ final class Problems {
 	private void checkProcesses(String node, NodeReport report) {
 		for (ProcessLoad.Handler handler : report.processes().handlers()) {
 			Subject subject = new Subject(handler.type(), handler.method(), null);
-			// A shorter time also explains a method that is failing
+			// If the method already has a problem, a shorter duration is reported too,
+			// because it may be the cause
 			if (handler.duration().compareTo(SLOW_HANDLER) >= 0
 					|| (this.found.containsKey(subject) && handler.duration().toSeconds() >= 1)) {
 				observe(subject, Symptom.SLOW_HANDLERS, node, handler.count(), handler.duration().toSeconds());

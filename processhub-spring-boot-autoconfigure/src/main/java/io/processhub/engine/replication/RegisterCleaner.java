@@ -76,7 +76,7 @@ final class RegisterCleaner {
 	}
 
 	/**
-	 * Look for registers that events have left behind.
+	 * Delete the unused registers that event-driven cleanup has missed.
 	 */
 	synchronized void clean() {
 		Map<String, Long> found = new HashMap<>();

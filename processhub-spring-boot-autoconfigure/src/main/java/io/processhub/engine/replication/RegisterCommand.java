@@ -12,7 +12,7 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A command to the register of one process on one node. Every command can be repeated.
+ * A command to the register of one process on one node. Every command is idempotent.
  *
  * @param kind the kind of command
  * @param id the process id

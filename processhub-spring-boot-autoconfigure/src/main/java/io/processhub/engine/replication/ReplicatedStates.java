@@ -139,7 +139,7 @@ public final class ReplicatedStates {
 		Map<String, Throwable> failures = new ConcurrentHashMap<>();
 		List<CompletableFuture<?>> starts = new ArrayList<>();
 		CompletionStage<?> previous = CompletableFuture.completedStage(null);
-		// Otherwise a sweep would take the processes for missing while they wait
+		// Otherwise the reconciler would consider the processes missing while they wait
 		this.busy.mark(ids(activations));
 		for (int from = 0; from < activations.size(); from += BATCH) {
 			List<Activation> batch = activations.subList(from, Math.min(from + BATCH, activations.size()));
@@ -307,7 +307,8 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Release unused leases and registers, and replace holders that events have missed.
+	 * Release unused leases and registers, and replace lost holders that event-driven
+	 * maintenance has missed.
 	 */
 	public void clean() {
 		Cluster cluster = this.nodes.cluster();

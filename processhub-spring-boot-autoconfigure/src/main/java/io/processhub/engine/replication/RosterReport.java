@@ -16,11 +16,12 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The report of a node on the completeness of its registers.
+ * A node's report on how complete its knowledge of the registers is.
  *
  * @param informed whether the node has copied the holder sets of the cluster since it
  * started
- * @param uninterrupted whether, in addition, it has lost no node since it last did so
+ * @param uninterrupted whether the node is informed and has lost no node since it last
+ * copied the holder sets
  * @param present the ids of the nodes in its view
  * @param missing the nodes that it has lost, and that may still be running
  * @param lostSinceSync the ids of the missing or restarted nodes that it has lost since
