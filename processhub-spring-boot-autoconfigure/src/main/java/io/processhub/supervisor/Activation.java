@@ -12,34 +12,26 @@ import io.processhub.process.ProcessStart;
 import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
- * The order to run a process here.
+ * A request to run a process on this node.
  *
- * @param spec what the process is
- * @param type its type
- * @param epoch the epoch of the assignment
- * @param token tells the assignment from others: an instance that runs under the same one
- * goes on under a higher epoch; 0 if it is not known
- * @param handover the serialized state of the instance before, or {@code null} if there
+ * @param spec the spec of the process
+ * @param type the process type
+ * @param epoch the epoch (fencing token) of the assignment
+ * @param token identifies the assignment, or 0 if unknown; an instance that already runs
+ * with the same token keeps running and adopts the higher epoch
+ * @param handover the serialized state of the previous instance, or {@code null} if there
  * is none
- * @param replica which instance of the process it is
- * @param restarts how often the process was restarted before, on whichever node
- * @param source where the state comes from
- * @param cause why the instance starts
+ * @param replica the replica to run
+ * @param restarts the number of earlier restarts of the process, on any node
+ * @param source the origin of the state
+ * @param cause the reason for the start
  * @since 0.1.0
  */
 public record Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
 		Replica replica, int restarts, StateSource source, ProcessStart cause) {
 
 	/**
-	 * Create the order to run an instance of a new process that was not taken from a
-	 * store.
-	 * @param spec what the process is
-	 * @param type its type
-	 * @param epoch the epoch of the assignment
-	 * @param token tells the assignment from others
-	 * @param handover the serialized state, or {@code null} if there is none
-	 * @param replica which instance of the process it is
-	 * @param restarts how often the process was restarted before
+	 * Create the activation of a new process whose state was not loaded from a store.
 	 */
 	public Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
 			Replica replica, int restarts) {
@@ -47,8 +39,8 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	}
 
 	/**
-	 * Return whether a new instance may begin like this. The state of a process with a
-	 * store is known only when it was taken.
+	 * Return whether this activation may start a new instance. A stored process may only
+	 * start with a state that was loaded from the store.
 	 */
 	boolean mayBegin() {
 		return this.source == StateSource.TAKEN
@@ -56,26 +48,20 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	}
 
 	/**
-	 * Return a copy with the state from the store or the register of the process.
+	 * Return a copy with a state that was loaded from the process store or from the
+	 * replicated register of the process.
 	 * @param handover the serialized state, or {@code null} if there is none
-	 * @return the copy
 	 */
 	public Activation taken(byte @Nullable [] handover) {
 		return with(handover, StateSource.TAKEN);
 	}
 
-	/**
-	 * Return a copy with another state.
-	 * @param handover the serialized state, or {@code null} if there is none
-	 * @return the copy
-	 */
 	public Activation withHandover(byte @Nullable [] handover) {
 		return with(handover, this.source);
 	}
 
 	/**
-	 * Return a copy that lets a running instance continue, but starts no new one.
-	 * @return the copy
+	 * Return a copy that lets a running instance continue, but never starts a new one.
 	 */
 	public Activation continuing() {
 		return with(this.handover, StateSource.INSTANCE);
@@ -86,34 +72,30 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 				source, this.cause);
 	}
 
-	/**
-	 * Return a copy with another cause.
-	 * @param cause why the instance starts
-	 * @return the copy
-	 */
 	public Activation because(ProcessStart cause) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
 				this.source, cause);
 	}
 
 	/**
-	 * Where the state of an activation comes from.
+	 * The origin of the state of an activation.
 	 */
 	public enum StateSource {
 
 		/**
-		 * The previous instance or the directory. A state that an instance has left on
-		 * this node under the same assignment takes precedence.
+		 * The state comes from the previous instance or from the directory. A state that
+		 * an instance has left on this node under the same assignment takes precedence.
 		 */
 		HANDOVER,
 
 		/**
-		 * The store or the register, which is known to have the newest state.
+		 * The state comes from the process store or the replicated register, and is known
+		 * to be the newest.
 		 */
 		TAKEN,
 
 		/**
-		 * The instance that is running.
+		 * The state is held by the running instance, so no new instance may start.
 		 */
 		INSTANCE
 

@@ -9,16 +9,16 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * What a process is, and what it runs under on this node.
+ * The spec and type of the process in a cell, and its assignment to this node.
  *
- * @param spec what the process is
- * @param type its type
- * @param epoch the epoch of the assignment
- * @param token tells the assignment from others
- * @param takenEpoch the epoch that the process was taken under when it came here, which
- * does not change while the assignment continues
- * @param replica which instance of the process it is
- * @param restarts how often the process was restarted before it came here
+ * @param spec the spec of the process
+ * @param type the process type
+ * @param epoch the current epoch of the assignment
+ * @param token identifies the assignment
+ * @param takenEpoch the epoch with which the process was activated on this node, which
+ * stays the same when the current epoch is raised
+ * @param replica the replica that the cell runs
+ * @param restarts the number of restarts before the process came to this node
  */
 record Assigned(StoredSpec spec, ProcessType type, long epoch, long token, long takenEpoch, Replica replica,
 		int restarts) {
@@ -29,7 +29,7 @@ record Assigned(StoredSpec spec, ProcessType type, long epoch, long token, long 
 	}
 
 	/**
-	 * Continue under another epoch.
+	 * Return a copy with the epoch and token of the activation, and the given replica.
 	 */
 	Assigned continued(Activation activation, Replica replica) {
 		return new Assigned(this.spec, this.type, activation.epoch(), activation.token(), this.takenEpoch, replica,
@@ -41,7 +41,7 @@ record Assigned(StoredSpec spec, ProcessType type, long epoch, long token, long 
 	}
 
 	/**
-	 * Return the assignment as it was when the process came here.
+	 * Return the assignment with the epoch of the initial activation on this node.
 	 */
 	Assignment taken() {
 		return new Assignment(this.takenEpoch, this.token, this.replica.number());

@@ -14,7 +14,7 @@ import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * The results for several processes, which come one after the other. Thread-safe.
+ * Collects the asynchronous results of an operation on several processes. Thread-safe.
  *
  * @param <V> the type of the results
  */
@@ -25,20 +25,21 @@ final class BatchResults<V> {
 	private final CompletableFuture<Map<String, V>> outcome = new CompletableFuture<>();
 
 	/**
-	 * How many have not come, and one for those that are still to be expected.
+	 * The number of outstanding results, plus one until the batch is sealed.
 	 */
 	private int pending = 1;
 
 	/**
-	 * Wait for one more process.
+	 * Register one more outstanding result.
 	 */
 	synchronized void expect() {
 		this.pending++;
 	}
 
 	/**
-	 * Take the result for a process.
-	 * @return {@code false} if nobody waits for it any more
+	 * Add the result for a process.
+	 * @return {@code false} if the batch has already completed, so that the result is
+	 * ignored
 	 */
 	boolean add(String id, V result) {
 		synchronized (this) {
@@ -52,7 +53,7 @@ final class BatchResults<V> {
 	}
 
 	/**
-	 * Wait for one process less.
+	 * Count down one outstanding result without adding a value.
 	 */
 	void skip() {
 		synchronized (this) {
@@ -68,7 +69,7 @@ final class BatchResults<V> {
 	}
 
 	/**
-	 * Wait for no more results than there are.
+	 * Complete the batch with the results that have arrived so far.
 	 */
 	void end() {
 		synchronized (this) {
@@ -78,8 +79,8 @@ final class BatchResults<V> {
 	}
 
 	/**
-	 * Say that no further process is to come.
-	 * @return the results, once all have come
+	 * Declare that no more processes will be added.
+	 * @return a future that completes when all results have arrived
 	 */
 	CompletableFuture<Map<String, V>> seal() {
 		skip();
@@ -87,9 +88,9 @@ final class BatchResults<V> {
 	}
 
 	/**
-	 * Say that no further process is to come.
-	 * @param limit how long to wait
-	 * @return the results that have come by then
+	 * Declare that no more processes will be added, and start a timeout.
+	 * @return a future that completes when all results have arrived, or with the partial
+	 * results after the timeout
 	 */
 	CompletableFuture<Map<String, V>> seal(HubScheduler scheduler, Duration limit) {
 		skip();

@@ -47,7 +47,7 @@ final class Bulkhead {
 	private final int limit;
 
 	/**
-	 * The flag of this type, which another type may have as well.
+	 * The flag of this type. It is derived from a hash, so types may share a flag.
 	 */
 	private final int flag;
 
@@ -56,7 +56,7 @@ final class Bulkhead {
 	private final Set<Cell> waiting = new LinkedHashSet<>();
 
 	/**
-	 * The waiting cells that have a call which a handler of this type has caused.
+	 * The waiting cells with a call that a handler of this type has caused.
 	 */
 	private final Set<Cell> calledByType = new LinkedHashSet<>();
 
@@ -83,7 +83,8 @@ final class Bulkhead {
 	}
 
 	/**
-	 * Take a permit, or else queue the cell, which is woken when it has been granted one.
+	 * Try to acquire a permit. If none is available, the cell is queued, and is scheduled
+	 * again when it has been granted one.
 	 * @param callers the flags of the calls in the mailbox
 	 */
 	synchronized boolean acquire(Cell cell, int callers) {
@@ -101,7 +102,7 @@ final class Bulkhead {
 	}
 
 	/**
-	 * Note the flags of a call that has arrived for a cell.
+	 * Record the flags of a call that has arrived for a waiting cell.
 	 */
 	synchronized void called(Cell cell, int callers) {
 		if (callers != 0 && this.waiting.contains(cell)) {
@@ -131,7 +132,7 @@ final class Bulkhead {
 	}
 
 	/**
-	 * Forget a cell that has ended.
+	 * Remove a terminated cell from the queues and release its permit.
 	 */
 	synchronized void remove(Cell cell) {
 		dequeue(cell);
@@ -193,7 +194,8 @@ final class Bulkhead {
 	final class Permit {
 
 		/**
-		 * The replies to the calls of the handler, from the oldest that is outstanding.
+		 * The reply futures of the handler's calls, starting with the oldest one in
+		 * flight.
 		 */
 		private final Deque<Future<?>> replies = new ArrayDeque<>(0);
 
@@ -206,7 +208,7 @@ final class Bulkhead {
 		}
 
 		/**
-		 * Note that the handler, or a callback of one of its calls, makes a call.
+		 * Record that the handler, or a callback of one of its calls, makes a call.
 		 */
 		void calling(Future<?> reply) {
 			synchronized (Bulkhead.this) {

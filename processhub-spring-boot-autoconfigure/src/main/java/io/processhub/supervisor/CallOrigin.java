@@ -37,9 +37,9 @@ public final class CallOrigin {
 	}
 
 	/**
-	 * Note that the handlers wait for a call.
+	 * Record that the handlers of this origin wait for a call.
 	 * @param reply the future of the reply
-	 * @return the {@linkplain Envelope#callers() flags} for the call
+	 * @return the {@linkplain Envelope#callers() flags} to send with the call
 	 */
 	public int calling(Future<?> reply) {
 		for (Bulkhead.Permit permit : this.permits) {

@@ -25,8 +25,8 @@ import io.processhub.state.StateSerializer;
 import io.processhub.state.UnopenedStateException;
 
 /**
- * Calls the user's code at the beginning and at the end of an instance. Whatever that
- * throws stays here.
+ * Invokes the lifecycle callbacks of an instance and accesses its state. Exceptions from
+ * lifecycle callbacks are returned or logged rather than thrown.
  */
 final class Callbacks {
 
@@ -34,18 +34,19 @@ final class Callbacks {
 	}
 
 	/**
-	 * Make an instance and start it.
-	 * @param state the serialized state that it begins with, or {@code null}
-	 * @param retained the state that it begins with instead, or {@code null}
-	 * @param role the role that it is told of, or {@code null}
-	 * @return what went wrong, or {@code null}
+	 * Create the application's object for an instance, restore its state and start it.
+	 * @param state the serialized state to restore, or {@code null}
+	 * @param retained a state that takes precedence over the serialized one, or
+	 * {@code null}
+	 * @param role the role to notify the instance of, or {@code null} for no notification
+	 * @return the exception if the start failed, otherwise {@code null}
 	 */
 	static @Nullable Throwable start(Instance instance, ProcessType type, @Nullable EncodedState state,
 			@Nullable RetainedState retained, @Nullable ProcessRole role) {
 		try {
 			Object prepared = instance.cell().supervision.preparation.take(instance.id(), type);
 			Object target = (prepared != null) ? prepared : type.factory().create(instance);
-			Assert.state(target != null, "The instance factory made no instance");
+			Assert.state(target != null, "The instance factory returned null");
 			instance.target(target);
 			StateAccess access = type.states().access();
 			if (access != null) {
@@ -85,8 +86,9 @@ final class Callbacks {
 	}
 
 	/**
-	 * Check with the first instance of a type that its state can be written and read
-	 * back. Only a process whose replies depend on a save fails to start otherwise.
+	 * Check on the first instance of a type that its state can be serialized and read
+	 * back. A failed check prevents the start only if the replies of the process wait for
+	 * persistence. For other processes it is logged.
 	 */
 	private static void checkFirst(Instance instance, ProcessType type) {
 		Supervision supervision = instance.cell().supervision;
@@ -106,8 +108,8 @@ final class Callbacks {
 	}
 
 	/**
-	 * Tell an instance that it has another role.
-	 * @return what went wrong, or {@code null}
+	 * Notify an instance that its role has changed.
+	 * @return the exception from the callback, or {@code null} if there was none
 	 */
 	static @Nullable Throwable roleChanged(Instance instance, ProcessRole role) {
 		try {
@@ -123,8 +125,8 @@ final class Callbacks {
 	}
 
 	/**
-	 * Ask an instance whether it may move.
-	 * @return whether it may; an exception is logged, and does not keep it here for ever
+	 * Ask an instance whether it may move. An exception is logged and counts as consent,
+	 * so that a broken callback cannot pin the process to this node.
 	 */
 	static boolean mayMove(Instance instance) {
 		try {
@@ -132,7 +134,7 @@ final class Callbacks {
 		}
 		catch (Throwable ex) {
 			keepInterrupt(ex);
-			warn(instance, "it could not say whether it may move, so it does", ex);
+			warn(instance, "mayMove() threw an exception, so the move proceeds", ex);
 			return true;
 		}
 	}
@@ -155,14 +157,15 @@ final class Callbacks {
 	static @Nullable Object state(Instance instance) {
 		ProcessType type = instance.cell().type();
 		Object target = instance.target();
-		// Bypass proxies, or @Transactional on the class would open a transaction for
-		// this
+		// Bypass proxies, because @Transactional on the class would open a transaction
+		// just to read the state
 		HandoverAware<?> handoverAware = type.stateOf((target != null) ? type.factory().unwrap(target) : null);
 		return (handoverAware != null) ? handoverAware.handoverState() : null;
 	}
 
 	/**
-	 * Return the state of an instance.
+	 * Serialize the state of an instance. If a rollback could not be applied in place,
+	 * the result is the state to roll back to.
 	 * @return the serialized state, or {@code null} if there is none
 	 */
 	static @Nullable EncodedState serialize(Instance instance) {
@@ -176,9 +179,8 @@ final class Callbacks {
 	}
 
 	/**
-	 * Check whether a state that is about to be stored can be read again.
-	 * @param state the serialized state
-	 * @throws RuntimeException if it cannot be
+	 * Verify that a state that is about to be persisted can be deserialized.
+	 * @throws RuntimeException if the verification fails
 	 */
 	static void check(Instance instance, EncodedState state) {
 		StateSerializer serializer = serializer(instance);
@@ -192,8 +194,7 @@ final class Callbacks {
 	}
 
 	/**
-	 * Tell an instance that it stops.
-	 * @param reason why
+	 * Record the stop in the metrics and invoke the {@code stopping} callback.
 	 */
 	static void stopping(Instance instance, StopReason reason) {
 		instance.cell().type().monitor().stopped(reason);
@@ -209,7 +210,7 @@ final class Callbacks {
 	}
 
 	/**
-	 * Release an instance.
+	 * Destroy the application's object of an instance, if it has been created.
 	 */
 	static void destroy(Instance instance, ProcessType type) {
 		Object target = instance.target();

@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of this node as callers: what they send, and whom they wait for.
- * Thread-safe.
+ * Tracks the processes of this node in their role as callers: the messages that they send
+ * and the processes that they wait for. The current process is the one whose code the
+ * calling thread is running. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -31,48 +32,47 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Note that the process which the calling thread works on waits for others, if there
-	 * is one.
-	 * @param ids the processes that it waits for
-	 * @param starts whether it waits for their start, rather than for their answers
-	 * @param refuse ends this, should it turn out that they wait for the process in turn
-	 * @return {@code false} if one of them waits for that process in turn
+	 * Record that the current process, if there is one, begins to wait for other
+	 * processes.
+	 * @param ids the ids of the awaited processes
+	 * @param starts whether it waits for their start rather than for their replies
+	 * @param refuse aborts the wait if it later turns out to be part of a deadlock
+	 * @return {@code false} if the wait would deadlock, because one of the awaited
+	 * processes waits for the current process
 	 */
 	public boolean beginToWait(Collection<String> ids, boolean starts, Runnable refuse) {
 		return this.supervision.waits.begin(ids, starts, refuse);
 	}
 
 	/**
-	 * Note that the process which the calling thread works on waits no more.
+	 * Record that the current process has stopped waiting.
 	 */
 	public void endToWait() {
 		this.supervision.waits.end();
 	}
 
 	/**
-	 * Return what processes wait for.
-	 * @return each wait that has not ended
+	 * Return the ongoing waits of all processes on this node.
 	 */
 	public Collection<Wait> waits() {
 		return this.supervision.waits.all();
 	}
 
 	/**
-	 * Return what a process waits for.
-	 * @param id the process id
-	 * @param starting whether only if it is not up yet
-	 * @return that, or {@code null} if it waits for nothing
+	 * Return the ongoing wait of a process.
+	 * @param starting whether to return the wait only if the process is still starting
+	 * @return the wait, or {@code null} if there is none
 	 */
 	public @Nullable Wait waiting(String id, boolean starting) {
 		return (!starting || this.supervision.isStarting(id)) ? this.supervision.waits.of(id) : null;
 	}
 
 	/**
-	 * Send something when the state is safe that the process has now which the calling
-	 * thread works on: at once, unless that is saved before answers. It is never sent if
-	 * the state is lost.
+	 * Send a message once the present state of the current process has been persisted.
+	 * The message is sent immediately unless the replies of that process wait for
+	 * persistence. A buffered message is never sent if the state is lost.
 	 * @param size the size of the message in bytes
-	 * @param sending sends it
+	 * @param sending the action that sends the message
 	 */
 	public void sendWhenSafe(int size, Runnable sending) {
 		Turn current = this.supervision.waits.present();
@@ -85,8 +85,8 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Note that the calling thread makes a call, which must not overtake the messages
-	 * that its handler has sent.
+	 * Prepare for a call from the calling thread. The buffered messages of the current
+	 * handler are sent first, because the call must not overtake them.
 	 * @return the handlers on whose behalf the call is made
 	 */
 	public CallOrigin beginCall() {
@@ -112,8 +112,8 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Let go what the handler on the calling thread has sent, because what it does next
-	 * must not overtake that.
+	 * Send the buffered messages of the current handler immediately, because its next
+	 * operation must not overtake them.
 	 */
 	public void sendNow() {
 		Turn current = this.supervision.waits.present();
@@ -124,7 +124,6 @@ public final class CallingProcesses {
 
 	/**
 	 * Return the listener for the transactions that processes open.
-	 * @return the listener
 	 */
 	public TransactionListener transactions() {
 		return this.transactions;
@@ -133,8 +132,8 @@ public final class CallingProcesses {
 	/**
 	 * Return the stored process whose handler runs on the calling thread.
 	 * @return the process, or {@code null} if there is none
-	 * @throws io.processhub.ProcessUnavailableException if it was given up while the
-	 * handler ran
+	 * @throws io.processhub.ProcessUnavailableException if the process was abandoned
+	 * while the handler was running
 	 */
 	public @Nullable StoredSender storedSender() {
 		Turn current = this.supervision.waits.present();
@@ -151,9 +150,7 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Return whether the calling thread works on a process.
-	 * @param id the process id
-	 * @return whether it does
+	 * Return whether the given process is the current process of the calling thread.
 	 */
 	public boolean isAt(String id) {
 		Turn current = this.supervision.waits.present();

@@ -22,12 +22,14 @@ import io.processhub.supervisor.persistence.MessageOutput;
 import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
- * The place of one process in a supervisor, from its start to its end.
+ * The container of one process in a supervisor, from its start until it terminates. A
+ * cell outlives the instances that restarts replace.
  * <p>
- * Everything is decided under its monitor, and nothing of the user's is called there. A
- * request leaves a note, and takes a {@link Turn} if nobody has one; what there is to do
- * then is found by {@link #next()}. A cell that is gone never comes back: a thread that
- * was stuck finds that it has lost its turn.
+ * All decisions are made under the monitor of the cell, and no user code is called there.
+ * A request only records what it needs, and claims a {@link Turn} if none is in progress.
+ * The turn then calls {@link #next()} to determine the next piece of work. A terminated
+ * cell is never reused, so a stuck thread that eventually returns finds that it has lost
+ * its turn.
  */
 final class Cell extends CellEnding {
 
@@ -41,18 +43,18 @@ final class Cell extends CellEnding {
 	private volatile @Nullable Turn turn;
 
 	/**
-	 * Who wants to know whether the process may move.
+	 * The callback of a pending query whether the process may move.
 	 */
 	private @Nullable Consumer<Boolean> asking;
 
 	/**
-	 * When the process was last needed, in ticks of the monotonic clock and rounded up,
-	 * so that passivation is never early. Only maintained for on-demand processes.
+	 * The time of the last activity, in ticks of the monotonic clock and rounded up, so
+	 * that passivation is never early. Only maintained for on-demand processes.
 	 */
 	private int neededAt;
 
 	/**
-	 * Whether messages wait until the process is stopped or replaced.
+	 * Whether message handling is blocked until the process is stopped or replaced.
 	 */
 	private boolean blocked;
 
@@ -61,7 +63,7 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Take the place of a cell that was to be suspended and is stuck.
+	 * Create a suspended cell to replace one that got stuck while it was being suspended.
 	 */
 	Cell(CellEnding stuck) {
 		super(stuck.supervision, stuck.assigned(), null, Phase.SUSPENDED);
@@ -70,9 +72,10 @@ final class Cell extends CellEnding {
 	// Work
 
 	/**
-	 * Change the cell, and have it worked on if there is something to do then.
-	 * @param change changes it under the monitor, and returns whether it has
-	 * @return whether it was changed
+	 * Apply a change under the monitor, and schedule a turn if the cell has work
+	 * afterwards.
+	 * @param change applies the change and returns whether it has changed anything
+	 * @return the result of {@code change}
 	 */
 	boolean change(BooleanSupplier change) {
 		Turn next;
@@ -96,16 +99,17 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Have the cell worked on if there is something to do.
+	 * Schedule a turn if the cell has work.
 	 */
 	void wake() {
 		change(() -> true);
 	}
 
 	/**
-	 * Take a turn if there is something to do and nobody has one. Called under the
+	 * Claim a turn if the cell has work and no turn is in progress. Called under the
 	 * monitor.
-	 * @return the turn, which is to {@linkplain #begin begin}, or {@code null}
+	 * @return the turn, which the caller must run or pass to {@link #begin}, or
+	 * {@code null}
 	 */
 	@Nullable Turn claim() {
 		assert Thread.holdsLock(this);
@@ -124,7 +128,7 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * End a turn, because there is nothing to do. Called under the monitor.
+	 * Release a turn that has no more work. Called under the monitor.
 	 */
 	void leave(Turn over) {
 		assert Thread.holdsLock(this);
@@ -158,7 +162,7 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Find what there is to do. Called under the monitor.
+	 * Determine the next piece of work. Called under the monitor.
 	 */
 	Work next() {
 		assert Thread.holdsLock(this);
@@ -185,7 +189,7 @@ final class Cell extends CellEnding {
 		boolean leaving = running.crash() != null || running.isEnded() || suspending() != null;
 		StatePersistence persistence = persistence();
 		if (persistence.isWriting() && (leaving || isEnding())) {
-			// What the next instance begins with is not known yet
+			// The write in flight decides which state the next instance starts with
 			return Work.NONE;
 		}
 		if (running.crash() != null) {
@@ -245,8 +249,9 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Return whether the state cannot be read at the moment, and would take the place of
-	 * the last copy if it moved. It is soon given up here if it never can be.
+	 * Return whether the pending state could not be restored so far. Moving the process
+	 * now would overwrite the last checkpoint with that state. The delay is short,
+	 * because a state that stays unreadable is discarded after a few attempts.
 	 */
 	private boolean isMisread() {
 		return persistence().canFallBackToCheckpoint() && nextStart() != null && nextStart().isMisread();
@@ -264,12 +269,11 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Put a message in.
-	 * @param replica the number of the replica that it is for
-	 * @param envelope the message
-	 * @param mayRunHere whether it may be handled on this thread
-	 * @return the result, or {@code null} if another cell is about to take this one's
-	 * place
+	 * Offer a message to the process.
+	 * @param replica the number of the replica that the message is addressed to
+	 * @param mayRunHere whether the message may be handled on the calling thread
+	 * @return the result, or {@code null} if a successor is about to replace this cell,
+	 * in which case the caller must retry
 	 */
 	@Nullable DeliveryResult offer(int replica, Envelope envelope, boolean mayRunHere) {
 		int size = envelope.size();
@@ -319,8 +323,9 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Wait a moment for a sender that handles its own message: that takes less time than
-	 * to wake a worker, and then the worker the sender.
+	 * Spin briefly while another sender handles its message on its own thread. This is
+	 * faster than queueing the message, which means waking a worker that then has to wake
+	 * the sender.
 	 */
 	private void awaitSender() {
 		Turn current = this.turn;
@@ -332,9 +337,9 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Put the message of a timer in.
-	 * @param of the instance that the timer belongs to
-	 * @return whether it is in now
+	 * Enqueue the message of a timer.
+	 * @param of the instance that owns the timer
+	 * @return whether the message was enqueued
 	 */
 	boolean tick(Instance of, InstanceTimer timer) {
 		return change(() -> {
@@ -347,7 +352,7 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Let messages wait until the process is stopped or replaced.
+	 * Block message handling until the process is stopped or replaced.
 	 */
 	synchronized void block() {
 		this.blocked = true;
@@ -356,7 +361,7 @@ final class Cell extends CellEnding {
 	// Starts
 
 	/**
-	 * Let the process wait for its turn to be started.
+	 * Mark the cell as queued for its start, because it has no predecessor left.
 	 */
 	synchronized void queue() {
 		if (phase() == Phase.BEHIND) {
@@ -365,7 +370,7 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Start the process, whose turn it is.
+	 * Start the process, which has been taken from the start queue.
 	 */
 	void start() {
 		Turn first;
@@ -375,7 +380,8 @@ final class Cell extends CellEnding {
 			}
 			leaveQueue();
 			if (this.turn != null) {
-				// Who has just suspended it finds it
+				// The turn that has just suspended the process is still running, and
+				// performs the start
 				return;
 			}
 			first = new Turn(this);
@@ -395,10 +401,11 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Put the suspended process into the queue of those that are to be started.
-	 * @param activation what it is now
-	 * @param batch told of the outcome
-	 * @return whether it was suspended
+	 * Prepare a suspended process for a start with a new instance. The caller adds the
+	 * cell to the start queue.
+	 * @param batch the batch to notify of the outcome of the start
+	 * @return {@code false} if the process is not suspended, is stopping, or has kept its
+	 * instance
 	 */
 	boolean resume(Activation activation, StartBatch batch) {
 		List<Envelope> displaced;
@@ -416,9 +423,9 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Let the instance of the suspended process go on, if it was kept.
-	 * @param activation what it is now
-	 * @return whether it was
+	 * Resume a suspended process with the instance that it has kept.
+	 * @return {@code false} if the process is not suspended, is stopping, or has not kept
+	 * its instance
 	 */
 	boolean resumeKept(Activation activation) {
 		return change(() -> {
@@ -433,10 +440,10 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Go on under a higher epoch, if the assignment is the same: maybe as another
-	 * replica, unless a state waits for that one.
-	 * @param activation what it is now
-	 * @return whether it is
+	 * Adopt the epoch of an activation that continues the same assignment, without
+	 * restarting the instance. The replica number may change too, unless the activation
+	 * brings a state for the new replica.
+	 * @return whether the activation was adopted
 	 */
 	boolean raiseEpoch(Activation activation) {
 		List<Envelope> displaced = new ArrayList<>();
@@ -448,7 +455,8 @@ final class Cell extends CellEnding {
 					|| isEnding() || suspending() != null || (activation.handover() != null && other)) {
 				return false;
 			}
-			// It was outdated as the other one, if at all
+			// A block applied only to the previous replica number, so lift it when the
+			// number changes
 			this.blocked &= !other;
 			displaced.addAll(messagesForOthers(next));
 			assign(assigned().continued(activation, next));
@@ -459,8 +467,8 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Take out the messages that are not for the replica that this is about to become.
-	 * What it has accepted the first one handles, too.
+	 * Remove the messages that this cell must not handle once it is the given replica.
+	 * The primary (replica 0) may handle messages that were accepted for any replica.
 	 */
 	private List<Envelope> messagesForOthers(Replica next) {
 		return (next.number() != replica().number() && next.number() > 0) ? takeMessages(true) : List.of();
@@ -469,8 +477,8 @@ final class Cell extends CellEnding {
 	// Requests
 
 	/**
-	 * Ask the process between two messages whether it may move.
-	 * @param answer takes the answer
+	 * Ask the process, between two messages, whether it may move.
+	 * @param answer receives the decision
 	 */
 	void ask(Consumer<Boolean> answer) {
 		change(() -> {
@@ -480,7 +488,8 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Answer whether the process may move. Called by the thread that has the turn.
+	 * Invoke the callback that decides whether the process may move, and report the
+	 * decision. Called by the thread that has the turn.
 	 */
 	void answer() {
 		Consumer<Boolean> answer;
@@ -501,7 +510,7 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Have the state copied or saved again.
+	 * Request that the state be checkpointed or persisted again.
 	 */
 	void saveAgain() {
 		change(() -> {
@@ -510,7 +519,7 @@ final class Cell extends CellEnding {
 		});
 	}
 
-	// What others ask
+	// Queries
 
 	synchronized boolean isUp(long epoch) {
 		return phase() == Phase.UP && assigned().epoch() == epoch;
@@ -525,15 +534,15 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Return whether messages are kept here while the process is on the move.
+	 * Return whether the process is suspended and has messages in its mailbox.
 	 */
 	synchronized boolean isKeeping() {
 		return isSuspended() && !isEmpty();
 	}
 
 	/**
-	 * Return whether something is under way.
-	 * @param waiting whether that is so, too, while the time of a restart has not come
+	 * Return whether the cell has work in progress or pending.
+	 * @param waiting whether waiting for a restart backoff counts as work
 	 */
 	synchronized boolean isActive(boolean waiting) {
 		return this.turn != null || switch (phase()) {
@@ -545,8 +554,8 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Return the batch that waits for the process to stop, if the process only waits for
-	 * its last state to be saved.
+	 * Return the batch that waits for the process to stop, if only the write of the final
+	 * state delays the stop.
 	 */
 	@Nullable StopBatch unsavedFor() {
 		Turn current = this.turn;
@@ -555,8 +564,8 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Note that the process was needed.
-	 * @param nanos the reading of the clock
+	 * Record activity of the process, which postpones its passivation.
+	 * @param nanos the current value of the monotonic clock
 	 */
 	void needed(long nanos) {
 		if (type().onDemand() != null) {
@@ -565,9 +574,9 @@ final class Cell extends CellEnding {
 	}
 
 	/**
-	 * Return whether nobody has needed the process for so long that it is to sleep. One
-	 * whose reminders are in memory alone stays awake.
-	 * @param now the reading of the clock
+	 * Return whether the process has been idle for long enough to be passivated. A
+	 * process whose reminders exist only in memory is never passivated.
+	 * @param now the current value of the monotonic clock
 	 */
 	synchronized boolean isIdle(long now) {
 		Duration idle = type().idle(this.id);

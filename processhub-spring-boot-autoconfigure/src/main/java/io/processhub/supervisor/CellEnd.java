@@ -17,7 +17,7 @@ import io.processhub.logging.SafeLog;
 import io.processhub.supervisor.CellPhase.Phase;
 
 /**
- * The end of a cell, and what becomes of the messages that it leaves.
+ * Terminates cells, and fails or forwards the messages that remain in their mailboxes.
  */
 final class CellEnd {
 
@@ -25,13 +25,13 @@ final class CellEnd {
 	}
 
 	/**
-	 * Bring a cell to its end.
-	 * @param cell the cell, which this thread works on
-	 * @param regular whether that is what was wanted, so that the process is not there
-	 * any more rather than unavailable
-	 * @param event what the listener is told then, when the epoch does not change any
-	 * more, or {@code null}
-	 * @return {@code false} if it has come to its end without this thread
+	 * Terminate a cell and clean up after it.
+	 * @param cell a cell whose turn the calling thread has
+	 * @param regular whether the termination is intended, so that callers see the process
+	 * as not found rather than unavailable
+	 * @param event the listener notification, which is sent once the epoch can no longer
+	 * change, or {@code null}
+	 * @return {@code false} if another thread has already terminated the cell
 	 */
 	static boolean finish(Cell cell, boolean regular, @Nullable Consumer<SupervisorListener> event) {
 		synchronized (cell) {
@@ -45,9 +45,10 @@ final class CellEnd {
 	}
 
 	/**
-	 * Tell everyone that a cell has come to its end.
-	 * @param regular whether the process is not there any more, rather than unavailable
-	 * @param event what the listener is told, or {@code null}
+	 * Clean up after a terminated cell: unregister it, reject its messages and notify
+	 * everything that waits for it.
+	 * @param regular whether callers see the process as not found rather than unavailable
+	 * @param event the listener notification, or {@code null}
 	 */
 	static void leave(Cell cell, boolean regular, @Nullable Consumer<SupervisorListener> event) {
 		List<Envelope> left;
@@ -78,8 +79,9 @@ final class CellEnd {
 	}
 
 	/**
-	 * Part with messages that will not be handled here.
-	 * @param regular whether the process is not there any more, rather than unavailable
+	 * Reject messages that this cell will not handle. They are forwarded if the process
+	 * was fenced or stopped by a network partition, and fail otherwise.
+	 * @param regular whether callers see the process as not found rather than unavailable
 	 */
 	static void turnAway(Cell cell, List<Envelope> messages, boolean regular) {
 		StopReason reason = cell.stopReason();
@@ -92,7 +94,8 @@ final class CellEnd {
 	}
 
 	/**
-	 * Hand on messages that are for another instance.
+	 * Pass messages to the listener, which forwards them to another instance. Durable
+	 * messages stay in the store instead.
 	 */
 	static void displace(Cell cell, List<Envelope> left) {
 		List<Envelope> messages = DurableDelivery.giveBack(left);
@@ -103,7 +106,7 @@ final class CellEnd {
 
 	/**
 	 * Fail messages that will not be handled.
-	 * @param regular whether the process is not there any more, rather than unavailable
+	 * @param regular whether callers see the process as not found rather than unavailable
 	 */
 	static void fail(Cell cell, List<Envelope> messages, boolean regular) {
 		if (messages.isEmpty()) {

@@ -14,8 +14,8 @@ import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * How a cell comes to its end, or its process to another node. Guarded by the monitor of
- * the cell.
+ * The layer of a {@link Cell} that tracks requests to suspend or stop the process.
+ * Guarded by the monitor of the cell.
  */
 abstract sealed class CellEnding extends CellProcess permits Cell {
 
@@ -34,7 +34,8 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Let the process be suspended, unless it has come to that or to its end.
+	 * Register a request to suspend the process, unless it is already being suspended,
+	 * suspended, stopping or terminated.
 	 */
 	boolean beginSuspending(StopBatch batch) {
 		assert Thread.holdsLock(this);
@@ -46,10 +47,10 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * End what was begun for a batch.
-	 * @param suspended whether the process is suspended, rather than going on
-	 * @param released whether its instance is gone
-	 * @return {@code false} if the batch does not wait for it any more
+	 * Complete or cancel the suspension that a batch has requested.
+	 * @param suspended whether the process is suspended now, or keeps running
+	 * @param released whether the instance has been destroyed
+	 * @return {@code false} if the request of the batch is no longer pending
 	 */
 	synchronized boolean endSuspending(StopBatch batch, boolean suspended, boolean released) {
 		if (this.suspending != batch || phase() == Phase.GONE) {
@@ -80,7 +81,7 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Return who waits for the process to stop, or {@code null} if nobody does.
+	 * Return the batch that waits for the process to stop, or {@code null} if none does.
 	 */
 	@Nullable StopBatch stopping() {
 		return (this.ending != null) ? this.ending.batch() : null;
@@ -109,7 +110,8 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Let the messages go to another instance when the process ends.
+	 * Mark the process as fenced, so that its messages are forwarded to another instance
+	 * when the cell terminates. Does nothing if a stop has already been requested.
 	 */
 	synchronized void fence() {
 		if (this.ending == null) {
@@ -118,8 +120,7 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Make the cell that takes the place of this one, which was to be suspended and is
-	 * stuck.
+	 * Create the successor of this cell, which got stuck while it was being suspended.
 	 */
 	Cell replaceStuck() {
 		assert Thread.holdsLock(this);
@@ -131,8 +132,9 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Come to the end. What was put back after the others had gone to the successor
-	 * follows them now: the successor may begin once this cell is gone.
+	 * Move to the terminal phase. Messages that were put back into the mailbox after the
+	 * others had been transferred to the successor are transferred now, because the
+	 * successor may start as soon as this cell has terminated.
 	 */
 	void gone() {
 		assert Thread.holdsLock(this);
@@ -152,17 +154,16 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Take over the messages of the cell before.
-	 * @param messages the messages, which come behind those that are here
+	 * Append the messages of the predecessor cell to the mailbox.
 	 */
 	synchronized void inherit(List<Envelope> messages) {
 		messages.forEach(this::enqueue);
 	}
 
 	/**
-	 * Take over messages that were put back in the cell before.
-	 * @param messages the messages, which come before those that are here
-	 * @return {@code false} if this cell has come to its end too
+	 * Insert messages that were put back in the predecessor cell at the head of the
+	 * mailbox.
+	 * @return {@code false} if this cell has terminated too
 	 */
 	private synchronized boolean inheritFirst(List<Envelope> messages) {
 		if (phase() == Phase.GONE) {
@@ -175,15 +176,17 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Return whether messages for another cell may be handled by this one.
+	 * Return whether this cell may handle the messages of another cell. The primary
+	 * (replica 0) may handle those of any replica.
 	 */
 	boolean mayHandleFor(CellEnding other) {
 		return replica().number() == 0 || replica().number() == other.replica().number();
 	}
 
 	/**
-	 * Have something run when the process has come to its end.
-	 * @return {@code false} if it has come already
+	 * Register a task to run when the cell has terminated.
+	 * @return {@code false} if the cell has already terminated, in which case the task is
+	 * not run
 	 */
 	synchronized boolean whenGone(Runnable task) {
 		if (phase() == Phase.GONE) {
@@ -194,7 +197,7 @@ abstract sealed class CellEnding extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Let a batch wait for the end of the process.
+	 * Make a batch wait until the cell has terminated.
 	 */
 	synchronized void whenGone(StopBatch batch) {
 		if (phase() != Phase.GONE) {

@@ -6,22 +6,21 @@
 package io.processhub.supervisor;
 
 /**
- * The life of a process on a node, from phase to phase. The methods here are the only
- * ones that change the phase, and are called under the monitor of the cell. It begins
- * with {@code BEHIND}, or with {@code SUSPENDED} if it takes the place of a stuck one.
- *
- * <pre>
+ * The layer of a {@link Cell} that implements its lifecycle as a state machine. Only the
+ * methods of this class change the phase, and they are called under the monitor of the
+ * cell. The initial phase is {@code BEHIND}, or {@code SUSPENDED} for the successor of a
+ * stuck cell. <pre>
  * method            from                   to         when
- * queueUp           BEHIND                 QUEUED     no other cell of the process is left
- * leaveQueue        QUEUED                 STARTING   it is its turn
+ * queueUp           BEHIND                 QUEUED     no predecessor cell is left
+ * leaveQueue        QUEUED                 STARTING   the start queue has reached the cell
  * comeUp            STARTING               UP         the instance has started
- * startAgain        STARTING, UP           STARTING   the instance ended, and is replaced at once
- * backOff           STARTING, UP           WAITING    the instance ended, and is replaced later
- * endBackoff        WAITING                STARTING   the time of the backoff is over
+ * startAgain        STARTING, UP           STARTING   the instance ended and restarts immediately
+ * backOff           STARTING, UP           WAITING    the instance ended and restarts after a backoff
+ * endBackoff        WAITING                STARTING   the backoff has elapsed
  * becomeSuspended   STARTING, UP, WAITING  SUSPENDED  the process is about to move
- * queueAgain        SUSPENDED              QUEUED     it is resumed with a new instance
- * comeUpAgain       SUSPENDED              UP         it is resumed with the instance that was kept
- * becomeGone        all but GONE           GONE       it has stopped, moved, failed or got stuck
+ * queueAgain        SUSPENDED              QUEUED     the process resumes with a new instance
+ * comeUpAgain       SUSPENDED              UP         the process resumes with the kept instance
+ * becomeGone        all but GONE           GONE       the process has stopped, moved, failed or got stuck
  * </pre>
  */
 abstract class CellPhase extends Mailbox {
@@ -62,7 +61,8 @@ abstract class CellPhase extends Mailbox {
 	}
 
 	final void becomeSuspended() {
-		// STARTING if the backoff ends just when the process is suspended
+		// The phase is STARTING if the backoff elapses just as the process is being
+		// suspended
 		change(this.phase == Phase.STARTING || this.phase == Phase.UP || this.phase == Phase.WAITING, Phase.SUSPENDED);
 	}
 
@@ -87,42 +87,42 @@ abstract class CellPhase extends Mailbox {
 	}
 
 	/**
-	 * Where a process is on its way.
+	 * The lifecycle phases of a cell.
 	 */
 	enum Phase {
 
 		/**
-		 * Behind another cell of the same process, which has not ended yet.
+		 * Waiting for a predecessor cell of the same process to terminate.
 		 */
 		BEHIND,
 
 		/**
-		 * In the queue of those that are to be started.
+		 * Waiting in the start queue.
 		 */
 		QUEUED,
 
 		/**
-		 * Its instance is being made and started, for the first time or again.
+		 * The instance is being created and started, initially or for a restart.
 		 */
 		STARTING,
 
 		/**
-		 * Its instance handles messages.
+		 * The instance has started and handles messages.
 		 */
 		UP,
 
 		/**
-		 * Between a crash and the restart.
+		 * Waiting for the backoff before a restart to elapse.
 		 */
 		WAITING,
 
 		/**
-		 * On the move: messages wait until it is resumed here or evicted.
+		 * Suspended for a move. Messages wait until the process is resumed or evicted.
 		 */
 		SUSPENDED,
 
 		/**
-		 * At its end: the cell never comes back.
+		 * Terminated. This phase is final.
 		 */
 		GONE
 

@@ -11,7 +11,7 @@ import io.processhub.StopReason;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Puts the processes of one batch in their places.
+ * Applies the activations of one start batch by creating, resuming or replacing cells.
  */
 final class CellPlacer {
 
@@ -24,11 +24,12 @@ final class CellPlacer {
 	private final boolean resuming;
 
 	/**
-	 * Create a new {@code CellPlacer}.
-	 * @param batch told of what becomes of the processes
-	 * @param fenced watches over the end of those under an older epoch
-	 * @param resuming whether a suspended process starts under any epoch, rather than
-	 * under a newer one only
+	 * Create a placer for one batch.
+	 * @param batch the batch to notify of the outcome of each start
+	 * @param fenced the batch that enforces the shutdown timeout of replaced cells, which
+	 * have an older epoch
+	 * @param resuming whether a suspended process resumes with any epoch, rather than
+	 * only with a newer one
 	 */
 	CellPlacer(Supervision supervision, StartBatch batch, StopBatch fenced, boolean resuming) {
 		this.supervision = supervision;
@@ -38,7 +39,8 @@ final class CellPlacer {
 	}
 
 	/**
-	 * Put a process in its place, unless it is there already.
+	 * Apply an activation, unless the process already runs with the same or a newer
+	 * epoch.
 	 */
 	void place(Activation activation) {
 		this.batch.expect();
@@ -78,8 +80,9 @@ final class CellPlacer {
 	}
 
 	/**
-	 * Return whether what is here is not older than what is ordered. The first instance
-	 * comes before any other, whatever their epochs are.
+	 * Return whether the existing cell is at least as new as the activation. An
+	 * activation of the primary (replica 0) always supersedes another replica, regardless
+	 * of the epochs.
 	 */
 	private static boolean isAhead(Cell current, Activation activation) {
 		Assignment assignment = current.assignment();
@@ -90,7 +93,8 @@ final class CellPlacer {
 	private boolean placeFirst(Cell fresh) {
 		Cell before;
 		synchronized (fresh) {
-			// Nobody can stop it before it is known which one it comes after
+			// Holding the monitor prevents a stop of the new cell until its predecessor
+			// has been looked up
 			if (this.supervision.cells.putIfAbsent(fresh.id, fresh) != null) {
 				return false;
 			}
@@ -107,12 +111,12 @@ final class CellPlacer {
 				queue(fresh, current);
 			}
 			else {
-				// Others were quicker to take the place
+				// Another thread has registered a cell for the process first
 				CellEnd.finish(fresh, false, null);
 			}
 			return true;
 		}
-		// It came to its end, or was told to stop, just now
+		// The current cell has just terminated or begun to stop, so remove it and retry
 		this.supervision.cells.remove(fresh.id, current);
 		return false;
 	}

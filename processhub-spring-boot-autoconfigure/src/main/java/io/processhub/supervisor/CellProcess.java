@@ -24,9 +24,9 @@ import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * What is known of the process in a cell: its assignment, its instance, and what is saved
- * of it. Guarded by the monitor of the cell, but for what the thread alone needs that has
- * the turn.
+ * The layer of a {@link Cell} that holds the assignment, the instance and the persistence
+ * of the process. Guarded by the monitor of the cell, except for data that only the
+ * thread with the turn uses.
  */
 abstract sealed class CellProcess extends CellPhase implements CellHandle permits CellEnding {
 
@@ -43,7 +43,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	private final StatePersistence persistence;
 
 	/**
-	 * Who waits for a copy of the state.
+	 * The batch that has requested a snapshot of the state.
 	 */
 	private @Nullable StateCopies copying;
 
@@ -98,7 +98,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Go on under another assignment, with the instance if there is one.
+	 * Switch to another assignment, and pass its epoch and role on to the instance.
 	 */
 	void assign(Assigned next) {
 		assert Thread.holdsLock(this);
@@ -131,7 +131,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return the instance of a process that is up.
+	 * Return the application's object, or {@code null} unless the process is up.
 	 */
 	synchronized @Nullable Object target() {
 		return (phase() == Phase.UP && this.instance != null) ? this.instance.target() : null;
@@ -144,7 +144,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Forget the instance, which is suspended and gone.
+	 * Drop the reference to an instance that a suspension has destroyed.
 	 */
 	void releaseInstance() {
 		assert Thread.holdsLock(this);
@@ -154,7 +154,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return how the process starts next, or {@code null} if it is up.
+	 * Return the data for the next start, or {@code null} if the process is up.
 	 */
 	@Nullable NextStart nextStart() {
 		return this.nextStart;
@@ -165,9 +165,9 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return who is to be told what comes of the start: one is told once. Called under
-	 * the monitor.
-	 * @return the batch, or {@code null} if nobody waits for it, or no more
+	 * Remove and return the batch that waits for the start, so that it is notified only
+	 * once. Called under the monitor.
+	 * @return the batch, or {@code null} if none is waiting
 	 */
 	@Nullable StartBatch takeStartBatch() {
 		assert Thread.holdsLock(this);
@@ -179,7 +179,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Begin anew with what was ordered.
+	 * Reset the assignment, the restart history and the next start from an activation.
 	 */
 	void beginAnew(Activation activation, StartBatch batch) {
 		assert Thread.holdsLock(this);
@@ -189,7 +189,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Make an instance that begins with a state. Called under the monitor.
+	 * Create the next instance, which starts from a snapshot. Called under the monitor.
 	 */
 	Instance beginInstance(ProcessStart cause, Snapshot state) {
 		assert Thread.holdsLock(this);
@@ -200,7 +200,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Note that the instance has started. Called under the monitor.
+	 * Record that the instance has started. Called under the monitor.
 	 */
 	void instanceIsUp() {
 		assert Thread.holdsLock(this);
@@ -210,10 +210,10 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Go on without the instance, which has ended, to the next one.
-	 * @param counted the restarts, with this one
-	 * @param pause how long to wait before
-	 * @return whether {@link #endPause} is to be called after that time
+	 * Discard the instance that has ended, and prepare the start of the next one.
+	 * @param counted the restart history, including this restart
+	 * @param pause the backoff before the restart
+	 * @return whether the caller must call {@link Cell#endPause} after the backoff
 	 */
 	synchronized boolean restartAfter(Restarts counted, Duration pause) {
 		if (phase() == Phase.GONE) {
@@ -245,13 +245,13 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return the restarts so far, on whichever node.
+	 * Return the restart history, whose total includes restarts on other nodes.
 	 */
 	Restarts restartsSoFar() {
 		return (this.restarts != null) ? this.restarts : new Restarts(this.assigned.restarts());
 	}
 
-	// States
+	// State
 
 	StatePersistence persistence() {
 		return this.persistence;
@@ -285,7 +285,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return what delivers the reminders. Called under the monitor.
+	 * Return the reminder scheduler, creating it if necessary. Called under the monitor.
 	 */
 	Reminding reminding() {
 		Reminding current = this.reminding;
@@ -312,7 +312,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Have the state copied. Called under the monitor.
+	 * Request a snapshot of the state for a batch. Called under the monitor.
 	 */
 	void copyFor(StateCopies copies) {
 		assert Thread.holdsLock(this);
@@ -324,7 +324,8 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return who waits for a copy of the state, which is taken now.
+	 * Remove and return the batch that has requested a snapshot. The caller takes the
+	 * snapshot next.
 	 */
 	@Nullable StateCopies takeCopying() {
 		StateCopies copies = this.copying;
@@ -334,7 +335,8 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return how many answers wait for a state to be saved.
+	 * Return the number of replies and sent messages that are buffered until the state
+	 * has been persisted.
 	 */
 	synchronized int heldAnswers() {
 		return this.persistence.bufferedOutput();

@@ -18,7 +18,7 @@ import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.StopBatch.Keep;
 
 /**
- * Requests to bring a cell, or only its instance, to an end.
+ * Operations that request or force the stop or the suspension of a cell.
  */
 final class CellStop {
 
@@ -26,8 +26,8 @@ final class CellStop {
 	}
 
 	/**
-	 * Suspend a process.
-	 * @param batch told of the outcome
+	 * Request the suspension of a process.
+	 * @param batch the batch to notify of the outcome
 	 */
 	static void suspend(Cell cell, StopBatch batch) {
 		cell.change(() -> {
@@ -46,8 +46,9 @@ final class CellStop {
 	}
 
 	/**
-	 * Let a process go on that was to be suspended, unless its loop has been told to end.
-	 * @param batch the batch that it is part of
+	 * Cancel a pending suspension so that the process keeps running. This is not possible
+	 * once the instance has been closed, as happens to a background process.
+	 * @param batch the batch that has requested the suspension
 	 */
 	static void continueHere(Cell cell, StopBatch batch) {
 		boolean going = cell.change(() -> {
@@ -60,9 +61,10 @@ final class CellStop {
 	}
 
 	/**
-	 * Let a suspended process go. Its instance, if it was kept, is stopped.
-	 * @param batch watches over the end of the instance
-	 * @return its messages, or {@code null} if it is not suspended
+	 * Terminate a suspended cell, and stop its instance if it has kept one.
+	 * @param batch the batch that enforces the shutdown timeout of the instance
+	 * @return the messages from the mailbox, or {@code null} if the process is not
+	 * suspended
 	 */
 	static @Nullable List<Envelope> evict(Cell cell, StopBatch batch) {
 		List<Envelope> left = new ArrayList<>();
@@ -84,9 +86,9 @@ final class CellStop {
 	}
 
 	/**
-	 * Take back a process that has not come up.
-	 * @param starting the batch that it was started with
-	 * @param batch watches over its end
+	 * Cancel the start of a process that is not up yet, and report the start as failed.
+	 * @param starting the batch that has started the process
+	 * @param batch the batch that enforces the shutdown timeout
 	 */
 	static void withdraw(Cell cell, StartBatch starting, StopBatch batch) {
 		if (!stop(cell, StopReason.FENCED, batch, null, starting)) {
@@ -98,11 +100,12 @@ final class CellStop {
 	}
 
 	/**
-	 * Stop a process. Its messages fail, unless another cell is to have them.
-	 * @param reason why
-	 * @param batch told when it has stopped; watches over it, if nobody does yet
-	 * @param successor takes the place of the cell, or {@code null}
-	 * @return whether it was there, and for a successor, whether it can take the place
+	 * Request the stop of a process. Its messages go to the successor, or are rejected.
+	 * @param batch the batch to notify when the process has stopped, which also enforces
+	 * the shutdown timeout unless an earlier stop is in progress
+	 * @param successor the cell that replaces this one, or {@code null}
+	 * @return {@code false} if the cell has already terminated, or if a successor is
+	 * given and the cell is already stopping
 	 */
 	static boolean stop(Cell cell, StopReason reason, StopBatch batch, @Nullable Cell successor) {
 		return stop(cell, reason, batch, successor, null);
@@ -118,7 +121,7 @@ final class CellStop {
 				return false;
 			}
 			if (starting != null) {
-				// It cannot come up any more
+				// The start is cancelled, so it must no longer report to its batch
 				cell.takeStartBatch();
 			}
 			cell.addWhenGone(batch.expect());
@@ -129,7 +132,8 @@ final class CellStop {
 			end(cell, new Ending(reason, batch, successor, cell.phase() == Phase.UP));
 			turn = cell.claim();
 		}
-		// The successor may begin once this cell is gone
+		// Transfer the messages before the turn runs, because the successor may start as
+		// soon as this cell has terminated
 		if (successor != null && successor.mayHandleFor(cell)) {
 			successor.inherit(left);
 		}
@@ -152,9 +156,8 @@ final class CellStop {
 	}
 
 	/**
-	 * Interrupt what takes too long.
-	 * @param batch the batch that waits for it
-	 * @return whether it still does
+	 * Interrupt the threads of a cell that has exceeded its shutdown timeout.
+	 * @return whether the batch is still waiting for the cell
 	 */
 	static boolean interrupt(Cell cell, StopBatch batch) {
 		synchronized (cell) {
@@ -174,10 +177,11 @@ final class CellStop {
 	}
 
 	/**
-	 * Give up what does not end.
-	 * @param batch the batch that waits for it
-	 * @param threads takes the threads that are stuck
-	 * @return whether an instance was given up
+	 * Terminate a cell without waiting for its stuck threads. A cell that was being
+	 * suspended is replaced by a suspended successor without state.
+	 * @param batch the batch that waits for the cell
+	 * @param threads the list to which the stuck threads are added
+	 * @return whether an instance was abandoned
 	 */
 	static boolean abandon(Cell cell, StopBatch batch, List<Thread> threads) {
 		Instance instance;

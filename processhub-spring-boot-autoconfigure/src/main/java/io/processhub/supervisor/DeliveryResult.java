@@ -6,7 +6,7 @@
 package io.processhub.supervisor;
 
 /**
- * What became of a message that was put to a process.
+ * The result of delivering a message to a process on this node.
  *
  * @since 0.1.0
  */
@@ -18,7 +18,7 @@ public enum DeliveryResult {
 	ACCEPTED,
 
 	/**
-	 * No such process is here.
+	 * The process is not on this node.
 	 */
 	ABSENT,
 

@@ -19,8 +19,8 @@ import io.processhub.supervisor.StopBatch.Keep;
 import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
- * The end of an instance that was asked for, by the thread that has the turn: the process
- * is to move, or to stop.
+ * Carries out a requested suspension or stop of an instance, and captures its state where
+ * necessary. Used by the thread that has the turn.
  */
 final class Departure {
 
@@ -36,16 +36,13 @@ final class Departure {
 		this.instance = cell.instance();
 	}
 
-	/**
-	 * Suspend the process.
-	 */
 	void suspend() {
 		StopBatch batch;
 		boolean closed;
 		synchronized (this.cell) {
 			batch = this.cell.suspending();
 			if (batch == null) {
-				// It was told to go on just now
+				// The suspension has just been cancelled
 				return;
 			}
 			closed = this.instance == null || this.instance.isClosed();
@@ -72,7 +69,7 @@ final class Departure {
 	}
 
 	/**
-	 * Keep the instance as it is.
+	 * Suspend the process, but keep its instance alive so that it can be resumed.
 	 */
 	private void pause(Instance running, StopBatch batch) {
 		Snapshot snapshot = (batch.keep() != Keep.INSTANCE) ? captureOrRefuse(running, batch, false) : Snapshot.EMPTY;
@@ -82,7 +79,8 @@ final class Departure {
 	}
 
 	/**
-	 * Release an instance only once its state is known to survive that.
+	 * Destroy a running instance, but only after its state has been serialized and read
+	 * back successfully.
 	 */
 	private void releaseRunning(Instance running, StopBatch batch) {
 		Snapshot snapshot = captureOrRefuse(running, batch, true);
@@ -109,8 +107,9 @@ final class Departure {
 	}
 
 	/**
-	 * Release an instance that cannot continue. If the move can wait, a state that cannot
-	 * be serialized is passed to a new instance on this node.
+	 * Destroy an instance that is closed and cannot continue. If its state cannot be
+	 * serialized and the move can be postponed, the state is passed to a new instance on
+	 * this node.
 	 */
 	private void releaseClosed(Instance closed, StopBatch batch) {
 		closed.endStreams(false);
@@ -142,7 +141,7 @@ final class Departure {
 	}
 
 	/**
-	 * Release a process that waits for its restart.
+	 * Suspend a process that has no instance because it is waiting for a restart.
 	 */
 	private void releasePending(StopBatch batch) {
 		NextStart next = this.cell.nextStart();
@@ -185,7 +184,8 @@ final class Departure {
 	}
 
 	/**
-	 * Return the snapshot for the directory if the state of the instance cannot go there.
+	 * Return the snapshot to write to the directory if the state of the instance cannot
+	 * be written there.
 	 */
 	private Snapshot fallback() {
 		Snapshot persisted;
@@ -210,16 +210,14 @@ final class Departure {
 		if (released) {
 			this.cell.supervision.stateWatch.forget(this.cell.id);
 		}
-		// From then on it may be resumed under another epoch
+		// Read the epoch first, because a suspended process may be resumed with another
+		// epoch at any time
 		Suspended left = new Suspended(this.cell.epoch(), SnapshotFormat.write(snapshot), oversized);
 		if (this.cell.endSuspending(batch, true, released)) {
 			batch.suspended(this.cell.id, left);
 		}
 	}
 
-	/**
-	 * Stop the process.
-	 */
 	void stop() {
 		StopReason reason = this.cell.stopReason();
 		if (reason != null) {
@@ -241,8 +239,8 @@ final class Departure {
 	}
 
 	/**
-	 * Keep the state of a process that is stopped because of what goes on between the
-	 * sides of the cluster.
+	 * Keep the state of a process that is stopped by a network partition, or that was
+	 * fenced and can merge its state into the surviving instance.
 	 */
 	private void leaveState(StopReason reason) {
 

@@ -19,8 +19,8 @@ import io.processhub.store.HandledMessage;
 import io.processhub.supervisor.persistence.StoreCommits;
 
 /**
- * A durable message in a mailbox. It never follows its process: what is not handled here
- * stays in the store, and is read again.
+ * A durable message in a mailbox. It is never forwarded to another node: if it is not
+ * handled here, it stays in the store and is read again.
  *
  * @since 0.1.0
  */
@@ -46,11 +46,11 @@ public final class DurableDelivery implements Envelope {
 	private final HandledMessage removal;
 
 	/**
-	 * Create a new {@code DurableDelivery}.
-	 * @param recipient the instance that it was read for
-	 * @param key what identifies it to its handler
-	 * @param reader deserializes it, on the thread of the handler
-	 * @param removal what takes it out of the store
+	 * Create the delivery of a message that was read from the store.
+	 * @param recipient the instance that the message was read for
+	 * @param key the idempotency key that the handler sees
+	 * @param reader deserializes the message, on the thread of the handler
+	 * @param removal the change that removes the message from the store
 	 */
 	public DurableDelivery(Recipient recipient, String key, Supplier<Content> reader, HandledMessage removal) {
 		this.recipient = recipient;
@@ -60,8 +60,8 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
-	 * Give back the durable ones among some messages.
-	 * @return the others
+	 * {@linkplain #giveBack() Give back} the durable messages in a list.
+	 * @return the remaining messages
 	 */
 	static List<Envelope> giveBack(List<Envelope> messages) {
 		List<Envelope> others = new ArrayList<>(messages.size());
@@ -77,15 +77,15 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
-	 * Leave the message in the store, unless it is known what has become of it.
+	 * Leave the message in the store as unhandled, unless it already has a result.
 	 */
 	public void giveBack() {
 		this.result.complete(Result.UNHANDLED);
 	}
 
 	/**
-	 * Return what becomes of the message.
-	 * @return fails if this attempt does
+	 * Return the result of the delivery, which completes exceptionally if this attempt
+	 * fails.
 	 */
 	public CompletionStage<Result> result() {
 		return this.result;
@@ -100,8 +100,8 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
-	 * The handler is about to be called. Any state that a stored process saves from now
-	 * on counts the message.
+	 * Prepare for the invocation of the handler. For a stored process, the next commit of
+	 * the state also removes the message from the store.
 	 */
 	void begin(Cell cell) {
 		this.commits = cell.isRunnable() ? null : cell.persistence().storeCommits();
@@ -181,32 +181,32 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
-	 * What was sent.
+	 * The deserialized content of a durable message.
 	 *
 	 * @param message the message
-	 * @param context the named values of the sender's thread
-	 * @param trace what lets the trace go on
+	 * @param context the values that are propagated from the sender's thread, by name
+	 * @param trace the propagated trace context
 	 */
 	public record Content(Object message, Map<String, String> context, Map<String, String> trace) {
 	}
 
 	/**
-	 * What has become of a message.
+	 * The result of a delivery.
 	 */
 	public enum Result {
 
 		/**
-		 * It has left the store in the commit of a state.
+		 * The message was removed from the store in the same commit as the state.
 		 */
 		COMMITTED,
 
 		/**
-		 * It was handled, and is still in the store.
+		 * The message was handled, but has yet to be removed from the store.
 		 */
 		HANDLED,
 
 		/**
-		 * It does not count as handled, nor as an attempt.
+		 * The message was not handled, and the delivery does not count as an attempt.
 		 */
 		UNHANDLED
 

@@ -10,17 +10,18 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.StopReason;
 
 /**
- * How a cell comes to its end.
+ * A request to stop a cell.
  *
- * @param reason why
- * @param batch watches over the time that it takes, or {@code null} if nobody does
- * @param successor the cell that takes its place, and gets its messages, or {@code null}
- * @param wasUp whether the instance was up when it was told to stop
+ * @param reason the stop reason
+ * @param batch the batch that enforces the shutdown timeout, or {@code null}
+ * @param successor the cell that replaces this one and receives its messages, or
+ * {@code null}
+ * @param wasUp whether the instance was up when the stop was requested
  */
 record Ending(StopReason reason, @Nullable StopBatch batch, @Nullable Cell successor, boolean wasUp) {
 
 	/**
-	 * End because another instance is to have the process, and its messages.
+	 * The request for a cell whose process and messages go to another instance.
 	 */
 	static final Ending FENCED = new Ending(StopReason.FENCED, null, null, false);
 

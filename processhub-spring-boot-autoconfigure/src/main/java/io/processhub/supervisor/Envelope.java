@@ -13,26 +13,26 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessNotFoundException;
 
 /**
- * A message on its way to a process, with what is to become of the answer.
+ * A message for a process, together with its metadata and the means to reply.
  *
  * @since 0.1.0
  */
 public interface Envelope {
 
 	/**
-	 * Return the message, deserialized if need be. Called on the thread that handles it.
+	 * Return the message, deserializing it if necessary. Called on the thread that
+	 * handles the message.
 	 */
 	Object message();
 
 	/**
-	 * Return whether an answer is awaited.
-	 * @return whether it is a call
+	 * Return whether the sender expects a reply.
 	 */
 	boolean isCall();
 
 	/**
-	 * Return the heap that the message takes while it waits. The first call may read the
-	 * message, and must not be made under a lock.
+	 * Return the heap size of the message while it waits. The first invocation may
+	 * inspect the message, and must not be made under a lock.
 	 * @return a constant number of bytes, which is 0 if the memory budget does not apply
 	 */
 	default int size() {
@@ -40,25 +40,23 @@ public interface Envelope {
 	}
 
 	/**
-	 * Return how long the caller waits for the reply, since the call came to this node.
-	 * @return the time in nanoseconds, which is 0 if the message never expires
+	 * Return the timeout of the call, measured from its arrival on this node.
+	 * @return the timeout in nanoseconds, or 0 if the message never expires
 	 */
 	default long timeout() {
 		return 0;
 	}
 
 	/**
-	 * Return when the {@link #timeout()} ends.
-	 * @return the reading of the monotonic clock
+	 * Return the value of the monotonic clock at which the {@link #timeout()} expires.
 	 */
 	default long deadline() {
 		return 0;
 	}
 
 	/**
-	 * Return whether the caller has stopped waiting for the reply.
-	 * @param now the reading of the monotonic clock
-	 * @return whether the deadline has passed
+	 * Return whether the deadline has passed, so that the caller has stopped waiting.
+	 * @param now the current value of the monotonic clock
 	 */
 	default boolean isExpired(long now) {
 		return timeout() != 0 && now - deadline() > 0;
@@ -74,57 +72,56 @@ public interface Envelope {
 	}
 
 	/**
-	 * Return whether the message is not to be handled any more, because another instance
-	 * has been asked instead.
-	 * @return whether it is to be dropped
+	 * Return whether the message must be dropped, because the call has been withdrawn or
+	 * has been sent to another instance instead.
 	 */
 	default boolean isVoid() {
 		return false;
 	}
 
 	/**
-	 * Return the id of a call that may be repeated if this node is lost.
-	 * @return the id, or 0 if it will not be repeated
+	 * Return the deduplication id of a call that may be retried if this node fails.
+	 * @return the id, or 0 if the call is never retried
 	 */
 	default long callId() {
 		return 0;
 	}
 
 	/**
-	 * Return below which id no call of the same caller will be repeated any more: it has
-	 * an answer, or nobody waits for one.
-	 * @return the id, or {@code Long.MIN_VALUE} if that is not known
+	 * Return the id below which the same caller will not retry any call, because those
+	 * calls have been answered or are no longer awaited.
+	 * @return the id, or {@code Long.MIN_VALUE} if unknown
 	 */
 	default long settledBelow() {
 		return Long.MIN_VALUE;
 	}
 
 	/**
-	 * Return whether an instance that was lost may have handled the message.
-	 * @return whether it is sent again
+	 * Return whether this is a retry of a message that a previous instance may have
+	 * handled.
 	 */
 	default boolean isRepeated() {
 		return false;
 	}
 
 	/**
-	 * Note that the message was handled, but that this may not count.
+	 * Mark the message as retried, because it was handled but the resulting state may not
+	 * have been persisted.
 	 */
 	default void repeat() {
 	}
 
 	/**
-	 * Return what came with the message from its sender, for the trace to go on where it
-	 * is handled.
-	 * @return the string pairs, empty if there is no trace
+	 * Return the trace context that was propagated from the sender.
+	 * @return the trace headers, empty if there is no trace
 	 */
 	default Map<String, String> trace() {
 		return Map.of();
 	}
 
 	/**
-	 * Return the values of the sender's thread that go with the message, deserialized if
-	 * need be. Called on the thread that handles it.
+	 * Return the values that are propagated from the sender's thread, deserializing them
+	 * if necessary. Called on the thread that handles the message.
 	 * @return the values by name
 	 */
 	default Map<String, Object> context() {
@@ -132,8 +129,8 @@ public interface Envelope {
 	}
 
 	/**
-	 * Return what completes when the caller has cancelled the call, or its time is over.
-	 * @return the future, which never completes for a message that is no call
+	 * Return a future that completes when the call is cancelled or times out. For a
+	 * one-way message, it never completes.
 	 */
 	default CompletableFuture<Void> cancellation() {
 		return new CompletableFuture<>();
@@ -152,23 +149,22 @@ public interface Envelope {
 	}
 
 	/**
-	 * Give the answer; not called unless it is a call. Called once at most, with
-	 * {@link #fail} as the other possibility.
-	 * @param answer the answer of the handler
+	 * Send the reply to a call. Never called for a one-way message. At most one of this
+	 * method and {@link #fail} is called, and only once.
+	 * @param answer the return value of the handler
 	 */
 	void reply(@Nullable Object answer);
 
 	/**
-	 * Say that the message was not handled, or not to its end. For a message that is no
-	 * call there is nobody to tell.
-	 * @param error what went wrong, a {@link io.processhub.ProcessHubException} or what
-	 * the handler threw
+	 * Report that the message was not handled, or that its handler has failed. A one-way
+	 * message has no caller to notify.
+	 * @param error a {@link io.processhub.ProcessHubException}, or the exception from the
+	 * handler
 	 */
 	void fail(Throwable error);
 
 	/**
-	 * Say that the process has ended before it could handle the message.
-	 * @param error says so
+	 * Report that the process has ended before it could handle the message.
 	 */
 	default void unhandled(ProcessNotFoundException error) {
 		fail(error);

@@ -6,11 +6,12 @@
 package io.processhub.supervisor;
 
 /**
- * Work for the streams of an instance that is done between two of its messages.
+ * A task for the streams of an instance, which passes through the mailbox so that it runs
+ * between two messages.
  *
- * @param streams the streams
- * @param task the work, which throws nothing
- * @param readOnly whether it leaves the state as it is
+ * @param streams the streams of the instance
+ * @param task the task, which must not throw
+ * @param readOnly whether the task leaves the state unchanged
  */
 record Errand(InstanceStreams streams, Runnable task, boolean readOnly) implements Tick {
 

@@ -13,9 +13,10 @@ import io.processhub.CallTimeoutException;
 import io.processhub.memory.MemoryBudget;
 
 /**
- * Fails the calls whose deadline has passed. A process drops such a call when its turn
- * comes. While room is scarce, they are also removed from all mailboxes at intervals,
- * because a process that hangs would keep them forever. Thread-safe.
+ * Fails calls whose deadline has passed. A process drops such a call when it takes the
+ * call from its mailbox. While mailbox capacity or memory is scarce, expired calls are
+ * also purged from all mailboxes periodically, because a process that hangs would keep
+ * them forever. Thread-safe.
  */
 final class ExpiredCalls {
 

@@ -134,7 +134,7 @@ final class HandlerOutput implements MessageOutput {
 		}
 		catch (Throwable ex) {
 			SafeLog.warn(Supervision.logger,
-					this.cell.supervision.text(this.cell.id, "an answer or a message could not be sent"), ex);
+					this.cell.supervision.text(this.cell.id, "a reply or a message could not be sent"), ex);
 		}
 	}
 

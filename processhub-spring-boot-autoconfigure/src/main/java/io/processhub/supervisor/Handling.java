@@ -31,12 +31,13 @@ import io.processhub.supervisor.persistence.TransactionResult;
 import io.processhub.work.WorkerFuture;
 
 /**
- * The handling of one message, by the thread that has the turn.
+ * Handles one message: finds and invokes the handler, applies the error policy and passes
+ * the output to the persistence. Used by the thread that has the turn.
  */
 final class Handling {
 
 	/**
-	 * How many handlers may be on the stack of a thread for another to be called on it.
+	 * The maximum number of handlers that run nested on the thread of a caller.
 	 */
 	static final int MAX_NESTING = 8;
 
@@ -59,16 +60,12 @@ final class Handling {
 	private boolean asynchronous;
 
 	/**
-	 * The call, if it is one of a method that streams.
+	 * The current call, if it invokes a streaming method.
 	 */
 	private @Nullable StreamCall stream;
 
 	private @Nullable MethodStatistics statistics;
 
-	/**
-	 * Create a new {@code Handling}.
-	 * @param turn the turn, whose current message is handled
-	 */
 	Handling(Turn turn) {
 		this.turn = turn;
 		this.cell = turn.cell();
@@ -81,10 +78,10 @@ final class Handling {
 	}
 
 	/**
-	 * Handle the message. On the thread of its sender, that is left to a worker unless
-	 * the handler is known to be quick.
-	 * @return what came of it, or {@code null} if that is not known yet and the turn is
-	 * to be left alone
+	 * Handle the current message of the turn. On the thread of the sender, the message is
+	 * passed on to a worker unless its handler is known to be quick.
+	 * @return the outcome, or {@code null} if the message was put back or its handler
+	 * completes asynchronously, in which case the caller must not use the turn any more
 	 */
 	@Nullable Outcome run() {
 		if (this.envelope instanceof DurableDelivery delivery && !delivery.isFor(this.instance)) {
@@ -166,7 +163,8 @@ final class Handling {
 		this.asynchronous = handler.isAsynchronous();
 		this.observation = this.supervision.observe(this.cell, this.envelope, message);
 		if (this.observation.enter()) {
-			// What it takes to observe a handler does not make it slow
+			// Exclude the overhead of the observation, so that it does not make the
+			// handler count as slow
 			began = this.supervision.scheduler.nanoTime();
 		}
 		if (!(this.envelope instanceof InstanceTimer)) {
@@ -202,7 +200,7 @@ final class Handling {
 	}
 
 	/**
-	 * Return the outcome that a call had when it was handled the first time.
+	 * Return the recorded outcome of a retried call that has already been handled.
 	 */
 	private Outcome replay(Answer recorded) {
 		if (recorded.exceptionType() != null) {
@@ -251,14 +249,16 @@ final class Handling {
 	}
 
 	/**
-	 * Go on when the answer is there that the handler has promised.
+	 * Release the thread, and finish the message when the stage that the handler has
+	 * returned completes.
 	 */
 	private void await(CompletionStage<?> stage) {
-		// The promise may depend on it
+		// The stage may depend on the buffered messages, so send them now
 		this.turn.sendNow();
 		this.turn.promise(this.observation);
 		if (stage instanceof WorkerFuture<?> future) {
-			// This process waits, and no other that the thread goes back to
+			// Only this process waits, not the calling processes that the thread returns
+			// to
 			this.turn.callingTurn(null);
 			future.awaited();
 		}
@@ -266,7 +266,8 @@ final class Handling {
 			this.observation.end(ObservationOutcome.UNKNOWN, null);
 			return;
 		}
-		// Only the first answer counts
+		// Guard against a stage that invokes the callback more than once, or invokes it
+		// and throws
 		AtomicBoolean done = new AtomicBoolean();
 		BiConsumer<@Nullable Object, @Nullable Throwable> completion = (value, error) -> {
 			if (done.compareAndSet(false, true)) {
@@ -339,7 +340,8 @@ final class Handling {
 	}
 
 	/**
-	 * Let the output of the handler wait for the state, if the durability requires that.
+	 * Buffer the output of the handler until the state has been persisted, if the
+	 * durability mode requires that.
 	 * @return the outcome to reply with now
 	 */
 	private Outcome persist(Outcome handled) {
@@ -354,7 +356,8 @@ final class Handling {
 	}
 
 	/**
-	 * Copy the state after a message, and report values that cannot be serialized.
+	 * Serialize and read back the state after a message, and report values that cannot be
+	 * serialized.
 	 * @return the outcome for the caller
 	 */
 	private Outcome verify(Outcome outcome) {
@@ -375,12 +378,13 @@ final class Handling {
 	}
 
 	/**
-	 * Let the instance crash over an exception from its handler, unless it goes on.
+	 * Apply the error policy to an exception from the handler, which either crashes the
+	 * instance or lets it continue.
 	 */
 	private void failed(Throwable error) {
 		ErrorPolicy policy = this.cell.type().onError();
 		if (this.envelope instanceof DurableDelivery delivery && delivery.isPartOfState()) {
-			// The message comes again, so nothing that it has changed may stay
+			// The message is redelivered, so all of its changes must be discarded
 			this.instance.rollBack(error);
 		}
 		else if (policy == ErrorPolicy.RESTART || (policy == ErrorPolicy.REPLY && !this.envelope.isCall())) {
@@ -395,8 +399,8 @@ final class Handling {
 	}
 
 	/**
-	 * Continue after an exception whose changes the transaction has undone. Under no
-	 * policy is that a crash.
+	 * Continue after an exception whose changes the transaction has rolled back. This
+	 * does not count as a crash under any error policy.
 	 */
 	private void rolledBack(Throwable error) {
 		if (this.envelope instanceof DurableDelivery delivery) {

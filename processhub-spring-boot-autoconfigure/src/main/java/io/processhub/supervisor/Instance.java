@@ -33,13 +33,15 @@ import io.processhub.state.Snapshot;
 import io.processhub.supervisor.persistence.InstanceHandle;
 
 /**
- * One instance of a process: its context, its timers and its loop. What changes is
- * guarded by the monitor of the cell, which is never shown to the user's code.
+ * One instance of a process, from a start until the next stop or crash. It holds the
+ * application's object (the target), its timers and its background loop, and serves as
+ * its context. Mutable fields are guarded by the monitor of the cell, which is never
+ * exposed to user code.
  */
 final class Instance implements ProcessContext, InstanceHandle {
 
 	/**
-	 * How many timers an instance may have at a time.
+	 * The maximum number of active timers per instance.
 	 */
 	static final int MAX_TIMERS = 10_000;
 
@@ -63,7 +65,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	private @Nullable Object target;
 
 	/**
-	 * Whether it can take the state of the instance before, but got none.
+	 * Whether the instance supports state handover, but started without a state.
 	 */
 	private volatile boolean lacksState;
 
@@ -78,7 +80,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	private @Nullable Throwable crash;
 
 	/**
-	 * Whether it crashed over a message from outside, which is gone with it.
+	 * Whether the crash was caused by a message other than one of the instance's own
+	 * timers.
 	 */
 	private boolean overMessage;
 
@@ -113,7 +116,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Be another replica from now on.
+	 * Adopt the role of a replica, and schedule a notification if the replica needs one.
 	 */
 	void role(Replica replica) {
 		if (this.role != replica.role()) {
@@ -123,7 +126,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return whether the instance has yet to be told that its role has changed.
+	 * Return whether the instance has yet to be notified of a role change.
 	 */
 	boolean isRoleUntold() {
 		return this.roleUntold;
@@ -156,8 +159,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return whether the next state is to be checked closely: more and more rarely, as
-	 * that takes as long as saving it.
+	 * Return whether the next snapshot gets a thorough check. Only the 1st, 2nd, 4th, 8th
+	 * and so on do, because the check takes as long as persisting the snapshot.
 	 */
 	boolean isToBeCheckedClosely() {
 		synchronized (this.cell) {
@@ -186,7 +189,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Start the loop, if the process is one. Called by the thread that has the turn.
+	 * Start the loop, if this is a background process. Called by the thread that has the
+	 * turn.
 	 */
 	void startLoop() {
 		if (this.target instanceof HubRunnable runnable) {
@@ -207,7 +211,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Go on without a loop that does not return.
+	 * Start the timeout after which a loop that does not return is abandoned.
 	 */
 	private void watchLoop(boolean looping) {
 		if (looping && this.loop != null) {
@@ -216,7 +220,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Tell the instance which role it has. Called by the thread that has the turn.
+	 * Notify the instance of its current role. Called by the thread that has the turn.
 	 */
 	void tellRole() {
 		ProcessRole next;
@@ -231,7 +235,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Note that the instance has handled a message without an error.
+	 * Record that the instance has handled a message successfully.
 	 */
 	void worked() {
 		this.worked = true;
@@ -242,7 +246,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return the streams that come from the instance.
+	 * Return the streams that the instance publishes, creating the holder if necessary.
 	 */
 	InstanceStreams streams() {
 		synchronized (this.cell) {
@@ -255,7 +259,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	/**
 	 * End the streams, if there are any. Called by the thread that has the turn.
-	 * @param forGood whether no instance follows
+	 * @param forGood whether the process stops permanently, so that no instance follows
 	 */
 	void endStreams(boolean forGood) {
 		if (this.streams != null) {
@@ -263,14 +267,14 @@ final class Instance implements ProcessContext, InstanceHandle {
 		}
 	}
 
-	// Under the monitor of the cell
+	// Called under the monitor of the cell
 
 	boolean hasSubscribers() {
 		return this.streams != null && !this.streams.isEmpty();
 	}
 
 	/**
-	 * Let nothing begin any more: timers end, the loop is interrupted.
+	 * Prevent further activity by cancelling the timers and interrupting the loop.
 	 */
 	void close() {
 		this.closed = true;
@@ -292,15 +296,15 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return the thread of the loop, or {@code null} if none runs.
+	 * Return the thread of the loop, or {@code null} if no loop is running.
 	 */
 	@Nullable Thread loop() {
 		return (this.loop != null) ? this.loop.thread() : null;
 	}
 
 	/**
-	 * Note that the loop has returned.
-	 * @param error what it threw, or {@code null}
+	 * Record that the loop has ended.
+	 * @param error the exception from the loop, or {@code null} if it returned normally
 	 */
 	void loopEnded(@Nullable Throwable error) {
 		if (!this.closed) {
@@ -311,8 +315,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Have the instance replaced by one with the last saved state, because the handler of
-	 * a durable message has failed.
+	 * Request a new instance with the last persisted state, because the handler of a
+	 * durable message has failed.
 	 */
 	void rollBack(Throwable error) {
 		this.rolledBack = true;
@@ -331,7 +335,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 			if (this.crash != null) {
 				return;
 			}
-			// Neither stop() nor the items of a stream can be taken back in place
+			// Neither a call of stop() nor emitted stream items can be undone in place
 			replaced = this.ended || (this.streams != null && this.streams.hasUnreleasedItems());
 		}
 		if (this.reversal != null) {
@@ -346,15 +350,15 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Keep the target with the changes that could not be reverted.
+	 * Keep the target, including the changes that could not be reverted.
 	 */
 	void cancelReversal() {
 		this.reversal = null;
 	}
 
 	/**
-	 * Have the instance replaced if its target could not be reverted, unless it ends
-	 * anyway. Called when the handler and its advice have returned.
+	 * Request a new instance if the target could not be reverted, unless this instance
+	 * ends anyway. Called when the handler and its advice have returned.
 	 */
 	void completeReversal() {
 		if (this.reversal != null) {
@@ -404,7 +408,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Have the instance replaced once its state has been persisted.
+	 * Request a new instance, which starts once the state has been persisted.
 	 */
 	void replace() {
 		synchronized (this.cell) {
@@ -436,7 +440,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		return this.ended;
 	}
 
-	// What the user sees
+	// ProcessContext
 
 	@Override
 	public String id() {
@@ -614,7 +618,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 				this.timers = new ArrayList<>(1);
 			}
 			Assert.state(this.timers.size() < MAX_TIMERS, () -> this.cell.supervision.text(id(),
-					"it has %d timers already, and may not have more".formatted(MAX_TIMERS)));
+					"it has %d timers already, which is the maximum".formatted(MAX_TIMERS)));
 			this.timers.add(timer);
 		}
 		timer.start(initialDelay.isNegative() ? Duration.ZERO : initialDelay);

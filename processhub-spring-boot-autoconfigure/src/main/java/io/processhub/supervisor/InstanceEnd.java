@@ -20,13 +20,15 @@ import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
- * The end of an instance, by the thread that has the turn, and what comes after it: the
- * next one, or the end of the process.
+ * Cleans up after an instance that has crashed or ended by itself, and then restarts or
+ * terminates the process according to its restart policy. Used by the thread that has the
+ * turn.
  */
 final class InstanceEnd {
 
 	/**
-	 * How many restarts in a row a process may have that another instance could replace.
+	 * The number of consecutive restarts after which a crashing instance is failed
+	 * permanently, if another replica can take over.
 	 */
 	private static final int PATIENCE = 10;
 
@@ -43,7 +45,7 @@ final class InstanceEnd {
 	}
 
 	/**
-	 * Restart the process, whose instance has crashed.
+	 * Handle the crash of the instance.
 	 */
 	void crash() {
 		Throwable crash = this.instance.crash();
@@ -52,7 +54,8 @@ final class InstanceEnd {
 		keepState(crash);
 		Callbacks.destroy(this.instance, this.cell.type());
 		if (this.instance.isRolledBack()) {
-			// The message has pauses and a limit of its own, and others go on meanwhile
+			// Restart immediately: the failed message has its own backoff and attempt
+			// limit, and other messages are handled in the meantime
 			restart(this.cell.restartsSoFar(), Duration.ZERO);
 		}
 		else {
@@ -61,8 +64,7 @@ final class InstanceEnd {
 	}
 
 	/**
-	 * Restart the process, whose instance has ended by itself, unless it is to be gone
-	 * then.
+	 * Handle an instance that has ended normally, or that is replaced after a rollback.
 	 */
 	void end() {
 		if (this.instance.isRolledBack()) {
@@ -80,8 +82,8 @@ final class InstanceEnd {
 	}
 
 	/**
-	 * Restart the process, whose instance did not come up. If none can read what the one
-	 * before has left, that is lost.
+	 * Handle an instance that has failed to start. If the state of the previous instance
+	 * repeatedly fails to restore, it is discarded.
 	 */
 	void failedToStart(Throwable error) {
 		if (error instanceof UnopenedStateException) {
@@ -96,7 +98,7 @@ final class InstanceEnd {
 			}
 		}
 		if (lost) {
-			warnOfLoss("the next instances cannot read it", error);
+			warnOfLoss("new instances repeatedly failed to restore the state", error);
 		}
 		restart(error, false);
 	}
@@ -124,22 +126,21 @@ final class InstanceEnd {
 				this.cell.startNext(NextStart.after(retained, persistence.snapshot(null)));
 			}
 			else {
-				warnOfLoss("it cannot be taken from the instance that has ended", ex);
+				warnOfLoss("the state cannot be captured from the instance that has ended", ex);
 				this.cell.startNext(NextStart.afterLoss(persistence.snapshot(null)));
 			}
 		}
 	}
 
 	private void warnOfLoss(String why, Throwable cause) {
-		SafeLog.warn(Supervision.logger, text(
-				"the state that it had at its end is lost, and it goes on with the last copy, if there is one: " + why),
-				cause);
+		SafeLog.warn(Supervision.logger,
+				text("its latest state is lost, and it continues from the last copy, if there is one: " + why), cause);
 	}
 
 	/**
-	 * Restart the process, or end it, as its policy and its restarts so far say.
-	 * @param crash why the instance crashed, or {@code null} if it ended normally
-	 * @param overMessage whether it crashed over a message from outside
+	 * Restart or terminate the process, depending on its restart policy and history.
+	 * @param crash the cause of the crash, or {@code null} if the instance ended normally
+	 * @param overMessage whether the crash was caused by a message other than a timer's
 	 */
 	private void restart(@Nullable Throwable crash, boolean overMessage) {
 		if (crash != null) {
@@ -157,7 +158,7 @@ final class InstanceEnd {
 		Restarts restarts = this.cell.restartsSoFar();
 		int total = restarts.total();
 		if (!restarts.admit(this.supervision.scheduler.nanoTime(), this.instance.hasWorked(), settings)) {
-			giveUp("given up after more than %d restarts within %s; start it again once the cause is removed"
+			giveUp("permanently failed after more than %d restarts within %s; start it again once the cause is removed"
 				.formatted(settings.maxRestarts(), settings.restartWindow()), crash, total);
 			return;
 		}
@@ -181,8 +182,8 @@ final class InstanceEnd {
 	}
 
 	/**
-	 * Return whether another instance comes after this one.
-	 * @param crash why it crashed, or {@code null} if it ended normally
+	 * Return whether the restart policy calls for another instance.
+	 * @param crash the cause of the crash, or {@code null} if the instance ended normally
 	 */
 	private boolean isFollowed(@Nullable Throwable crash) {
 		RestartPolicy policy = this.cell.spec().restart();
@@ -190,7 +191,7 @@ final class InstanceEnd {
 	}
 
 	/**
-	 * Say what has happened, once for as long as the reason stays the same.
+	 * Log a crash. A stack trace is logged as a warning only if the cause is new.
 	 */
 	private void log(Restarts restarts, Throwable crash, Duration delay) {
 		Backoff backoff = this.supervision.settings.backoff();
@@ -220,12 +221,12 @@ final class InstanceEnd {
 	}
 
 	/**
-	 * Give the process up to the listener, which runs it again with the last copy of its
-	 * state.
+	 * Terminate the cell and notify the listener, which restarts the process from its
+	 * last checkpoint.
 	 */
 	private void recall(Restarts restarts, Duration delay) {
 		this.supervision.recalled.add(this.cell.id, restarts);
-		// Its messages are for the instance that comes
+		// Fence the cell so that its messages are forwarded to the next instance
 		this.cell.fence();
 		CellEnd.finish(this.cell, false, (listener) -> listener.stateLost(this.cell.id, this.cell.epoch(), delay));
 	}

@@ -15,8 +15,8 @@ import io.processhub.process.HubRunnable;
 import io.processhub.propagation.Propagation;
 
 /**
- * The loop of an instance that has one, in a thread of its own. Guarded by the monitor of
- * the cell.
+ * Runs the loop of a background process ({@link HubRunnable}) on a dedicated thread.
+ * Guarded by the monitor of the cell.
  */
 final class InstanceLoop implements Runnable {
 
@@ -37,7 +37,7 @@ final class InstanceLoop implements Runnable {
 	void start() {
 		Cell cell = this.instance.cell();
 		Thread made = cell.supervision.loopThreads.newThread(this);
-		Assert.state(made != null, "The factory of the loop threads made none");
+		Assert.state(made != null, "The thread factory for loops returned null");
 		made.setName("processhub-%s-%s".formatted(this.instance.hub(), cell.id));
 		synchronized (cell) {
 			if (this.instance.isClosed()) {
@@ -76,7 +76,7 @@ final class InstanceLoop implements Runnable {
 	}
 
 	/**
-	 * Return the thread, or {@code null} if the loop does not run.
+	 * Return the thread, or {@code null} if the loop is not running.
 	 */
 	@Nullable Thread thread() {
 		return this.thread;
@@ -89,7 +89,8 @@ final class InstanceLoop implements Runnable {
 	}
 
 	/**
-	 * Go on without the loop, which was told to end, if it does not return.
+	 * Start the timeout after which the interrupted loop is abandoned if it has not
+	 * returned.
 	 */
 	void watch() {
 		Cell cell = this.instance.cell();

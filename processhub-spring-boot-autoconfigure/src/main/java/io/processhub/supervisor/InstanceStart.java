@@ -16,7 +16,7 @@ import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * The start of an instance, by the thread that has the turn.
+ * Starts the next instance of a cell. Used by the thread that has the turn.
  */
 final class InstanceStart {
 
@@ -72,7 +72,8 @@ final class InstanceStart {
 			}
 		}
 		if (lost) {
-			// Its batch has been told
+			// The cell was abandoned during the start, and its batch has already been
+			// notified
 			Callbacks.destroy(instance, this.cell.type());
 		}
 		else if (error != null) {
@@ -84,8 +85,8 @@ final class InstanceStart {
 	}
 
 	/**
-	 * Take the state of the instance before, if that was stopped for want of a quorum and
-	 * nobody has run the process since.
+	 * Take the state that the previous instance left on this node when it was stopped for
+	 * lack of a quorum, provided that the process has not run elsewhere since.
 	 */
 	private @Nullable UnmergedState takeLeftState() {
 		UnmergedState left = this.supervision.left.get(this.cell.id);
@@ -121,8 +122,9 @@ final class InstanceStart {
 	}
 
 	/**
-	 * Restart or end a process that did not come up.
-	 * @param ownState whether it was to begin with a state that only this node has
+	 * Restart or terminate a process whose instance has failed to start.
+	 * @param ownState whether the instance was to start with a state that exists only on
+	 * this node
 	 */
 	private void failed(Instance instance, Throwable error, @Nullable StartBatch batch, boolean ownState) {
 		Callbacks.destroy(instance, this.cell.type());
@@ -135,7 +137,8 @@ final class InstanceStart {
 			return;
 		}
 		if (batch.isOnTrial() || unopened) {
-			// Its messages are for the instance that goes on in its place
+			// Fence the cell so that its messages are forwarded to the instance that runs
+			// instead
 			this.cell.fence();
 		}
 		boolean ended = CellEnd.finish(this.cell, false, null);

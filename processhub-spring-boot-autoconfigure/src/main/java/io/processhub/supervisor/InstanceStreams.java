@@ -14,8 +14,8 @@ import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
- * The streams that come from one instance. What they have to do with the user's code, or
- * with the state, is done between two messages. Thread-safe.
+ * The streams that one instance publishes. Stream operations that run user code or depend
+ * on the state are executed between two messages. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -32,7 +32,7 @@ public final class InstanceStreams {
 	private final Set<Stream> streams = new LinkedHashSet<>();
 
 	/**
-	 * The streams with items that rest on a state which may not be safe.
+	 * The streams with items that depend on a state which may not be persisted yet.
 	 */
 	private final Set<Stream> unsafe = new LinkedHashSet<>();
 
@@ -74,8 +74,8 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * Return whether the instance has gone without ending its streams, as one does that
-	 * is stuck, or has become a standby.
+	 * Return whether the instance is gone without having ended its streams, as happens
+	 * when it is stuck, or whether it has changed from active to standby.
 	 */
 	public boolean areAbandoned() {
 		synchronized (this.cell) {
@@ -85,7 +85,7 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * Return whether the instance is a loop that was told to end.
+	 * Return whether the instance is a background process that has been asked to stop.
 	 */
 	public boolean isLoopEnding() {
 		synchronized (this.cell) {
@@ -98,9 +98,10 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * Run a task behind the messages that wait, or on a worker if the instance has gone.
-	 * @param task the task, which throws nothing
-	 * @param readOnly whether it leaves the state as it is
+	 * Enqueue a task at the end of the mailbox, or run it on a worker if the instance is
+	 * gone.
+	 * @param task the task, which must not throw
+	 * @param readOnly whether the task leaves the state unchanged
 	 */
 	public void execute(Runnable task, boolean readOnly) {
 		boolean queued = this.cell.change(() -> {
@@ -116,16 +117,16 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * Return whether items have to wait until the state is safe.
+	 * Return whether items must be buffered until the state has been persisted.
 	 */
 	public boolean isSavedFirst() {
 		return this.cell.persistence().gatesOutput() && !this.instance.isRunnable();
 	}
 
 	/**
-	 * Have the items of a stream {@linkplain Stream#mark() marked} when the handler at
-	 * work has returned, and released when the state is safe that it leaves. It does not
-	 * matter which thread has emitted them.
+	 * Arrange for the items of a stream to be {@linkplain Stream#mark() marked} when the
+	 * current handler has returned, and to be released once the resulting state has been
+	 * persisted. The items may have been emitted on any thread.
 	 */
 	public void releaseWhenSafe(Stream stream) {
 		this.cell.change(() -> {
@@ -153,9 +154,9 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * End the streams, before the instance is told of its end. For the thread that has
-	 * the turn.
-	 * @param forGood whether the process is stopped, so that no instance follows
+	 * End the streams before the instance is notified of its stop. Called by the thread
+	 * that has the turn.
+	 * @param forGood whether the process stops permanently, so that no instance follows
 	 */
 	void end(boolean forGood) {
 		List<Stream> open;
@@ -171,20 +172,23 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * What one subscriber gets from the instance.
+	 * The stream from the instance to one subscriber.
 	 */
 	public interface Stream {
 
 		/**
-		 * Note which items there are now.
-		 * @return lets these go
+		 * Mark the items that have been emitted so far.
+		 * @return an action that releases the marked items to the subscriber
 		 */
 		Runnable mark();
 
 		/**
-		 * End, because the instance does. Called between two messages; throws nothing.
-		 * @param safe whether all items rest on a state that is safe
-		 * @param forGood whether no instance follows
+		 * End the stream because the instance ends. Called between two messages, and must
+		 * not throw.
+		 * @param safe whether the buffered items may be released, because the state that
+		 * they depend on is persisted or no longer matters
+		 * @param forGood whether the process stops permanently, so that no instance
+		 * follows
 		 */
 		void instanceEnds(boolean safe, boolean forGood);
 

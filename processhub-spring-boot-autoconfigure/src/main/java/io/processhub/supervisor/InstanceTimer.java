@@ -15,15 +15,15 @@ import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * A timer of an instance, and the message that it puts into the mailbox. Its fields are
- * guarded by the monitor of the cell.
+ * A timer of an instance, which also serves as the envelope of its message. Its fields
+ * are guarded by the monitor of the cell.
  */
 final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 
 	private static final Duration RETRY_ONCE = Duration.ofMillis(10);
 
 	/**
-	 * Any more often would keep the thread that all timers share busy.
+	 * A shorter period would monopolize the thread that all timers share.
 	 */
 	private static final Duration MIN_PERIOD = Duration.ofMillis(1);
 
@@ -38,7 +38,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	private final Duration period;
 
 	/**
-	 * That of the handler which has set the timer.
+	 * The propagated context of the handler that has scheduled the timer.
 	 */
 	private final Map<String, Object> context;
 
@@ -81,7 +81,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	}
 
 	/**
-	 * It is time. Called on a thread of the scheduler.
+	 * Fire the timer. Called on a thread of the scheduler.
 	 */
 	@Override
 	public void run() {
@@ -142,7 +142,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	}
 
 	/**
-	 * Cancel under the monitor of the cell.
+	 * Cancel the timer. Called under the monitor of the cell.
 	 */
 	void end() {
 		this.cancelled = true;
@@ -175,7 +175,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	}
 
 	/**
-	 * How often a timer delivers.
+	 * The schedule of a timer.
 	 */
 	enum Kind {
 

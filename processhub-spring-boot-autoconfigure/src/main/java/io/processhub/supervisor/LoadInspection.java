@@ -29,7 +29,7 @@ import io.processhub.supervisor.handler.MessageHandler;
 final class LoadInspection {
 
 	/**
-	 * The age from which a handler is listed.
+	 * The running time from which a handler is listed as slow.
 	 */
 	private static final long SLOW_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -107,8 +107,9 @@ final class LoadInspection {
 	}
 
 	/**
-	 * Return the frames of the application, which end where the supervisor calls it. The
-	 * middle of a deep stack is left out, because its two ends say the most.
+	 * Return the stack frames of the application, down to the point where the supervisor
+	 * invokes it. The middle of a deep stack is omitted, because the two ends are the
+	 * most informative.
 	 */
 	private static List<String> stackOf(Thread thread) {
 		List<String> frames = new ArrayList<>(Stream.of(thread.getStackTrace())

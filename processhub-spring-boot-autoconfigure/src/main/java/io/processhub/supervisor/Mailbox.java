@@ -15,7 +15,8 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.ProcessMonitor;
 
 /**
- * The messages that wait for a process. Guarded by the monitor of the cell.
+ * The layer of a {@link Cell} that queues the messages of the process. Guarded by the
+ * monitor of the cell.
  */
 abstract class Mailbox {
 
@@ -37,7 +38,8 @@ abstract class Mailbox {
 	private int currentSize;
 
 	/**
-	 * The {@linkplain Envelope#callers() flags} of all calls since the mailbox was empty.
+	 * The combined {@linkplain Envelope#callers() flags} of all calls since the mailbox
+	 * was last empty.
 	 */
 	private int callers;
 
@@ -47,7 +49,7 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Return who may want to know how long messages wait.
+	 * Return the monitor that records how long messages wait.
 	 */
 	abstract ProcessMonitor monitor();
 
@@ -92,9 +94,6 @@ abstract class Mailbox {
 		count(1, envelope.size());
 	}
 
-	/**
-	 * Put a message in.
-	 */
 	final void enqueue(Envelope envelope) {
 		assert Thread.holdsLock(this);
 		append(new Node(envelope, stamp()));
@@ -115,9 +114,6 @@ abstract class Mailbox {
 		this.tail = node;
 	}
 
-	/**
-	 * Put a message in before all others.
-	 */
 	final void enqueueFirst(Envelope envelope) {
 		assert Thread.holdsLock(this);
 		Node node = new Node(envelope, stamp());
@@ -130,8 +126,8 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Take the first message out; ticks of cancelled timers are dropped on the way. The
-	 * message keeps its share of the memory budget until {@link #releaseCurrent()}.
+	 * Remove the first message, skipping the ticks of cancelled timers. The message keeps
+	 * its share of the memory budget until {@link #releaseCurrent()}.
 	 * @return the message, or {@code null} if there is none
 	 */
 	final @Nullable Envelope dequeue() {
@@ -161,7 +157,7 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Return whether the next message is work for a stream, after dropping the work for
+	 * Return whether the next message is a stream task, after dropping the tasks of
 	 * streams that have ended.
 	 */
 	final boolean isErrandNext() {
@@ -177,8 +173,8 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Take all messages out. The ticks of timers, which are nothing to others, are
-	 * dropped.
+	 * Remove and return all messages. Ticks are dropped, because they are meaningless to
+	 * another instance.
 	 */
 	final List<Envelope> takeMessages() {
 		return takeMessages(false);
@@ -189,8 +185,8 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Take all messages out.
-	 * @param leavesTicks whether the ticks of timers stay, rather than being dropped
+	 * Remove and return all messages other than ticks.
+	 * @param leavesTicks whether ticks stay in the mailbox rather than being dropped
 	 */
 	final List<Envelope> takeMessages(boolean leavesTicks) {
 		if (this.head == null) {
@@ -202,7 +198,7 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Take out the calls whose deadline has passed.
+	 * Remove and return the calls whose deadline has passed.
 	 */
 	final List<Envelope> takeExpired(long now) {
 		return (this.head != null) ? take((envelope) -> envelope.isExpired(now)) : List.of();

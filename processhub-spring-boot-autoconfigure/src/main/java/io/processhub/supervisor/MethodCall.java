@@ -14,22 +14,19 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A call of an interface method as a message between nodes. It has only fields that every
- * codec can serialize.
+ * The wire form of a call of an interface method. It only has fields that every codec can
+ * serialize.
  *
  * @param interfaceName the class name of the interface
  * @param method the name of the method
  * @param parameterTypes the class names of the parameters
- * @param arguments the serialized arguments, one after the other
+ * @param arguments the serialized arguments, concatenated
  * @since 0.1.0
  */
 public record MethodCall(String interfaceName, String method, String[] parameterTypes, byte[] arguments) {
 
 	/**
-	 * Return the form of a call for another node.
-	 * @param invocation the call
-	 * @param codec serializes the arguments
-	 * @return the same call with serialized arguments
+	 * Convert an invocation to its wire form by serializing the arguments.
 	 * @throws RuntimeException if an argument cannot be serialized
 	 */
 	public static MethodCall of(MethodInvocation invocation, PayloadCodec codec) {
@@ -43,15 +40,13 @@ public record MethodCall(String interfaceName, String method, String[] parameter
 	}
 
 	/**
-	 * Return the form for this node.
-	 * @param codec deserializes the arguments
-	 * @return the same call with its arguments
+	 * Convert this call to a local invocation by deserializing the arguments.
 	 * @throws RuntimeException if the arguments cannot be deserialized
 	 */
 	public MethodInvocation decode(PayloadCodec codec) {
 		if (this.interfaceName == null || this.method == null || this.parameterTypes == null
 				|| this.arguments == null) {
-			throw new WireException("Call of a method lacks a part");
+			throw new WireException("Method call is incomplete");
 		}
 		WireReader reader = new WireReader(this.arguments);
 		int count = reader.readCount();

@@ -15,14 +15,15 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnopenedStateException;
 
 /**
- * What the next instance of a process begins with, and who waits for it. Exists until
- * that is up, and is guarded by the monitor of the cell.
+ * The initial state of the next instance of a process, and the batch that waits for its
+ * start. Exists until that instance is up, and is guarded by the monitor of the cell.
  */
 final class NextStart {
 
 	/**
-	 * How often a state is tried that instances cannot read. With the pauses between,
-	 * that takes some seconds by default: what reading needs may be away.
+	 * The number of failed attempts to restore a state after which it is discarded. With
+	 * the default backoff they take several seconds, which allows for a brief outage of a
+	 * resource that the restore needs.
 	 */
 	private static final int MAX_READINGS = 12;
 
@@ -46,9 +47,8 @@ final class NextStart {
 	}
 
 	/**
-	 * Begin as ordered.
-	 * @param activation the order
-	 * @param batch told of the outcome
+	 * Start with the state of an activation.
+	 * @param batch the batch to notify of the outcome
 	 */
 	static NextStart of(Activation activation, StartBatch batch) {
 		return new NextStart(activation.cause(), activation.handover(),
@@ -56,16 +56,15 @@ final class NextStart {
 	}
 
 	/**
-	 * Begin with the state of an instance that has just ended.
+	 * Start with the state of an instance that has just ended.
 	 */
 	static NextStart after(Snapshot snapshot) {
 		return new NextStart(ProcessStart.RESTARTED, SnapshotFormat.write(snapshot), Origin.ENDED, null);
 	}
 
 	/**
-	 * Begin with the state of an instance that has just ended, although it cannot be
-	 * serialized.
-	 * @param reminders a snapshot with its reminders
+	 * Start with the unserializable state of an instance that has just ended.
+	 * @param reminders a snapshot with the reminders of that instance
 	 */
 	static NextStart after(RetainedState state, Snapshot reminders) {
 		NextStart next = after(reminders);
@@ -74,17 +73,17 @@ final class NextStart {
 	}
 
 	/**
-	 * Begin without the state of an instance that has just ended.
-	 * @param reminders a snapshot with its reminders
+	 * Start after the state of the previous instance has been lost.
+	 * @param reminders a snapshot with the reminders of that instance
 	 */
 	static NextStart afterLoss(Snapshot reminders) {
 		return new NextStart(ProcessStart.RESTARTED, SnapshotFormat.write(reminders), Origin.LOST, null);
 	}
 
 	/**
-	 * Begin with the last state that was saved.
-	 * @param before what the instance before was to begin with, or {@code null} if that
-	 * was up
+	 * Start with the last persisted state.
+	 * @param before the previous start if it has failed, or {@code null} if the previous
+	 * instance was up
 	 */
 	static NextStart again(@Nullable NextStart before, Snapshot snapshot) {
 		return new NextStart((before != null) ? before.cause : ProcessStart.RESTARTED, SnapshotFormat.write(snapshot),
@@ -107,16 +106,13 @@ final class NextStart {
 		return this.retained;
 	}
 
-	/**
-	 * Begin with another state.
-	 */
 	void replaceState(byte @Nullable [] other) {
 		this.state = other;
 		this.retained = null;
 	}
 
 	/**
-	 * Begin with an oversized state, which is newer than the copy in the directory.
+	 * Start with an oversized state, which is newer than the snapshot in the directory.
 	 */
 	void replaceWithOversized(Snapshot snapshot) {
 		this.state = SnapshotFormat.write(snapshot.withState(null));
@@ -125,8 +121,8 @@ final class NextStart {
 	}
 
 	/**
-	 * Return whether no instance has read the state yet. It must not replace the last
-	 * copy before one could.
+	 * Return whether the state comes from an instance that has ended and has yet to be
+	 * restored successfully. Until then, it must not overwrite the last checkpoint.
 	 */
 	boolean isUntried() {
 		return this.origin == Origin.ENDED;
@@ -140,32 +136,32 @@ final class NextStart {
 	}
 
 	/**
-	 * Return whether an instance could not read the state, and the next one tries again.
+	 * Return whether restoring the state has failed and will be retried.
 	 */
 	boolean isMisread() {
 		return this.misreadings > 0 && isUntried();
 	}
 
 	/**
-	 * Return whether there was a state that the next instance does not get.
+	 * Return whether the state of the previous instance has been lost.
 	 */
 	boolean isLost() {
 		return this.origin == Origin.LOST;
 	}
 
 	/**
-	 * Note that an instance did not come up.
-	 * @param read whether it could read the state
-	 * @param error what went wrong
-	 * @return whether the state has just been given up, because none can read it: the
-	 * last message may have left it half changed
+	 * Record a failed start.
+	 * @param read whether the instance restored the state before it failed
+	 * @return whether the state has just been discarded as unreadable, which can happen
+	 * if the last message left it inconsistent
 	 */
 	boolean failed(boolean read, Throwable error) {
 		if (!isUntried()) {
 			return false;
 		}
 		if (read) {
-			// A snapshot without the retained state must not replace the last copy
+			// A snapshot without the retained state must not overwrite the last
+			// checkpoint
 			this.origin = (this.retained != null) ? Origin.ENDED : Origin.SAVED;
 		}
 		else if (error instanceof UnopenedStateException && ++this.misreadings >= MAX_READINGS) {
@@ -175,8 +171,9 @@ final class NextStart {
 	}
 
 	/**
-	 * Return who is to be told what comes of the start: one is told once.
-	 * @return the batch, or {@code null} if nobody waits for it, or no more
+	 * Remove and return the batch that waits for the start, so that it is notified only
+	 * once.
+	 * @return the batch, or {@code null} if none is waiting
 	 */
 	@Nullable StartBatch takeBatch() {
 		StartBatch current = this.batch;
@@ -189,12 +186,12 @@ final class NextStart {
 	}
 
 	/**
-	 * Where a state is from.
+	 * The origin of the state.
 	 */
 	private enum Origin {
 
 		/**
-		 * It was saved or handed over, or an instance has read it.
+		 * The state was persisted or handed over, or an instance has restored it.
 		 */
 		SAVED,
 
@@ -204,12 +201,12 @@ final class NextStart {
 		TAKEN,
 
 		/**
-		 * From the instance that has just ended, and from nowhere else.
+		 * The state comes from the instance that has just ended, and exists nowhere else.
 		 */
 		ENDED,
 
 		/**
-		 * There is none any more.
+		 * The state has been lost.
 		 */
 		LOST
 

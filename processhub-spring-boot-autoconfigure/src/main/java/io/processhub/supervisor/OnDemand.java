@@ -13,29 +13,28 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.PatternMatchUtils;
 
 /**
- * Which processes of a type start when they are called, and when they sleep again.
+ * The settings for the lazy activation and the passivation of the processes of a type
+ * (virtual actors).
  *
- * @param pattern the ids of these processes, in which {@code *} stands for any text
- * @param idle after how long without a message they sleep, or {@code null} if they do not
+ * @param pattern the pattern for the ids of the processes that start when they are
+ * called, in which {@code *} matches any characters
+ * @param idle the time without a message after which a process is passivated, or
+ * {@code null} for never
  * @since 0.1.0
  */
 public record OnDemand(String pattern, @Nullable Duration idle) {
 
 	/**
-	 * Return whether a process starts when it is called.
-	 * @param id the process id
-	 * @return whether the pattern matches
+	 * Return whether the process with the given id starts on demand.
 	 */
 	public boolean matches(String id) {
 		return PatternMatchUtils.simpleMatch(this.pattern, id);
 	}
 
 	/**
-	 * Return the type of the process that starts when an id is called: of several whose
-	 * patterns match, that with the longest.
-	 * @param types the process types
-	 * @param id the process id
-	 * @return the type, or {@code null} if none starts
+	 * Find the type of the process that starts on demand for an id. If several patterns
+	 * match, the longest one wins.
+	 * @return the type, or {@code null} if no pattern matches
 	 */
 	public static @Nullable ProcessType find(Collection<ProcessType> types, String id) {
 		ProcessType found = null;

@@ -20,13 +20,14 @@ import io.processhub.logging.SafeLog;
 import io.processhub.supervisor.Outcome.Kind;
 
 /**
- * What came out of a message.
+ * The result of handling a message.
  *
- * @param kind how far it came
+ * @param kind the kind of result
  * @param envelope the message
- * @param value the answer, or the {@link CompletionStage} that will have it
- * @param error what the handler threw, or why there was none to handle the message
- * @param reply the reply as it is sent, or {@code null} if it has not been serialized
+ * @param value the return value of the handler, or the {@link CompletionStage} that will
+ * provide it
+ * @param error the exception from the handler, or the reason why no handler was invoked
+ * @param reply the serialized reply, or {@code null} if it has not been serialized
  */
 record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable Throwable error,
 		@Nullable PreparedReply reply) {
@@ -40,7 +41,8 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 			return new Outcome(Kind.HANDLED, envelope, value, null);
 		}
 		try {
-			// A minimal stage is a future too, but refuses to say how far it is
+			// A minimal stage is a CompletableFuture too, but its isDone() throws
+			// UnsupportedOperationException
 			if (!(value instanceof CompletableFuture<?> future && future.isDone())) {
 				return new Outcome(Kind.PENDING, envelope, value, null);
 			}
@@ -67,19 +69,15 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 	}
 
 	/**
-	 * Take a message as one that is not to be handled any more.
-	 * @param envelope the message
-	 * @return the outcome
+	 * Return an outcome for which nothing is replied or logged.
 	 */
 	static Outcome dropped(Envelope envelope) {
 		return new Outcome(Kind.DROPPED, envelope, null, null);
 	}
 
 	/**
-	 * Take a message as one that cannot be handled at all.
-	 * @param envelope the message
-	 * @param error why
-	 * @return the outcome
+	 * Return the outcome of a message for which no handler can be invoked. An error that
+	 * is not a hub exception is reported as a deserialization failure.
 	 */
 	static Outcome undeliverable(Supervision supervision, String processId, Envelope envelope, Throwable error) {
 		Throwable typed = error;
@@ -110,14 +108,15 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 			prepared = this.envelope.prepareReply(this.value, this.error);
 		}
 		catch (Throwable ex) {
-			// Sending the reply fails in the same way, and reports the failure
+			// Sending the reply will fail in the same way, and report the failure then
 			return this;
 		}
 		return (prepared != null) ? new Outcome(this.kind, this.envelope, this.value, this.error, prepared) : this;
 	}
 
 	/**
-	 * Tell the caller, or for a message that nobody waits for the log, if need be.
+	 * Report this outcome to the caller or to the durable delivery. An undeliverable
+	 * one-way message is logged instead.
 	 */
 	void answer(Supervision supervision, String processId) {
 		if (this.kind == Kind.DROPPED) {
@@ -139,20 +138,19 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 				}
 			}
 			else if (this.kind == Kind.UNDELIVERABLE && this.error != null) {
-				// The text of a missing handler says it all
+				// The message about a missing handler needs no stack trace
 				Throwable shown = (this.error instanceof MessageHandlerException) ? null : this.error;
 				String text = "A message was dropped. " + ErrorText.message(this.error);
 				supervision.dropped.warn(() -> text, shown);
 			}
 		}
 		catch (Throwable ex) {
-			SafeLog.warn(Supervision.logger, supervision.text(processId, "an answer or a message could not be sent"),
-					ex);
+			SafeLog.warn(Supervision.logger, supervision.text(processId, "a reply or a message could not be sent"), ex);
 		}
 	}
 
 	/**
-	 * How far a message came.
+	 * The kind of result.
 	 */
 	enum Kind {
 
@@ -172,12 +170,13 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 		PENDING,
 
 		/**
-		 * No handler was called.
+		 * No handler was called, and the error is reported.
 		 */
 		UNDELIVERABLE,
 
 		/**
-		 * No handler was called, and nobody is to be told.
+		 * There is nothing to report, because the message was skipped or its output is
+		 * buffered.
 		 */
 		DROPPED
 

@@ -11,17 +11,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.processhub.time.HubScheduler;
 
 /**
- * Notices that the whole node stood still, as under SIGSTOP, in a suspended virtual
- * machine, or in a long collection of garbage. Others may have taken over its processes
- * meanwhile, so no message is handled until it is known how things are.
+ * Detects that the whole JVM was paused, for example by SIGSTOP, a suspended virtual
+ * machine or a long garbage collection. Other nodes may have taken over its processes in
+ * the meantime, so no message is handled until the assignments have been checked.
  * <p>
- * Whoever is about to handle a message looks how long ago the last beat was, so that not
- * even the first thread that goes on handles one.
+ * A timer records a heartbeat at short intervals. Every thread checks the age of the last
+ * heartbeat before it handles a message, so that even the first thread to resume after a
+ * pause detects it.
  */
 final class PauseDetector implements Runnable {
 
 	/**
-	 * The longest time between two beats that is taken for healthy.
+	 * The longest gap between two heartbeats that does not count as a pause.
 	 */
 	static final Duration LIMIT = Duration.ofSeconds(1);
 
@@ -38,8 +39,8 @@ final class PauseDetector implements Runnable {
 	private volatile long last;
 
 	/**
-	 * By how many milliseconds the wall clock was ahead of the monotonic one, which
-	 * stands still while a machine is suspended.
+	 * The offset of the wall clock from the monotonic clock at the last heartbeat, in
+	 * milliseconds. The monotonic clock does not advance while a machine is suspended.
 	 */
 	private volatile long lead;
 
@@ -49,7 +50,7 @@ final class PauseDetector implements Runnable {
 	}
 
 	/**
-	 * Begin to beat. Until then nothing is noticed.
+	 * Start the heartbeat. No pause is detected before this call.
 	 */
 	void start() {
 		beat(this.scheduler.nanoTime());
@@ -72,8 +73,8 @@ final class PauseDetector implements Runnable {
 	}
 
 	/**
-	 * Look whether the node has stood still.
-	 * @param now the reading of the monotonic clock
+	 * Check for a pause, and notify the callback if a new one is detected.
+	 * @param now the current value of the monotonic clock
 	 * @return whether messages may be handled
 	 */
 	boolean isRegular(long now) {
@@ -85,8 +86,9 @@ final class PauseDetector implements Runnable {
 	}
 
 	/**
-	 * Look whether only the wall clock has gone on. It is looked at twice, because a
-	 * thread may lose its processor between the two clocks.
+	 * Return whether the wall clock has advanced while the monotonic clock has not. The
+	 * check is made twice, because a thread may be descheduled between reading the two
+	 * clocks.
 	 */
 	private boolean isSuspended(long now) {
 		return lead(now) - this.lead > LIMIT.toMillis()
@@ -107,7 +109,7 @@ final class PauseDetector implements Runnable {
 	}
 
 	/**
-	 * Let messages be handled again.
+	 * Resume message handling after a pause.
 	 */
 	void recover() {
 		beat(this.scheduler.nanoTime());

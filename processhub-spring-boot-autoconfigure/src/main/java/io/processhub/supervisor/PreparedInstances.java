@@ -23,13 +23,13 @@ import io.processhub.logging.SafeLog;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Makes instances before their processes come, and keeps them for a while. What is not
- * taken in time is destroyed.
+ * Creates instances in advance for processes that are about to move to this node. An
+ * instance that is not used within its retention time is destroyed.
  */
 final class PreparedInstances {
 
 	/**
-	 * How many instances may be kept, or be about to be made.
+	 * The maximum number of instances that are kept or waiting to be created.
 	 */
 	static final int CAPACITY = 4096;
 
@@ -52,11 +52,12 @@ final class PreparedInstances {
 	}
 
 	/**
-	 * Make instances.
-	 * @param limit how long that may take: an instance that comes later is destroyed
+	 * Create instances asynchronously.
+	 * @param types the process types by process id
+	 * @param limit the timeout; an instance whose creation completes later is destroyed
 	 * @param retention how long an instance is kept
-	 * @return completes when all are made or failed, or the time is over, with what
-	 * failed
+	 * @return a stage that completes with the failures by process id when all creations
+	 * have finished or the timeout has expired
 	 */
 	CompletionStage<Map<String, Throwable>> prepare(Map<String, ProcessType> types, Duration limit,
 			Duration retention) {
@@ -130,7 +131,7 @@ final class PreparedInstances {
 						: fresh;
 			}
 			else if (error == null) {
-				// It is made when its process comes
+				// This instance is created only when its process starts
 				task.batch.done(task.id);
 			}
 		}
@@ -160,9 +161,9 @@ final class PreparedInstances {
 	}
 
 	/**
-	 * Take out the instance of a process.
-	 * @param type the type that it must be of
-	 * @return the instance, or {@code null} if there is none
+	 * Remove and return the prepared instance of a process. An instance of another type
+	 * is destroyed.
+	 * @return the instance, or {@code null} if there is none of the given type
 	 */
 	@Nullable Object take(String id, ProcessType type) {
 		Prepared prepared = remove(id);
@@ -185,7 +186,7 @@ final class PreparedInstances {
 	}
 
 	/**
-	 * Destroy all instances, those that are being made included.
+	 * Destroy all instances, including those that are still being created.
 	 */
 	void discardAll() {
 		List<String> ids;
@@ -197,7 +198,7 @@ final class PreparedInstances {
 	}
 
 	/**
-	 * Destroy instances that are not needed.
+	 * Destroy the prepared instances of the given processes.
 	 */
 	void discard(Collection<String> ids) {
 		for (String id : ids) {
@@ -208,9 +209,6 @@ final class PreparedInstances {
 		}
 	}
 
-	/**
-	 * Return how many instances are kept.
-	 */
 	synchronized int size() {
 		return this.ready.size();
 	}
@@ -227,14 +225,14 @@ final class PreparedInstances {
 	}
 
 	/**
-	 * An instance to be made.
+	 * A request to create one instance.
 	 */
 	private record Task(String id, ProcessType type, Batch batch) {
 
 	}
 
 	/**
-	 * An instance that waits for its process.
+	 * An instance that waits for its process to start.
 	 */
 	private static final class Prepared {
 
@@ -255,7 +253,7 @@ final class PreparedInstances {
 	}
 
 	/**
-	 * Instances that are made together.
+	 * The instances that were requested together.
 	 */
 	private final class Batch {
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A reply that later messages can no longer change.
  *
  * @param value the serialized return value, or {@code null} if there is none
- * @param sending sends the reply
+ * @param sending the action that sends the reply
  * @since 0.1.0
  * @see Envelope#prepareReply
  */

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.supervisor.persistence.SavedMark;
 
 /**
- * The states of the processes of this node, for those who keep them elsewhere: which have
- * changed, which are saved, and which were left by a split. Thread-safe; no method
- * blocks.
+ * Gives the engine access to the state of the processes on this node: which state has
+ * changed, which has been persisted, and which was left behind by a network partition.
+ * Thread-safe; no method blocks.
  *
  * @since 0.1.0
  */
@@ -34,9 +34,8 @@ public final class ProcessStates {
 	}
 
 	/**
-	 * Return the processes that have handled messages since their states were copied.
-	 * Each is returned once. Only those of types that ask for it.
-	 * @return the process ids
+	 * Return and clear the ids of the processes that have handled messages since their
+	 * last snapshot. Only processes with periodic checkpoints are tracked.
 	 */
 	public List<String> takeChanged() {
 		List<String> ids = new ArrayList<>(this.supervision.changed);
@@ -45,13 +44,13 @@ public final class ProcessStates {
 	}
 
 	/**
-	 * Copy the states of processes between two of their messages. Loops have none that
-	 * could be copied.
-	 * @param ids the process ids
-	 * @param limit how long to wait for those that are busy; they count as changed again
-	 * @param deferred receives, on any thread, the processes that were not copied because
-	 * the others take too much memory; they count as changed again
-	 * @return completes with the copies by process id
+	 * Take snapshots of running processes, each between two of its messages. Background
+	 * processes are skipped.
+	 * @param limit the timeout for busy processes, which are marked as changed again if
+	 * they miss it
+	 * @param deferred receives, on any thread, the processes that were skipped because
+	 * the other snapshots take too much memory; they are marked as changed again
+	 * @return a stage that completes with the snapshots by process id
 	 */
 	public CompletionStage<Map<String, Suspended>> copyStates(Collection<String> ids, Duration limit,
 			Consumer<String> deferred) {
@@ -86,8 +85,8 @@ public final class ProcessStates {
 	}
 
 	/**
-	 * Note that the copies of states are safe.
-	 * @param copies the copies by process id
+	 * Record that snapshots have been persisted.
+	 * @param copies the snapshots by process id
 	 */
 	public void copied(Map<String, Suspended> copies) {
 		copies.forEach((id, copy) -> {
@@ -100,9 +99,8 @@ public final class ProcessStates {
 	}
 
 	/**
-	 * Return what is known of the saved state of a process.
-	 * @param id the process id
-	 * @return the last state that was saved here, or {@code null} if none was
+	 * Return statistics of the persisted snapshots of a process.
+	 * @return the statistics, or {@code null} if this node has not persisted a snapshot
 	 */
 	public @Nullable SavedMark saved(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -110,8 +108,7 @@ public final class ProcessStates {
 	}
 
 	/**
-	 * Let the states of processes be copied again, because their last copies may be lost.
-	 * @param ids the process ids
+	 * Request new snapshots of processes, because their last ones may have been lost.
 	 */
 	public void copyAgain(Collection<String> ids) {
 		for (String id : ids) {
@@ -123,21 +120,20 @@ public final class ProcessStates {
 	}
 
 	/**
-	 * Return the states of instances that were stopped because this side of the cluster
-	 * must not work, and of those that another has taken the place of and that can be
-	 * united with it. A process that is started under the assignment that it had takes
-	 * its state from here.
-	 * @return the states by process id
+	 * Return the state that stopped instances have left on this node, by process id.
+	 * These instances were stopped because this side of a network partition has no
+	 * quorum, or they were fenced and their state can be merged into the surviving
+	 * instance. A process that starts again under the same assignment continues with this
+	 * state.
 	 */
 	public Map<String, UnmergedState> leftStates() {
 		return new TreeMap<>(this.supervision.left);
 	}
 
 	/**
-	 * Take a state from those that are left.
-	 * @param id the process id
-	 * @param state the state
-	 * @return {@code false} if it is not there any more
+	 * Remove an entry from the {@linkplain #leftStates() state left by stopped
+	 * instances}.
+	 * @return {@code false} if the entry has already been removed or replaced
 	 */
 	public boolean takeLeftState(String id, UnmergedState state) {
 		return this.supervision.left.remove(id, state);

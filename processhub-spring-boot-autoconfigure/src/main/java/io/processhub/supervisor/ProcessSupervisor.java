@@ -45,9 +45,9 @@ import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Runs the processes of a hub on this node: makes their instances, gives them their
- * messages one at a time, restarts and stops them. Thread-safe; no method blocks, and
- * only {@link #deliver} may run the user's code on the thread of its caller.
+ * Runs the processes of a hub on this node: creates their instances, delivers their
+ * messages one at a time, and restarts and stops them. Thread-safe; no method blocks, and
+ * only {@link #deliver} may run user code on the calling thread.
  *
  * @since 0.1.0
  */
@@ -67,17 +67,18 @@ public final class ProcessSupervisor {
 	 * Create a new {@code ProcessSupervisor}.
 	 * @param hub the hub id
 	 * @param node the local node
-	 * @param settings how processes are supervised
-	 * @param codec for arguments and states
+	 * @param settings the restart, shutdown and mailbox settings
+	 * @param codec the codec for arguments and state
 	 * @param scheduler the source of time
-	 * @param workers run the user's code, but for loops; must not run tasks in the
-	 * calling thread
-	 * @param loopThreads makes the threads of the loops
-	 * @param random leaves part of the time before restarts to chance
-	 * @param references makes the references that processes get to themselves
-	 * @param listener told what happens to processes without having been ordered
-	 * @param observations makes the observations of handlers
-	 * @param propagation gives handlers the context of senders
+	 * @param workers the executor for all user code except the loops of background
+	 * processes, which must not run tasks on the calling thread
+	 * @param loopThreads the factory for the threads of background processes
+	 * @param random the source of the jitter of the restart backoff
+	 * @param references creates the reference that a process gets to itself
+	 * @param listener the listener for events that no caller has requested, such as
+	 * restarts
+	 * @param observations creates the observations of handlers
+	 * @param propagation propagates the context of senders to handlers
 	 * @param memory the budget for mailboxes and buffered replies
 	 */
 	public ProcessSupervisor(String hub, HubNode node, SupervisorSettings settings, PayloadCodec codec,
@@ -95,10 +96,9 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Find the busy threads, the deepest mailboxes and the slowest handlers, in a time
-	 * that grows with the number of processes.
-	 * @param withStacks whether the handlers have their stack traces
-	 * @return the result
+	 * Find the busy threads, the deepest mailboxes and the slowest handlers. The cost is
+	 * linear in the number of processes.
+	 * @param withStacks whether to include the stack traces of the handlers
 	 */
 	public ProcessLoad inspect(boolean withStacks) {
 		return LoadInspection.run(this.supervision, withStacks);
@@ -113,30 +113,34 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Start processes. Each is present when this returns, and takes messages, which wait
-	 * until it is up. A process that is present under the same or a newer epoch is left
-	 * alone; one under an older epoch is stopped first, as fenced, and its messages wait
-	 * for the new instance. One that is suspended under an older epoch is resumed.
-	 * @param activations the processes
-	 * @param persistent whether a process that does not come up is restarted as after a
-	 * crash, rather than reported as failed; one that cannot open its state, which the
-	 * caller keeps until it is up, is not restarted, but fails with an
-	 * {@link UnopenedStateException}, and its messages are handed to the listener
-	 * @return completes when all are up or failed, with the failures by process id; what
-	 * failed is not present any more
+	 * Start processes. When this method returns, each process is present and accepts
+	 * messages, which wait until it is up.
+	 * <p>
+	 * A process that is already present with the same or a newer epoch is left unchanged.
+	 * One with an older epoch is first stopped as fenced, and its messages wait for the
+	 * new instance. One that is suspended with an older epoch is resumed.
+	 * <p>
+	 * The caller keeps the state until a process is up. A process that cannot restore
+	 * that state is never restarted: it fails with an {@link UnopenedStateException}, and
+	 * its messages are passed to the listener.
+	 * @param persistent whether a process that fails to start is restarted as after a
+	 * crash, rather than reported as failed
+	 * @return a stage that completes with the failures by process id when all processes
+	 * are up or have failed; a failed process is no longer present
 	 */
 	public CompletionStage<Map<String, Throwable>> start(Collection<Activation> activations, boolean persistent) {
 		return start(activations, StartBatch.ofKeptStates(persistent), false);
 	}
 
 	/**
-	 * Start processes as {@link #start(Collection, boolean)} does, which go on elsewhere
-	 * if they do not come up: their messages are handed to the listener then.
-	 * @param activations the processes
-	 * @param trial how long they are on trial
-	 * @param confirm whether what has not come up by then has failed, rather than being
-	 * restarted as after a crash if it does not come up later
-	 * @return completes as with {@link #start(Collection, boolean)}
+	 * Start processes like {@link #start(Collection, boolean)}, but on trial: a process
+	 * that fails to start continues on another node, so its messages are passed to the
+	 * listener.
+	 * @param trial the duration of the trial
+	 * @param confirm whether a process that is not up at the end of the trial is stopped
+	 * and reported as failed; otherwise its start continues, and a later failure is
+	 * handled like a crash
+	 * @return the same result as {@link #start(Collection, boolean)}
 	 */
 	public CompletionStage<Map<String, Throwable>> startOnTrial(Collection<Activation> activations, Duration trial,
 			boolean confirm) {
@@ -165,13 +169,14 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Make the instances of processes that are about to come. The start of such a process
-	 * takes its instance; what is not taken is destroyed.
-	 * @param types the types by process id
-	 * @param limit how long making them may take
+	 * Create instances in advance for processes that are about to move to this node. The
+	 * start of such a process uses its prepared instance, and unused instances are
+	 * destroyed.
+	 * @param types the process types by process id
+	 * @param limit the timeout for creating the instances
 	 * @param retention how long an instance is kept for its process
-	 * @return completes when all are made or failed, or the time is over, with the
-	 * failures by process id
+	 * @return a stage that completes with the failures by process id when all creations
+	 * have finished or the timeout has expired
 	 */
 	public CompletionStage<Map<String, Throwable>> prepare(Map<String, ProcessType> types, Duration limit,
 			Duration retention) {
@@ -184,16 +189,14 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return how many instances wait for their processes.
-	 * @return the number
+	 * Return the number of prepared instances that wait for their processes.
 	 */
 	public int prepared() {
 		return this.supervision.preparation.size();
 	}
 
 	/**
-	 * Destroy the instances of processes that do not come after all.
-	 * @param ids the process ids
+	 * Destroy the prepared instances of processes that will not move to this node.
 	 */
 	public void discard(Collection<String> ids) {
 		this.supervision.preparation.discard(ids);
@@ -225,7 +228,8 @@ public final class ProcessSupervisor {
 		fenced.seal();
 		this.supervision.startQueue.wake(activations.size());
 		if (this.closed || this.forbidden) {
-			// What came in behind the back of the shutdown
+			// A concurrent shutdown or loss of quorum may have missed the new cells, so
+			// stop them here
 			Map<String, Long> late = new HashMap<>();
 			activations.forEach((activation) -> late.put(activation.spec().id(), activation.epoch()));
 			stop(late, this.closed ? StopReason.SHUTDOWN : StopReason.PARTITIONED);
@@ -234,13 +238,14 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Put a message to an instance of a process.
-	 * @param id the process id
-	 * @param replica the number of the replica; another is not meant
-	 * @param envelope the message
-	 * @param mayRunHere whether the message may be handled on this thread before this
-	 * returns: it is if the process is idle and the handler is known to be quick
-	 * @return what became of it; unless it was accepted, the envelope is left alone
+	 * Deliver a message to a process on this node.
+	 * @param replica the number of the addressed replica; if this node runs another one,
+	 * the process counts as absent
+	 * @param mayRunHere whether the message may be handled on the calling thread before
+	 * this method returns, which happens if the process is idle and the handler is known
+	 * to be quick
+	 * @return the result; unless the message was accepted, the caller remains responsible
+	 * for the envelope
 	 */
 	public DeliveryResult deliver(String id, int replica, Envelope envelope, boolean mayRunHere) {
 		while (true) {
@@ -257,9 +262,9 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return the instance to read the durable messages of a process for.
-	 * @param id the process id
-	 * @return the instance, or {@code null} if none takes messages here at the moment
+	 * Return the instance for which the durable messages of a process are to be read.
+	 * @return the instance, or {@code null} if none currently accepts messages on this
+	 * node
 	 */
 	public @Nullable Recipient recipient(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -267,8 +272,8 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return the processes that nobody has needed for so long that they are to sleep.
-	 * @return the ids
+	 * Return the ids of the processes that have been idle for long enough to be
+	 * passivated.
 	 */
 	public List<String> idle() {
 		long now = this.supervision.scheduler.nanoTime();
@@ -282,10 +287,10 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Ask processes between two of their messages whether they may move now.
-	 * @param ids the processes
-	 * @param limit how long to wait for those that are busy
-	 * @return completes with the ids of those that may not, or have not answered
+	 * Ask processes, each between two of its messages, whether they may move now.
+	 * @param limit the timeout for busy processes
+	 * @return a stage that completes with the ids of the processes that have declined or
+	 * have not responded in time
 	 */
 	public CompletionStage<Set<String>> unwilling(Collection<String> ids, Duration limit) {
 		BatchResults<Boolean> answers = new BatchResults<>();
@@ -305,33 +310,29 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Stop the instances of processes for a move, and keep the processes: their mailboxes
-	 * go on taking messages, which wait. A process that is being started is suspended
-	 * once it is up. What takes longer than its shutdown timeout is interrupted, and
-	 * abandoned without a state if that does not help.
-	 * @param ids the processes
-	 * @return completes when all are suspended, with what is left of their instances; ids
-	 * that are absent, suspended already or ended meanwhile are missing
+	 * Suspend processes for a move. Their instances are stopped, but their mailboxes keep
+	 * accepting messages. A process that is starting is suspended once it is up. An
+	 * instance that exceeds its shutdown timeout is interrupted, and is abandoned without
+	 * its state if it still does not stop.
+	 * @return a stage that completes with the captured state by process id when all
+	 * processes are suspended; processes that are absent, already suspended or have ended
+	 * in the meantime are omitted
 	 */
 	public CompletionStage<Map<String, Suspended>> suspend(Collection<String> ids) {
 		return suspend(ids, StopReason.MIGRATED);
 	}
 
 	/**
-	 * Suspend processes as {@link #suspend(Collection)} does.
-	 * @param ids the processes
-	 * @param reason what their instances are told
-	 * @return completes as with {@link #suspend(Collection)}
+	 * Suspend processes like {@link #suspend(Collection)}, with a custom stop reason.
+	 * @param reason the reason that is passed to the instances
 	 */
 	public CompletionStage<Map<String, Suspended>> suspend(Collection<String> ids, StopReason reason) {
 		return suspend(ids, new StopBatch(this.supervision, reason));
 	}
 
 	/**
-	 * Suspend processes as {@link #suspend(Collection)} does, and also export states that
-	 * are too large for the directory.
-	 * @param ids the processes
-	 * @return completes as with {@link #suspend(Collection)}
+	 * Suspend processes like {@link #suspend(Collection)}, and also export state that is
+	 * too large for the directory.
 	 * @see Suspended#oversized()
 	 */
 	public CompletionStage<Map<String, Suspended>> suspendWithOversized(Collection<String> ids) {
@@ -339,11 +340,10 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Suspend processes as {@link #suspend(Collection)} does, except for those whose
-	 * state cannot be serialized and read back. These keep running.
-	 * @param ids the processes
-	 * @param refusals receives the id and the reason of each of those, on any thread
-	 * @return completes as with {@link #suspend(Collection)}
+	 * Suspend processes like {@link #suspend(Collection)}, except for those whose state
+	 * cannot be serialized and read back. These keep running.
+	 * @param refusals receives, on any thread, the id and the reason for each process
+	 * that keeps running
 	 */
 	public CompletionStage<Map<String, Suspended>> suspendWithState(Collection<String> ids,
 			BiConsumer<String, String> refusals) {
@@ -362,28 +362,23 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Suspend processes as {@link #suspend} does, but keep their instances, which go on
-	 * when they are resumed, and are stopped when they are evicted. Of a loop only the
-	 * state is left. Nothing is interrupted but loops.
-	 * @param ids the processes
-	 * @param withState whether a copy of the state is taken; a process for which that
-	 * fails goes on
-	 * @param limit how long that may take: those that still handle a message then go on,
-	 * and are missing in the result
-	 * @return completes as with {@link #suspend}
+	 * Suspend processes like {@link #suspend(Collection)}, but keep their instances
+	 * alive. A kept instance continues when its process is resumed, and is stopped when
+	 * its process is evicted. Handlers are not interrupted. Background processes cannot
+	 * be paused, so they are interrupted and only their state is kept.
+	 * @param withState whether to take a snapshot of the state; a process whose snapshot
+	 * fails keeps running
+	 * @param limit the timeout; a process that is still handling a message by then keeps
+	 * running and is omitted from the result
 	 */
 	public CompletionStage<Map<String, Suspended>> pause(Collection<String> ids, boolean withState, Duration limit) {
 		return pause(ids, withState, limit, null);
 	}
 
 	/**
-	 * Pause processes as {@link #pause(Collection, boolean, Duration)} does.
-	 * @param ids the processes
-	 * @param withState whether a copy of the state is taken
-	 * @param limit how long that may take
-	 * @param refusals as for {@link #suspendWithState}, or {@code null} if loops are
-	 * suspended even without their state
-	 * @return completes as with {@link #suspend}
+	 * Pause processes like {@link #pause(Collection, boolean, Duration)}.
+	 * @param refusals the callback as for {@link #suspendWithState}, or {@code null} to
+	 * suspend background processes even if that loses their state
 	 */
 	public CompletionStage<Map<String, Suspended>> pause(Collection<String> ids, boolean withState, Duration limit,
 			@Nullable BiConsumer<String, String> refusals) {
@@ -405,29 +400,29 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return how many answers wait until the states that they rest on are saved.
-	 * @return the number
+	 * Return the number of replies and sent messages that are buffered until the state
+	 * that they depend on has been persisted.
 	 */
 	public int heldAnswers() {
 		return this.supervision.cells.values().stream().mapToInt(Cell::heldAnswers).sum();
 	}
 
 	/**
-	 * Run suspended processes here again, under the epoch and with the state given, or
-	 * with the instance that was kept. Their messages are handled then. A process that is
-	 * not suspended is treated as by {@link #start(Collection, boolean)}.
-	 * @param activations the processes
-	 * @return completes as with {@link #start(Collection, boolean)}
+	 * Resume suspended processes on this node with the epoch of their activation. A
+	 * process continues with its kept instance if it has one, and otherwise starts with
+	 * the state of the activation. It then handles its waiting messages. A process that
+	 * is not suspended is started as by {@link #start(Collection, boolean)}.
+	 * @return the same result as {@link #start(Collection, boolean)}
 	 */
 	public CompletionStage<Map<String, Throwable>> resume(Collection<Activation> activations) {
 		return start(activations, new StartBatch(true), true);
 	}
 
 	/**
-	 * Remove a suspended process. Later deliveries find it absent. An instance that was
-	 * kept stops.
-	 * @param id the process id
-	 * @return the messages that wait in it, in order; none if it is not suspended
+	 * Remove a suspended process, so that later deliveries find it absent. A kept
+	 * instance is stopped.
+	 * @return the messages from its mailbox in order, or an empty list if the process is
+	 * not suspended
 	 */
 	public List<Envelope> evict(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -442,13 +437,13 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Stop processes. They take no messages from now on, and those that wait fail. What
-	 * takes longer than its shutdown timeout is interrupted, and abandoned if that does
-	 * not help.
-	 * @param epochById the epoch of each process to stop, 0 for any; a process under
-	 * another epoch is left alone
-	 * @param reason why they are stopped
-	 * @return completes when all have stopped or were abandoned
+	 * Stop processes. They accept no further messages, and their waiting messages are
+	 * rejected. An instance that exceeds its shutdown timeout is interrupted, and is
+	 * abandoned if it still does not stop.
+	 * @param epochById the epoch of each process to stop, or 0 for any; a process with
+	 * another epoch keeps running
+	 * @return a stage that completes when all processes have stopped or have been
+	 * abandoned
 	 */
 	public CompletionStage<Void> stop(Map<String, Long> epochById, StopReason reason) {
 		Assert.notNull(epochById, "'epochById' must not be null");
@@ -477,25 +472,25 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Begin to watch over the node: when it has stood still for more than a second, no
-	 * message is handled, and the listener is told.
+	 * Start the detection of JVM pauses. After a pause of more than a second, message
+	 * handling is blocked and the listener is notified.
 	 */
 	public void watch() {
 		this.supervision.pulse.start();
 	}
 
 	/**
-	 * Watch over the node no more.
+	 * Stop the detection of JVM pauses.
 	 */
 	public void unwatch() {
 		this.supervision.pulse.stop();
 	}
 
 	/**
-	 * Let messages be handled again after the node has stood still.
-	 * @param isOutdated tells from the id and the assignment of a process whether another
-	 * instance has taken its place meanwhile; then its messages wait until it is stopped
-	 * or replaced
+	 * Resume message handling after a JVM pause.
+	 * @param isOutdated tests, given the id and the assignment of a process, whether
+	 * another instance has replaced it in the meantime; such a process stays blocked
+	 * until it is stopped or replaced
 	 */
 	public void recover(BiPredicate<String, Assignment> isOutdated) {
 		for (Cell cell : this.supervision.cells.values()) {
@@ -517,9 +512,11 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Stop all processes, and start none until that is permitted: this side of the
-	 * cluster must not work. Messages that wait are handed to the listener.
-	 * @return completes when all have stopped or were abandoned
+	 * Stop all processes and reject starts until {@link #permit()} is called, because
+	 * this side of a network partition has no quorum. Waiting messages are passed to the
+	 * listener.
+	 * @return a stage that completes when all processes have stopped or have been
+	 * abandoned
 	 */
 	public CompletionStage<Void> forbid() {
 		this.forbidden = true;
@@ -528,16 +525,16 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Start processes again.
+	 * Allow processes to start again after {@link #forbid()}.
 	 */
 	public void permit() {
 		this.forbidden = false;
 	}
 
 	/**
-	 * Stop all processes, and start no more.
-	 * @param reason why they are stopped
-	 * @return completes when all have stopped or were abandoned
+	 * Stop all processes and reject all further starts.
+	 * @return a stage that completes when all processes have stopped or have been
+	 * abandoned
 	 */
 	public CompletionStage<Void> shutdown(StopReason reason) {
 		this.closed = true;
@@ -548,8 +545,8 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Give up the processes that only wait for their last states to be saved before they
-	 * stop.
+	 * Abandon the stopping processes that are only waiting for their final state to be
+	 * persisted.
 	 */
 	public void abandonUnsaved() {
 		for (Cell cell : List.copyOf(this.supervision.stopping.values())) {
@@ -571,18 +568,15 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return whether a process is here: being started, running, or suspended.
-	 * @param id the process id
-	 * @return whether it is here and takes messages
+	 * Return whether a process is starting, running or suspended on this node, and
+	 * therefore accepts messages.
 	 */
 	public boolean contains(String id) {
 		return this.supervision.cells.containsKey(id);
 	}
 
 	/**
-	 * Return the epoch of a process.
-	 * @param id the process id
-	 * @return the epoch, 0 if it is absent
+	 * Return the epoch of a process, or 0 if the process is absent.
 	 */
 	public long epoch(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -590,10 +584,9 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return the epoch under which a process came to this node. Unlike its present epoch,
-	 * it does not change in a merge.
-	 * @param id the process id
-	 * @return the epoch, or 0 if the process is absent
+	 * Return the epoch with which a process was activated on this node, or 0 if the
+	 * process is absent. Unlike the current epoch, it does not change when the sides of a
+	 * network partition merge.
 	 */
 	public long takenEpoch(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -601,9 +594,7 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return what a process runs under.
-	 * @param id the process id
-	 * @return its assignment, or {@code null} if it is absent
+	 * Return the assignment of a process, or {@code null} if the process is absent.
 	 */
 	public @Nullable Assignment assignment(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -611,10 +602,9 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return why the instance of a process stops that has no entry in the directory any
-	 * more. What can be idle may be asleep, with the state of another instance.
-	 * @param id the process id
-	 * @return the reason
+	 * Return the stop reason for an instance whose process no longer has a directory
+	 * entry. A process that supports passivation counts as fenced rather than stopped,
+	 * because another instance may have been passivated and its state still exists.
 	 */
 	public StopReason reasonWithoutEntry(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -622,19 +612,15 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return whether the node stands still, or has just stood still and does not know yet
-	 * how things are.
-	 * @return whether no message is handled
+	 * Return whether message handling is blocked, because a JVM pause was detected and
+	 * the node has not recovered yet.
 	 */
 	public boolean isStalled() {
 		return !this.supervision.pulse.isRegular(this.supervision.scheduler.nanoTime());
 	}
 
 	/**
-	 * Return whether a process is here and its instance has started.
-	 * @param id the process id
-	 * @param epoch the epoch that it is to run under
-	 * @return whether it takes messages and handles them
+	 * Return whether a process is up on this node with the given epoch.
 	 */
 	public boolean isUp(String id, long epoch) {
 		Cell cell = this.supervision.cells.get(id);
@@ -642,10 +628,7 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return whether an instance of a process is suspended here.
-	 * @param id the process id
-	 * @param replica the number of the replica
-	 * @return whether its messages wait for what becomes of its move
+	 * Return whether the given replica of a process is suspended on this node.
 	 */
 	public boolean isSuspended(String id, int replica) {
 		Cell cell = this.supervision.cells.get(id);
@@ -653,10 +636,8 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return whether messages are kept for an instance that is suspended.
-	 * @param id the process id
-	 * @param replica the number of the instance
-	 * @return whether there are any
+	 * Return whether the given replica of a process is suspended on this node and has
+	 * messages in its mailbox.
 	 */
 	public boolean isKeeping(String id, int replica) {
 		Cell cell = this.supervision.cells.get(id);
@@ -664,9 +645,8 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return whether the instance of a process is a loop, which cannot be paused.
-	 * @param id the process id
-	 * @return whether it is here and runs in a thread of its own
+	 * Return whether a process is a background process on this node. Such a process runs
+	 * on its own thread and cannot be paused.
 	 */
 	public boolean isLoop(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -674,9 +654,7 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return whether a process is just handling a message, which may take its time.
-	 * @param id the process id
-	 * @return whether it is here and at work
+	 * Return whether a process is currently handling a message on this node.
 	 */
 	public boolean isHandling(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -689,10 +667,8 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return whether the instance of a process has begun without a state, though its type
-	 * hands over states.
-	 * @param id the process id
-	 * @return whether it is here and began anew
+	 * Return whether the instance of a process on this node started without a state,
+	 * although it supports state handover.
 	 */
 	public boolean lacksState(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -700,18 +676,15 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return the processes that are here.
-	 * @return a copy of their ids
+	 * Return a copy of the ids of the processes on this node.
 	 */
 	public Collection<String> ids() {
 		return new ArrayList<>(this.supervision.cells.keySet());
 	}
 
 	/**
-	 * Return the instance of a process.
-	 * @param id the process id
-	 * @return what the factory of its type made, or {@code null} if the process is not up
-	 * here
+	 * Return the application's object for a process, or {@code null} if the process is
+	 * not up on this node.
 	 */
 	public @Nullable Object instance(String id) {
 		Cell cell = this.supervision.cells.get(id);
@@ -719,11 +692,10 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return the processes of which something is under way: that handle messages, have
-	 * messages waiting, or are being started, restarted or stopped.
-	 * @param waiting whether those count, too, that only wait for the time of their
-	 * restart
-	 * @return a copy of their ids
+	 * Return the ids of the processes that are handling messages, have messages waiting,
+	 * or are starting, restarting or stopping.
+	 * @param waiting whether to include processes that are only waiting for a restart
+	 * backoff
 	 */
 	public Collection<String> active(boolean waiting) {
 		Set<String> active = new HashSet<>(this.supervision.stopping.keySet());
@@ -736,16 +708,14 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return how many processes are here.
-	 * @return the number
+	 * Return the number of processes on this node.
 	 */
 	public int size() {
 		return this.supervision.cells.size();
 	}
 
 	/**
-	 * Return how many messages wait in the mailboxes.
-	 * @return the number
+	 * Return the total number of messages that wait in the mailboxes.
 	 */
 	public int mailboxDepth() {
 		return this.supervision.loads.values().stream().mapToInt((load) -> load.waiting.intValue()).sum();

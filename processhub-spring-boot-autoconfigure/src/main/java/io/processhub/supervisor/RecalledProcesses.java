@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the restarts of processes that the listener is to run again, so that the
- * pauses between these grow as between any others. Thread-safe.
+ * Keeps the restart history of processes that the listener restarts from a checkpoint in
+ * a new cell, so that their backoff keeps growing as it does for ordinary restarts.
+ * Thread-safe.
  */
 final class RecalledProcesses {
 
@@ -26,14 +27,14 @@ final class RecalledProcesses {
 	}
 
 	void add(String id, Restarts restarts) {
-		// Those of processes that have gone to other nodes
+		// Evict expired entries, whose processes were restarted on other nodes
 		this.restarts.values().removeIf((each) -> each.areOver(this.nanoTime.getAsLong()));
 		this.restarts.put(id, restarts);
 	}
 
 	/**
-	 * Return the restarts of a process that is here again.
-	 * @return its restarts, or {@code null} if it has not been recalled just now
+	 * Remove and return the restart history of a process that starts on this node again.
+	 * @return the history, or {@code null} if there is none or it has expired
 	 */
 	@Nullable Restarts take(String id) {
 		Restarts before = this.restarts.isEmpty() ? null : this.restarts.remove(id);

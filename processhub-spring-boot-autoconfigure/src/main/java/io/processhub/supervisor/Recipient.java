@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.logging.SafeLog;
 
 /**
- * The instance that durable messages are read for. No other gets them: its state may
- * count some of them already, or lack earlier ones.
+ * The instance that durable messages are read for. The messages are never delivered to
+ * another instance, whose state may already reflect some of them or lack earlier ones.
  *
  * @since 0.1.0
  */
@@ -44,17 +44,15 @@ public final class Recipient {
 	}
 
 	/**
-	 * Put a message into the mailbox.
-	 * @param delivery the message
-	 * @return whether it was accepted
+	 * Offer a message to the mailbox.
+	 * @return whether the message was accepted
 	 */
 	public boolean offer(DurableDelivery delivery) {
 		return this.cell.offer(0, delivery, false) == DeliveryResult.ACCEPTED;
 	}
 
 	/**
-	 * Return whether the process has ended here.
-	 * @return whether it has
+	 * Return whether the process has terminated on this node.
 	 */
 	public boolean isGone() {
 		synchronized (this.cell) {

@@ -13,9 +13,10 @@ import io.processhub.logging.SafeLog;
 import io.processhub.state.Reminder;
 
 /**
- * A reminder that is due, in the mailbox of its process. Before it is handled, it is
- * replaced by the next one, or dropped, as part of the state that the handler changes: a
- * state without the change still has the reminder.
+ * A due reminder in the mailbox of its process. Before the handler runs, the reminder is
+ * replaced by its next occurrence or removed. That change is persisted together with the
+ * changes of the handler, so a snapshot without those changes still contains the
+ * reminder.
  */
 final class ReminderTick implements Tick {
 
@@ -28,7 +29,7 @@ final class ReminderTick implements Tick {
 	private boolean begun;
 
 	/**
-	 * What has taken the place of the reminder.
+	 * The next occurrence that has replaced the reminder, if it recurs.
 	 */
 	private @Nullable Reminder next;
 
@@ -58,7 +59,7 @@ final class ReminderTick implements Tick {
 		Reminder current = this.cell.reminders().get(this.name);
 		boolean valid = current != null && current.due() == this.reminder.due();
 		if (current != null && valid) {
-			// It may have another message by now
+			// The reminder may have been set again with another message in the meantime
 			this.reminder = current;
 		}
 		else {
@@ -68,7 +69,8 @@ final class ReminderTick implements Tick {
 	}
 
 	/**
-	 * The handler is about to be called, or never will be.
+	 * Advance the reminder to its next occurrence, or remove it. Called before the
+	 * handler, or in its place if no handler can be invoked.
 	 */
 	void begin() {
 		synchronized (this.cell) {
@@ -96,8 +98,8 @@ final class ReminderTick implements Tick {
 	}
 
 	/**
-	 * Let the reminder come again, unless its handler has set another one, and what it
-	 * has done counts.
+	 * Schedule a retry of the failed reminder, unless its handler has changed the
+	 * reminder and the changes of the handler are kept.
 	 */
 	private void comeAgain() {
 		if (!this.cell.persistence().isDiscardingChanges() && this.cell.reminders().get(this.name) != this.next) {
@@ -108,7 +110,7 @@ final class ReminderTick implements Tick {
 		if (after == null) {
 			SafeLog.error(Supervision.logger,
 					this.cell.supervision.text(this.cell.id,
-							"its reminder '%s' is given up: the handler has thrown an exception each time for a day"
+							"its reminder '%s' is dropped: every attempt to handle it has failed for a day"
 								.formatted(this.name)),
 					null);
 		}

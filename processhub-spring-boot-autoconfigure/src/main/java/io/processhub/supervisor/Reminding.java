@@ -32,7 +32,8 @@ import io.processhub.time.HubScheduler.Cancellable;
 final class Reminding implements Runnable {
 
 	/**
-	 * How long it relies on the monotonic clock, as the wall clock may be set.
+	 * The longest timer delay. The wall clock is checked again after this time, because
+	 * it may have been adjusted.
 	 */
 	private static final long MAX_DELAY_MILLIS = Duration.ofMinutes(10).toMillis();
 
@@ -48,7 +49,7 @@ final class Reminding implements Runnable {
 	private final Set<String> ringing = new HashSet<>(2);
 
 	/**
-	 * Whether an instance takes reminders.
+	 * Whether reminders are delivered, which requires a started instance.
 	 */
 	private boolean listening;
 
@@ -61,19 +62,17 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Set a reminder, in place of another one of its name.
-	 * @param instance the instance that wants it
-	 * @param when when it is due
-	 * @param message what it brings
+	 * Set a reminder, replacing any reminder with the same name.
 	 */
 	static void set(Instance instance, String name, When when, Object message) {
 		Cell cell = instance.cell();
 		Supervision supervision = cell.supervision;
 		Assert.state(!instance.isRunnable(), () -> supervision.text(cell.id,
-				"a loop has no reminders; let another process have them, or wait in the loop"));
+				"a background process (HubRunnable) cannot have reminders; set them in another process, or wait in its loop"));
 		Assert.state(cell.stateWriter().isAvailable(),
 				() -> supervision.text(cell.id, "only processes with one instance have reminders"));
-		// A message that nobody handles would come too late to be noticed
+		// Fail now if the message has no handler. When the reminder fires, the error
+		// could no longer be reported to the caller
 		cell.type().handlers().find(cell.id, message);
 		Reminder reminder = Reminder.of(when, supervision.scheduler,
 				cell.type().serializer(supervision.codec).encodeReminderMessage(message));
@@ -108,7 +107,7 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Return when the reminders of a process are due next, by name.
+	 * Return the next due time of each reminder of a process, by name.
 	 */
 	static Map<String, Instant> due(Cell cell) {
 		Map<String, Instant> due = new TreeMap<>();
@@ -118,7 +117,7 @@ final class Reminding implements Runnable {
 		return due;
 	}
 
-	// Under the monitor of the cell
+	// Called under the monitor of the cell
 
 	Reminders reminders() {
 		return this.reminders;
@@ -135,7 +134,7 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Replace a reminder, and have that saved.
+	 * Replace or remove a reminder, and report the change to the persistence.
 	 */
 	void change(String name, @Nullable Reminder reminder) {
 		this.reminders = this.reminders.with(name, reminder);
@@ -143,7 +142,7 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Let reminders come from now on.
+	 * Start delivering reminders.
 	 */
 	void listen() {
 		stop();
@@ -153,7 +152,7 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Let no reminders come any more.
+	 * Stop delivering reminders.
 	 */
 	void close() {
 		stop();
@@ -161,7 +160,8 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Note that a reminder has left the mailbox for good.
+	 * Record that a reminder is no longer enqueued or being handled, so that it can fire
+	 * again.
 	 */
 	void silence(String name) {
 		this.ringing.remove(name);
@@ -169,7 +169,7 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * Set the timer to the next reminder.
+	 * Set the timer to the earliest reminder that is not enqueued.
 	 */
 	private void setTimer() {
 		if (!this.listening) {
@@ -207,7 +207,7 @@ final class Reminding implements Runnable {
 	}
 
 	/**
-	 * It is time. Called on a thread of the scheduler.
+	 * Enqueue the reminders that are due. Called on a thread of the scheduler.
 	 */
 	@Override
 	public void run() {

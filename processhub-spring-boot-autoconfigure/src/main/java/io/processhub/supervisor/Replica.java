@@ -8,17 +8,17 @@ package io.processhub.supervisor;
 import io.processhub.ProcessRole;
 
 /**
- * Which instance of its process one is.
+ * Identifies one of the instances of a process, and its role.
  *
- * @param number the number of the replica, 0 for the first
- * @param role its role
- * @param told whether it is told of that role
+ * @param number the number of the replica, which is 0 for the primary
+ * @param role the role of the instance
+ * @param told whether the instance is notified of its role
  * @since 0.1.0
  */
 public record Replica(int number, ProcessRole role, boolean told) {
 
 	/**
-	 * The first instance, which is active and not told so.
+	 * The primary instance, which is active and is not notified of its role.
 	 */
 	public static final Replica FIRST = new Replica(0, ProcessRole.ACTIVE, false);
 

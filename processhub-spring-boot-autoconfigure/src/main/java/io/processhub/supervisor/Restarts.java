@@ -16,25 +16,27 @@ import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * The restarts of one process. Used by whoever works on the cell.
+ * The restart history of one process, which enforces the restart limit and computes the
+ * backoff. Used by the thread that has the turn.
  */
 final class Restarts {
 
 	/**
-	 * A process that crashes sooner than this has not got to its work.
+	 * A crash within this time after a restart always counts as a consecutive one.
 	 */
 	private static final long NO_RUN = Duration.ofMillis(100).toNanos();
 
 	/**
-	 * The longest time before a restart after a message was lost: each takes the process
-	 * further, so that a row of bad ones must not keep it from the good ones behind.
+	 * The maximum backoff after a crash that a message has caused. Each such crash
+	 * consumes a message, and a series of bad messages must not delay the good ones
+	 * behind them for long.
 	 */
 	private static final Duration MAX_AFTER_MESSAGE = Duration.ofSeconds(1);
 
 	/**
-	 * Crashes of one kind within this time are one trouble: one stack trace is enough,
-	 * and what has not succeeded with anything since the last one has not got to its
-	 * work.
+	 * The window in which crashes count as one incident. Identical crashes within it are
+	 * logged with a single stack trace, and a crash counts as consecutive if no message
+	 * has succeeded since the last restart.
 	 */
 	private static final long BURST = Duration.ofMinutes(1).toNanos();
 
@@ -45,8 +47,8 @@ final class Restarts {
 	private int total;
 
 	/**
-	 * How many restarts in a row came before the last one, each after hardly a run, or
-	 * one in which nothing succeeded.
+	 * The number of consecutive restarts before the latest one. A restart is consecutive
+	 * if the previous instance ran only briefly or handled no message successfully.
 	 */
 	private int row;
 
@@ -61,19 +63,18 @@ final class Restarts {
 	private long traced;
 
 	/**
-	 * Create new {@code Restarts}.
-	 * @param before how many there were on other nodes
+	 * Create a history.
+	 * @param before the number of earlier restarts on other nodes
 	 */
 	Restarts(int before) {
 		this.total = before;
 	}
 
 	/**
-	 * Count a restart.
-	 * @param nowNanos the present
-	 * @param worked whether the process has handled a message since the last one
-	 * @param settings how many are allowed
-	 * @return whether it is allowed
+	 * Count a restart, unless it exceeds the restart limit.
+	 * @param worked whether the process has handled a message successfully since the last
+	 * restart
+	 * @return whether the restart is allowed
 	 */
 	boolean admit(long nowNanos, boolean worked, SupervisorSettings settings) {
 		long windowNanos = settings.restartWindow().toNanos();
@@ -93,13 +94,11 @@ final class Restarts {
 	}
 
 	/**
-	 * Return how long to wait before the restart that was just counted: the longer, the
-	 * more there were within the window, or in a row, for then what the process needs is
-	 * probably away.
-	 * @param backoff the growth of the time
-	 * @param random a number from 0 to 1
-	 * @param overMessage whether it crashed over a message from outside
-	 * @return the time
+	 * Return the backoff for the restart that was just counted. It grows with the number
+	 * of restarts within the window, or of consecutive restarts if that is higher,
+	 * because a dependency of the process is then probably unavailable.
+	 * @param random a random number from 0 to 1 for the jitter
+	 * @param overMessage whether the crash was caused by a message other than a timer's
 	 */
 	Duration delay(Backoff backoff, double random, boolean overMessage) {
 		double grown = backoff.initialDelay().toNanos() * Math.pow(backoff.multiplier(), steps());
@@ -117,10 +116,9 @@ final class Restarts {
 	}
 
 	/**
-	 * Return whether a crash has another reason than the one before, or comes after a run
-	 * and long after the last stack trace.
-	 * @param crash the crash that the restart was counted for
-	 * @return whether its stack trace is worth reading
+	 * Return whether the stack trace of a crash should be logged. This is the case if the
+	 * cause differs from the previous one, or if the crash is not a consecutive one and
+	 * the last stack trace was logged long ago.
 	 */
 	boolean isNew(Throwable crash) {
 		StackTraceElement[] stack = crash.getStackTrace();
@@ -136,7 +134,7 @@ final class Restarts {
 	}
 
 	/**
-	 * Return whether the time before a restart has just come to its limit.
+	 * Return whether the backoff has reached its maximum with the latest restart.
 	 */
 	boolean isAtLimit(Backoff backoff) {
 		double nanos = backoff.initialDelay().toNanos() * Math.pow(backoff.multiplier(), steps());
@@ -144,7 +142,7 @@ final class Restarts {
 	}
 
 	/**
-	 * Return how many restarts there were in a row.
+	 * Return the number of consecutive restarts, including the latest one.
 	 */
 	int inARow() {
 		return this.row + 1;
@@ -155,8 +153,8 @@ final class Restarts {
 	}
 
 	/**
-	 * Return whether the last restart was to come so long ago that another would not be
-	 * one more in a row.
+	 * Return whether the last restart was due so long ago that the next one would not
+	 * count as consecutive.
 	 */
 	boolean areOver(long nowNanos) {
 		return nowNanos - this.due > BURST;

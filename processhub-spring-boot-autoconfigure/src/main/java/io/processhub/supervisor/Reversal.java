@@ -40,8 +40,8 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 			return new Reversal(state, true, false, null);
 		}
 		if (state != null && restoreFields(instance, state)) {
-			// Whatever started() has derived from the state still refers to the old
-			// objects
+			// Anything that started() has derived from the state still refers to the old
+			// objects, so an instance with that callback must be replaced
 			return new Reversal(state, true, instance.target() instanceof ProcessLifecycle, null);
 		}
 		return new Reversal(state, false, true, current);

@@ -19,8 +19,7 @@ public final class Sampler {
 	private int events;
 
 	/**
-	 * Count an event.
-	 * @return whether the event is selected
+	 * Count an event, and return whether it is selected.
 	 */
 	public boolean next() {
 		int event = this.events + 1;

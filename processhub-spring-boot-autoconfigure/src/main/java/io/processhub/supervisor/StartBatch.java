@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Processes that are started together, and what became of them.
+ * Collects the results of processes that are started together, and defines how a failed
+ * start is treated.
  */
 final class StartBatch {
 
@@ -32,43 +33,45 @@ final class StartBatch {
 	}
 
 	/**
-	 * Begin a batch whose states are kept elsewhere until the processes are up.
-	 * @param persistent whether what does not come up is restarted
+	 * Create a batch whose caller keeps the state until the processes are up.
+	 * @param persistent whether a process that fails to start is restarted
 	 */
 	static StartBatch ofKeptStates(boolean persistent) {
 		return new StartBatch(persistent, false, true);
 	}
 
 	/**
-	 * Begin a batch whose processes go on elsewhere if they do not come up.
+	 * Create a batch whose processes continue on another node if they fail to start.
 	 */
 	static StartBatch onTrial() {
 		return new StartBatch(false, true, true);
 	}
 
 	/**
-	 * Return whether the messages of what does not come up are for another instance.
+	 * Return whether the messages of a process that fails to start are forwarded to
+	 * another instance.
 	 */
 	boolean isOnTrial() {
 		return this.onTrial;
 	}
 
 	/**
-	 * Return whether a state that cannot be opened is left to others.
+	 * Return whether the caller keeps the state, so that a failure to restore it is
+	 * reported instead of retried.
 	 */
 	boolean isStateKept() {
 		return this.stateKept;
 	}
 
 	/**
-	 * Let what does not come up be restarted from now on.
+	 * From now on, restart a process that fails to start instead of reporting it.
 	 */
 	void persist() {
 		this.persistent = true;
 	}
 
 	/**
-	 * Return whether what does not come up is restarted as after a crash.
+	 * Return whether a process that fails to start is restarted as after a crash.
 	 */
 	boolean isPersistent() {
 		return this.persistent;
@@ -79,7 +82,7 @@ final class StartBatch {
 	}
 
 	/**
-	 * Say that one that was expected does not count any more.
+	 * Count down one process that has no failure to report.
 	 */
 	void started() {
 		this.failures.skip();
@@ -90,8 +93,9 @@ final class StartBatch {
 	}
 
 	/**
-	 * Say that no further process is to come.
-	 * @return the failures, once all processes are up or failed
+	 * Declare that no more processes will be added.
+	 * @return a stage that completes with the failures by process id when all processes
+	 * are up or have failed
 	 */
 	CompletionStage<Map<String, Throwable>> seal() {
 		return this.failures.seal();

@@ -24,10 +24,10 @@ import io.processhub.work.GroupedTask;
 import io.processhub.work.Worker;
 
 /**
- * Starts cells on the workers, no more than allowed at once, and each worker only for a
- * moment at a time. A process that waits for a hub while it starts does not count: what
- * it waits for may be the start of another one. While all starts hang, processes of other
- * types bypass them.
+ * Starts cells on the workers, with a limit on the number of concurrent starts. A starter
+ * task yields its worker after a short time slice. A start that is waiting for a request
+ * to a hub does not count towards the limit, because it may be waiting for the start of
+ * another process. If all starts hang, processes of other types bypass the limit.
  */
 final class StartQueue {
 
@@ -38,7 +38,7 @@ final class StartQueue {
 	private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/**
-	 * The number of starts that a type may have while all starts hang.
+	 * The maximum number of concurrent starts up to which a type may bypass the limit.
 	 */
 	private static final int BYPASSING = 4;
 
@@ -53,12 +53,12 @@ final class StartQueue {
 	private final AtomicBoolean looking = new AtomicBoolean();
 
 	/**
-	 * The cells that are being started beside the regular starts.
+	 * The cells that are being started outside the limit.
 	 */
 	private final Set<Cell> bypassing = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * The time at which the last regular start began.
+	 * The time at which a starter task last began to run.
 	 */
 	private volatile long progressAt;
 
@@ -118,7 +118,8 @@ final class StartQueue {
 	}
 
 	/**
-	 * Let another one start processes in the place of the one that is stuck in a cell.
+	 * Free the start slot that an abandoned cell occupies, so that a new starter task can
+	 * replace the stuck one.
 	 */
 	void abandoned(Cell cell) {
 		this.bypassing.remove(cell);
@@ -137,7 +138,7 @@ final class StartQueue {
 	}
 
 	/**
-	 * Starts one process after the other.
+	 * A starter task, which starts queued cells one after the other for one time slice.
 	 */
 	private final class Starting implements Runnable {
 

@@ -56,7 +56,8 @@ record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 	}
 
 	/**
-	 * Describe a failure, with the path and the remedy if the codec has named them.
+	 * Describe a failure, including the path of the offending value and the remedy if the
+	 * codec has provided them.
 	 */
 	static String reason(Throwable failure) {
 		try {

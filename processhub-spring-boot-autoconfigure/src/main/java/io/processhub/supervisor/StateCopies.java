@@ -18,12 +18,12 @@ import io.processhub.supervisor.persistence.SavedMark;
 import io.processhub.time.HubScheduler;
 
 /**
- * Copies of the states of several processes, which go on.
+ * A batch of snapshots of processes that keep running.
  */
 final class StateCopies {
 
 	/**
-	 * The size after which the remaining processes are left to another batch.
+	 * The total size beyond which the remaining processes are deferred to another batch.
 	 */
 	private static final int MAX_BYTES = 4 << 20;
 
@@ -34,7 +34,7 @@ final class StateCopies {
 	private final Consumer<String> deferred;
 
 	/**
-	 * Create a new {@code StateCopies}.
+	 * Create a batch.
 	 * @param deferred receives the processes that do not fit into this batch, on any
 	 * thread
 	 */
@@ -43,8 +43,8 @@ final class StateCopies {
 	}
 
 	/**
-	 * Have the state of a process copied.
-	 * @return whether it can be done now
+	 * Request a snapshot of a process.
+	 * @return {@code false} if no snapshot can be taken at the moment
 	 */
 	boolean request(Cell cell) {
 		Suspended[] waiting = new Suspended[1];
@@ -72,8 +72,8 @@ final class StateCopies {
 	}
 
 	/**
-	 * Copy the state of a process between two of its messages. Called by the thread that
-	 * has the turn.
+	 * Take the snapshot of a process between two of its messages. Called by the thread
+	 * that has the turn.
 	 */
 	static void copy(Cell cell) {
 		long epoch;
@@ -85,7 +85,8 @@ final class StateCopies {
 		if (copies == null) {
 			return;
 		}
-		// The size of the previous copy bounds the copies that are taken concurrently
+		// Reserve the size of the previous snapshot in advance, so that concurrent
+		// snapshots respect the limit
 		SavedMark last = cell.persistence().saved();
 		int expected = (last != null) ? last.size() : 0;
 		if (copies.bytes.getAndAdd(expected) >= MAX_BYTES) {
@@ -96,22 +97,22 @@ final class StateCopies {
 		}
 		Snapshot taken = cell.requiredInstance().copyState();
 		if (taken == null) {
-			// The copy before is better than none
+			// The state cannot be serialized, so keep the previous checkpoint
 			copies.copies.skip();
 			return;
 		}
 		byte[] snapshot = SnapshotFormat.write(taken);
 		copies.bytes.addAndGet(((snapshot != null) ? snapshot.length : 0) - expected);
 		if (!copies.copies.add(cell.id, new Suspended(epoch, snapshot))) {
-			// It was busy for too long, and is copied next time
+			// The batch has timed out, so leave the process for the next checkpoint
 			cell.persistence().onStateChanged();
 		}
 	}
 
 	/**
-	 * Say that no further process is to come.
-	 * @param limit how long to wait for those that are busy
-	 * @return completes with the copies by process id
+	 * Declare that no more processes will be added.
+	 * @param limit the timeout for busy processes
+	 * @return a future that completes with the snapshots by process id
 	 */
 	CompletableFuture<Map<String, Suspended>> seal(HubScheduler scheduler, Duration limit) {
 		return this.copies.seal(scheduler, limit);

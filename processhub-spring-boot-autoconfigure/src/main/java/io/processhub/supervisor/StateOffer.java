@@ -13,8 +13,8 @@ import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.wire.WireException;
 
 /**
- * The message that offers a process the state of another instance of it. It has only
- * fields that every codec can serialize.
+ * A message that asks a process to merge the state of another of its instances after a
+ * network partition. It only has fields that every codec can serialize.
  *
  * @param state the serialized state
  * @since 0.1.0
@@ -25,15 +25,15 @@ public record StateOffer(byte[] state) {
 		EncodedState encoded = SnapshotFormat.read(this.state).state();
 		Object value = (encoded != null) ? type.serializer(codec).decode(encoded) : null;
 		if (value == null) {
-			throw new WireException("Offer of a state lacks the state");
+			throw new WireException("State offer contains no state");
 		}
 		return new OtherState(value);
 	}
 
 	/**
-	 * The offer as it is handled.
+	 * The deserialized form of the message.
 	 *
-	 * @param value the state
+	 * @param value the state to merge
 	 */
 	record OtherState(Object value) {
 

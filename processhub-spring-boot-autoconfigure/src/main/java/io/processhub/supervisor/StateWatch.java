@@ -30,7 +30,8 @@ final class StateWatch {
 	private static final Duration RECHECK_DELAY = Duration.ofSeconds(5);
 
 	/**
-	 * The pause between two measurements of a state, as a multiple of their duration.
+	 * The minimum interval between two measurements of a state, as a multiple of the
+	 * duration of a measurement.
 	 */
 	private static final int MEASURING_PAUSE = 10;
 
@@ -43,7 +44,7 @@ final class StateWatch {
 	private final Map<String, String> unreadable = new ConcurrentHashMap<>();
 
 	/**
-	 * The heap of the states that are too large to be copied, by process id.
+	 * The heap size of each state that is too large for a snapshot, by process id.
 	 */
 	private final Map<String, Measurement> oversized = new ConcurrentHashMap<>();
 
@@ -115,7 +116,7 @@ final class StateWatch {
 			}
 		}
 		catch (RuntimeException ex) {
-			// Code of the application has failed, which the next capture reports
+			// Application code has failed. The next capture reports the failure
 			this.oversized.remove(instance.id());
 		}
 	}
@@ -135,7 +136,8 @@ final class StateWatch {
 	}
 
 	/**
-	 * Create the failure of a message whose method {@link #isContained}.
+	 * Create the exception for a message whose method is {@linkplain #isContained
+	 * refused}.
 	 */
 	MailboxFullException refuse(Instance instance) {
 		recheckLater(instance);
@@ -145,8 +147,9 @@ final class StateWatch {
 	}
 
 	/**
-	 * Take a periodic copy of the state. Samples of each type are read back.
-	 * @return the copy, or {@code null} if the state cannot be serialized
+	 * Take a snapshot for a periodic checkpoint. A sample of the snapshots of each type
+	 * is also read back.
+	 * @return the snapshot, or {@code null} if the state cannot be serialized
 	 */
 	@Nullable Snapshot copy(Instance instance) {
 		return capture(instance, isSampled(instance.cell().type())).snapshot();

@@ -19,8 +19,8 @@ import io.processhub.StopReason;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Processes that are stopped or suspended together. Those that take too long are
- * interrupted, and abandoned if that does not help.
+ * Tracks processes that are stopped or suspended together. A process that exceeds its
+ * shutdown timeout is interrupted, and is abandoned if it still does not stop.
  */
 final class StopBatch {
 
@@ -49,17 +49,18 @@ final class StopBatch {
 	}
 
 	/**
-	 * Create a new {@code StopBatch} that leaves the states of what it suspends.
-	 * @param reason what the instances are told that it suspends
+	 * Create a batch that destroys suspended instances and keeps only their state.
+	 * @param reason the stop reason that is passed to suspended instances
 	 */
 	StopBatch(Supervision supervision, StopReason reason) {
 		this(supervision, Keep.STATE, reason, null);
 	}
 
 	/**
-	 * Create a new {@code StopBatch} for a move.
+	 * Create a batch for a move.
 	 * @param refusals receives the id and the reason of each process that keeps running
-	 * because its state cannot be serialized, or {@code null} if the move cannot wait
+	 * because its state cannot be serialized, or {@code null} if the move cannot be
+	 * postponed
 	 */
 	StopBatch(Supervision supervision, Keep keep, @Nullable BiConsumer<String, String> refusals) {
 		this(supervision, keep, StopReason.MIGRATED, refusals);
@@ -90,15 +91,13 @@ final class StopBatch {
 		return this.reason;
 	}
 
-	/**
-	 * Return what is to be left of an instance that is suspended.
-	 */
 	Keep keep() {
 		return this.keep;
 	}
 
 	/**
-	 * Return whether a process is not suspended if that would lose its state.
+	 * Return whether the move can be postponed, so that a process keeps running if
+	 * suspending it would lose its state.
 	 */
 	boolean canWait() {
 		return this.refusals != null;
@@ -112,7 +111,7 @@ final class StopBatch {
 	}
 
 	/**
-	 * Note that a process keeps running because its state cannot be serialized.
+	 * Record that a process keeps running because its state cannot be serialized.
 	 */
 	void refused(String id, String reason) {
 		if (this.refusals != null) {
@@ -122,8 +121,8 @@ final class StopBatch {
 	}
 
 	/**
-	 * Expect the end of one more process.
-	 * @return to be run when it has come
+	 * Add one more process to wait for.
+	 * @return the callback to run when that process has terminated
 	 */
 	Runnable expect() {
 		this.suspended.expect();
@@ -131,7 +130,8 @@ final class StopBatch {
 	}
 
 	/**
-	 * Watch over the time that a cell takes. Called by the thread that made the batch.
+	 * Enforce the shutdown timeout of a cell, which starts when the batch is sealed.
+	 * Called by the thread that has created the batch.
 	 */
 	void watch(Cell cell) {
 		this.cellsByTimeout.computeIfAbsent(cell.shutdownMillis(), (timeout) -> new ArrayList<>()).add(cell);
@@ -142,15 +142,17 @@ final class StopBatch {
 	}
 
 	/**
-	 * One of the processes has come to its end before it was suspended.
+	 * Count down a process that was not suspended, because it has terminated or keeps
+	 * running.
 	 */
 	void gone() {
 		this.suspended.skip();
 	}
 
 	/**
-	 * Say that no further process is to come.
-	 * @return what is left of those that were suspended, once all have come to their end
+	 * Declare that no more processes will be added, and start the shutdown timeouts.
+	 * @return a future that completes with the state of the suspended processes when all
+	 * processes have finished
 	 */
 	CompletableFuture<Map<String, Suspended>> seal() {
 		this.cellsByTimeout.forEach((timeout, cells) -> later(Duration.ofMillis(timeout), () -> interrupt(cells)));
@@ -158,16 +160,15 @@ final class StopBatch {
 	}
 
 	/**
-	 * Let those go on that have not been suspended when a time is over. Called by the
-	 * thread that made the batch, after it was sealed.
-	 * @param limit the time
+	 * Start a timeout after which the pending suspensions are cancelled. Called by the
+	 * thread that has created the batch, after sealing it.
 	 */
 	void limit(Duration limit, List<Cell> cells) {
 		later(limit, () -> cells.forEach((cell) -> CellStop.continueHere(cell, this)));
 	}
 
 	/**
-	 * Watch over the time that a cell takes from now on.
+	 * Enforce the shutdown timeout of a cell, starting now.
 	 */
 	void watchNow(Cell cell) {
 		later(Duration.ofMillis(cell.shutdownMillis()), () -> interrupt(List.of(cell)));
@@ -218,23 +219,23 @@ final class StopBatch {
 	}
 
 	/**
-	 * What is left of an instance that is suspended.
+	 * Defines what is kept of a suspended instance.
 	 */
 	enum Keep {
 
 		/**
-		 * Its state; the instance itself is released.
+		 * Only the state is kept, and the instance is destroyed.
 		 */
 		STATE,
 
 		/**
-		 * The instance, which may go on. A loop has come to its end, so of that only the
-		 * state is left.
+		 * The instance is kept and can be resumed. The loop of a background process has
+		 * to end, so only its state is kept.
 		 */
 		INSTANCE,
 
 		/**
-		 * The instance and a copy of its state.
+		 * The instance is kept, and a snapshot of its state is taken.
 		 */
 		INSTANCE_AND_STATE
 

@@ -16,8 +16,8 @@ import io.processhub.supervisor.persistence.StoreCommits;
 import io.processhub.work.Worker;
 
 /**
- * The instance of a stored process whose handler sends durable messages. They are
- * committed together with its state. For the thread of that handler.
+ * The instance of a stored process whose handler sends durable messages, which are
+ * committed together with its state. To be used on the thread of that handler.
  *
  * @since 0.1.0
  */
@@ -46,18 +46,18 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Return whether a transaction on this thread is that of the handler, not of its
-	 * caller.
-	 * @return whether it is
+	 * Return whether a transaction on this thread belongs to the handler rather than to
+	 * its caller.
 	 */
 	public boolean ownsTransactions() {
 		return !this.instance.cell().isOnCallersThread() || this.commits.isInHandlerTransaction();
 	}
 
 	/**
-	 * Return what tells any thread whether the handler at work waits for a future.
-	 * @return supplies an object that is the same as long as one wait lasts, or
-	 * {@code null} if the handler goes on or has ended
+	 * Return a probe with which any thread can check whether the current handler is
+	 * waiting for a future.
+	 * @return a supplier of an object that stays the same for the duration of one wait,
+	 * or of {@code null} if the handler is running or has ended
 	 */
 	public Supplier<@Nullable Object> obstacle() {
 		Cell cell = this.instance.cell();
@@ -68,7 +68,8 @@ public final class StoredSender {
 				if (turn == null || turn.current() != handled) {
 					return null;
 				}
-				// Without a thread, it has returned a future that is not complete
+				// A turn without a thread means that the handler has returned an
+				// incomplete future
 				Thread thread = turn.thread();
 				return (thread != null) ? Worker.waitForFuture(thread) : turn;
 			}
@@ -76,17 +77,15 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Let a change be committed with the next state.
-	 * @param change the change
-	 * @return completes with whether it is known to be committed
+	 * Include a change in the next commit of the state.
+	 * @return a stage that completes with whether the change is known to be committed
 	 */
 	public CompletionStage<Boolean> include(MessageChange change) {
 		return this.commits.include(change).committed();
 	}
 
 	/**
-	 * Note that a message is about to be sent in a transaction.
-	 * @param transaction the transaction
+	 * Record that a message is about to be sent in a transaction.
 	 */
 	public void join(MessageTransaction transaction) {
 		String name = transaction.name();

@@ -8,14 +8,14 @@ package io.processhub.supervisor;
 import io.processhub.supervisor.handler.MessageNames;
 
 /**
- * A call of a method that streams, as a message. Its answer says where the items come
- * from.
+ * The message for a call of a streaming method. Its reply identifies the source of the
+ * items.
  *
  * @param call the method and its arguments
- * @param member the member of the subscriber
+ * @param member the cluster member of the subscriber
  * @param subscription identifies the subscription on that member
- * @param lastItem the serialized item that the subscriber has got last from another
- * instance, or no bytes if there is none
+ * @param lastItem the last serialized item that the subscriber has received from a
+ * previous instance, or an empty array if there is none
  * @since 0.1.0
  */
 public record StreamCall(MethodCall call, String member, long subscription,

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.annotation.OnOverflow;
 
 /**
- * What a method that streams has returned.
+ * The publisher that a streaming method has returned, with the settings of that method.
  *
- * @param publisher the items
- * @param overflow what the method says about slow subscribers, if anything
- * @param readOnly whether the method leaves the state as it is
- * @param instance the streams of its instance
+ * @param publisher the publisher of the items
+ * @param overflow the policy of the method for slow subscribers, or {@code null} if it
+ * declares none
+ * @param readOnly whether the method leaves the state unchanged
+ * @param instance the streams of the publishing instance
  * @since 0.1.0
  */
 public record StreamSource(Flow.Publisher<?> publisher, @Nullable OnOverflow overflow, boolean readOnly,

@@ -38,7 +38,7 @@ import io.processhub.supervisor.persistence.PersistenceContext;
 import io.processhub.time.HubScheduler;
 
 /**
- * What the cells of one supervisor share.
+ * The collaborators and registries that all cells of one supervisor share.
  */
 final class Supervision {
 
@@ -67,30 +67,30 @@ final class Supervision {
 	final Propagation propagation;
 
 	/**
-	 * The cells that take messages.
+	 * The cells that accept messages, by process id.
 	 */
 	final ConcurrentMap<String, Cell> cells = new ConcurrentHashMap<>();
 
 	/**
-	 * The cells that were told to stop and have not stopped yet, the latest of each id.
+	 * The cells that are stopping. Only the latest one is kept for each process id.
 	 */
 	final ConcurrentMap<String, Cell> stopping = new ConcurrentHashMap<>();
 
 	/**
-	 * The states of instances that were stopped because of what goes on between the sides
-	 * of the cluster, by process id.
+	 * The state of instances that were stopped by a network partition or fenced, by
+	 * process id.
 	 */
 	final ConcurrentMap<String, UnmergedState> left = new ConcurrentHashMap<>();
 
 	final RecalledProcesses recalled;
 
 	/**
-	 * The processes whose states may have changed since they were copied.
+	 * The ids of the processes whose state may have changed since its last snapshot.
 	 */
 	final Set<String> changed = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * The names of the types whose states are known to be written and read back.
+	 * The names of the types whose state has been serialized and read back successfully.
 	 */
 	final Set<String> checkedTypes = ConcurrentHashMap.newKeySet();
 
@@ -169,21 +169,21 @@ final class Supervision {
 	}
 
 	/**
-	 * Run a task on a worker, later if the workers take none now: a task that is lost
-	 * leaves its process stuck.
+	 * Run a task on a worker. A rejected task is retried after a delay, because a lost
+	 * task would leave its process stuck.
 	 */
 	void execute(Runnable task) {
 		try {
 			this.workers.execute(task);
 		}
 		catch (RejectedExecutionException ex) {
-			logger.debug("Hub '%s': the workers take no task now, retrying in %d ms".formatted(this.hub,
+			logger.debug("Hub '%s': the workers rejected a task, retrying in %d ms".formatted(this.hub,
 					REJECTED_RETRY.toMillis()));
 			executeLater(task);
 		}
 		catch (RuntimeException | Error ex) {
-			// Out of threads or memory, it may be
-			this.rejected.warn(() -> "Hub '%s': no worker thread took a task, which is tried again".formatted(this.hub),
+			// The JVM has probably run out of threads or memory
+			this.rejected.warn(() -> "Hub '%s': failed to submit a task to the workers, retrying".formatted(this.hub),
 					ex);
 			executeLater(task);
 		}
@@ -194,9 +194,8 @@ final class Supervision {
 	}
 
 	/**
-	 * Return how many handlers are on the stack of this thread, in a place where it can
-	 * be changed.
-	 * @return the depth
+	 * Return the number of handlers that run nested on the calling thread, as a mutable
+	 * array with one element.
 	 */
 	int[] nesting() {
 		return this.nesting.get();
@@ -214,9 +213,8 @@ final class Supervision {
 	}
 
 	/**
-	 * Observe the handling of a message, if anybody wants to know.
-	 * @param envelope how the message came
-	 * @return the observation
+	 * Create the observation for the handling of a message, which is a no-op if
+	 * observations are disabled.
 	 */
 	HubObservation observe(Cell cell, Envelope envelope, Object message) {
 		if (!this.observations.isActive()) {
@@ -229,10 +227,11 @@ final class Supervision {
 	}
 
 	/**
-	 * Forget a cell that has come to its end.
+	 * Unregister a terminated cell.
 	 */
 	void remove(Cell cell) {
-		// In the other case the successor is about to take its place, or has
+		// If there is a successor, it replaces the entry of this cell or has already done
+		// so
 		if (!cell.hasSuccessor()) {
 			this.cells.remove(cell.id, cell);
 			if (!this.cells.containsKey(cell.id)) {
@@ -244,9 +243,9 @@ final class Supervision {
 	}
 
 	/**
-	 * Tell the listener something; it cannot do harm by throwing.
-	 * @param id the process that it is about
-	 * @param event tells the listener
+	 * Notify the listener, and log any exception that it throws.
+	 * @param id the process that the event concerns
+	 * @param event invokes the listener
 	 */
 	void tell(String id, Consumer<SupervisorListener> event) {
 		try {

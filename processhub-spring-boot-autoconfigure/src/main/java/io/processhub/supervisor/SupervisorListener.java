@@ -13,50 +13,47 @@ import io.processhub.observation.MethodFigures;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * Told what becomes of the processes of a supervisor without having been ordered. Called
- * on worker threads; must not block.
+ * The callbacks through which a supervisor reports events that no caller has requested,
+ * and obtains services from the engine. Called on worker threads; must not block.
  *
  * @since 0.1.0
  */
 public interface SupervisorListener {
 
 	/**
-	 * A process was restarted after a crash, or after a normal end if it is permanent.
-	 * @param epoch the epoch of its assignment
-	 * @param restarts how often it was restarted so far
+	 * Called when a process has been restarted after a crash, or after a normal end if
+	 * its restart policy is permanent.
+	 * @param restarts the total number of restarts so far
 	 */
 	void restarted(String id, long epoch, int restarts);
 
 	/**
-	 * A process came to its end and is not restarted. It is not in the supervisor any
-	 * more.
-	 * @param epoch the epoch of its assignment
+	 * Called when a process has ended and is not restarted. The process has been removed
+	 * from the supervisor.
 	 */
 	void ended(String id, long epoch);
 
 	/**
-	 * A process was given up: it crashed more often than allowed. It is not in the
-	 * supervisor any more.
-	 * @param epoch the epoch of its assignment
-	 * @param restarts how often it was restarted so far
+	 * Called when a process has failed permanently because it crashed too often. The
+	 * process has been removed from the supervisor.
+	 * @param restarts the total number of restarts so far
 	 */
 	void failed(String id, long epoch, int restarts);
 
 	/**
-	 * Return whether another instance of a process can take the place of one that keeps
-	 * crashing.
-	 * @param epoch the epoch of the assignment of the one that crashes
-	 * @return whether it is given up for that
+	 * Return whether another replica can take over from an instance that keeps crashing.
+	 * If so, the supervisor stops restarting that instance.
+	 * @param epoch the epoch of the crashing instance
 	 */
 	default boolean hasOtherInstance(String id, long epoch) {
 		return false;
 	}
 
 	/**
-	 * A process has crashed, and its state is lost but for the last copy. It is not in
-	 * the supervisor any more, and the listener runs it again.
-	 * @param epoch the epoch of its assignment
-	 * @param pause how long to wait before
+	 * Called when a process has crashed and its latest state is lost. The process has
+	 * been removed from the supervisor, and the listener must restart it from its last
+	 * checkpoint.
+	 * @param pause the backoff before the restart
 	 */
 	default void stateLost(String id, long epoch, Duration pause) {
 	}
@@ -67,36 +64,36 @@ public interface SupervisorListener {
 	StateWriter stateWriter(ProcessType type);
 
 	/**
-	 * A method has returned a stream, which is to be subscribed to before the process
-	 * handles another message.
-	 * @return the answer to the call
+	 * Subscribe to the stream that a method has returned. The subscription must be made
+	 * before the process handles another message.
+	 * @return the reply to the call
 	 */
 	default Object stream(StreamCall call, StreamSource source) {
 		throw new UnsupportedOperationException("This supervisor has no streams");
 	}
 
 	/**
-	 * Messages were waiting for a process that was stopped because it runs elsewhere now,
-	 * or will.
-	 * @param messages the messages, in their order, which are the listener's from now on
+	 * Called with the waiting messages of a process that was stopped because it runs, or
+	 * will run, elsewhere.
+	 * @param messages the messages in order, for which the listener is now responsible
 	 */
 	void displaced(String id, List<Envelope> messages);
 
 	/**
-	 * An instance was stopped that another has taken the place of, and its state can be
-	 * united with that one's. It is among the states that are left.
+	 * Called when a fenced instance has stopped and has left a state that can be merged
+	 * into the instance that replaced it.
 	 * @see ProcessStates#leftStates()
 	 */
 	void leftState(String id);
 
 	/**
-	 * The node stood still for a while. No message is handled until
+	 * Called when a JVM pause has been detected. No message is handled until
 	 * {@link ProcessSupervisor#recover} is called.
 	 */
 	void stalled();
 
 	/**
-	 * A method has occurred for the first time on this node.
+	 * Called when statistics are first recorded for a handler method on this node.
 	 */
 	default void methodFound(MethodFigures method) {
 	}
@@ -110,8 +107,8 @@ public interface SupervisorListener {
 	}
 
 	/**
-	 * A state or a message could not be copied. Called only if serialization is
-	 * {@linkplain #verifiesSerialization() verified}.
+	 * Called when a state or a message could not be serialized or deserialized, but only
+	 * if serialization is {@linkplain #verifiesSerialization() verified}.
 	 */
 	default void serializationFailed(MessageSerializationException failure) {
 	}

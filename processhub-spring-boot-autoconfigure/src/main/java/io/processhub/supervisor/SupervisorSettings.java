@@ -8,38 +8,36 @@ package io.processhub.supervisor;
 import java.time.Duration;
 
 /**
- * How a hub supervises its processes.
+ * The settings with which a hub supervises its processes.
  *
- * @param maxRestarts how many restarts a process may have within the window
+ * @param maxRestarts the maximum number of restarts of a process within the window
  * @param restartWindow the window over which restarts are counted
- * @param backoff how long to wait before a restart
+ * @param backoff the backoff before a restart
  * @param shutdownTimeout how long a process may take to stop, unless its type or spec
- * says otherwise
- * @param mailboxCapacity how many messages may wait for one process
- * @param maxConcurrentStarts how many processes may be in the middle of their start at
- * once
+ * overrides this
+ * @param mailboxCapacity the maximum number of messages that wait for one process
+ * @param maxConcurrentStarts the maximum number of processes that start concurrently
  * @since 0.1.0
  */
 public record SupervisorSettings(int maxRestarts, Duration restartWindow, Backoff backoff, Duration shutdownTimeout,
 		int mailboxCapacity, int maxConcurrentStarts) {
 
 	/**
-	 * The waiting time before a restart: it grows with each one within the window, and
-	 * with each one in a row, whatever the window.
+	 * The exponential backoff before a restart. It grows with each restart within the
+	 * window, and with each consecutive restart regardless of the window.
 	 *
-	 * @param initialDelay the time before the first restart
-	 * @param multiplier by how much each further time is longer
-	 * @param maxDelay the longest time; after a crash over a message from outside it is a
-	 * second at most
-	 * @param jitter the share of the time, 0 to 1, that is left to chance
+	 * @param initialDelay the delay before the first restart
+	 * @param multiplier the factor by which each further delay grows
+	 * @param maxDelay the maximum delay; after a crash that a message other than a
+	 * timer's has caused, the delay is at most one second
+	 * @param jitter the fraction of the delay, from 0 to 1, that is randomized
 	 */
 	public record Backoff(Duration initialDelay, double multiplier, Duration maxDelay, double jitter) {
 
 	}
 
 	/**
-	 * Return the defaults.
-	 * @return settings as they are when nothing is configured
+	 * Return the settings that apply when nothing is configured.
 	 */
 	public static SupervisorSettings defaults() {
 		return new SupervisorSettings(100, Duration.ofSeconds(4),

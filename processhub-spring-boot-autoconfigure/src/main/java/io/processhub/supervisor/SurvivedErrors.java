@@ -14,8 +14,9 @@ import org.apache.commons.logging.Log;
 import io.processhub.logging.RateLimitedLog;
 
 /**
- * Logs the exceptions from handlers that no caller gets and after which the process goes
- * on: of each kind one in ten seconds, with the number of those before it.
+ * Logs handler exceptions that no caller receives and that do not crash the process. For
+ * each process type and exception class, at most one is logged every ten seconds,
+ * together with the number of suppressed ones.
  */
 final class SurvivedErrors {
 
@@ -24,7 +25,7 @@ final class SurvivedErrors {
 	private final LongSupplier nanoTime;
 
 	/**
-	 * As many as there are pairs of a type and a class of exceptions.
+	 * One rate-limited log per process type and exception class.
 	 */
 	private final Map<Cause, RateLimitedLog> logs = new ConcurrentHashMap<>();
 
@@ -37,7 +38,8 @@ final class SurvivedErrors {
 		this.logs
 			.computeIfAbsent(new Cause(cell.type().name(), error.getClass()),
 					(cause) -> new RateLimitedLog(this.log, this.nanoTime, 1))
-			.warn(() -> cell.supervision.text(cell.id, "a handler threw an exception, and the process goes on"), error);
+			.warn(() -> cell.supervision.text(cell.id, "a handler threw an exception, and the process continues"),
+					error);
 	}
 
 	private record Cause(String type, Class<?> error) {

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.state.Snapshot;
 
 /**
- * The state of an instance that was stopped for a move, or that was copied while it runs.
+ * The captured state of an instance that was suspended for a move, or that keeps running
+ * after a checkpoint.
  *
- * @param epoch the epoch that the instance ran under
- * @param state its serialized state, or {@code null} if there is none
+ * @param epoch the epoch of the instance
+ * @param state the serialized state, or {@code null} if there is none
  * @param oversized the snapshot of a state that is too large for the directory, or
  * {@code null}; {@code state} is then the fallback in case the snapshot cannot be
  * delivered

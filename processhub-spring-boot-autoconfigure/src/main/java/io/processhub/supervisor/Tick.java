@@ -8,26 +8,26 @@ package io.processhub.supervisor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that a process gets from itself because it is time. It means nothing to an
- * instance on another node.
+ * A message that a process sends to itself: a timer, a reminder or a stream task. It is
+ * never forwarded to another instance.
  */
 interface Tick extends Envelope {
 
 	/**
-	 * Take note, under the monitor of the cell, that the message goes into the mailbox.
-	 * @return whether it is to be put in
+	 * Called under the monitor of the cell before the message is enqueued.
+	 * @return whether to enqueue the message
 	 */
 	boolean put();
 
 	/**
-	 * Take note, under the monitor of the cell, that the message is out of the mailbox.
-	 * @return whether it is to be handled
+	 * Called under the monitor of the cell when the message is dequeued.
+	 * @return whether to handle the message
 	 */
 	boolean taken();
 
 	/**
-	 * The message was handled, or cannot be.
-	 * @param failed whether the handler has thrown an exception, or there is none
+	 * Called when the message has been handled, or has turned out to be undeliverable.
+	 * @param failed whether the handler has thrown an exception or could not be invoked
 	 */
 	void handled(boolean failed);
 

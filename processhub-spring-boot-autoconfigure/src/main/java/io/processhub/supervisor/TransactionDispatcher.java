@@ -59,7 +59,8 @@ final class TransactionDispatcher implements TransactionListener {
 		this.supervision.unreverted.warn(() -> this.supervision.text(instance.id(),
 				"its handler is retried with the changes of the attempt that was rolled back, because a HandoverAware "
 						+ "state cannot be restored in place; use @ProcessState fields, or retry the call"));
-		// Still captures the earlier state, to which another rollback returns
+		// Call this before cancelling the reversal, so that it captures the earlier
+		// state, to which another rollback returns
 		commits.beforeHandlerTransaction(instance);
 		instance.cancelReversal();
 	}

@@ -22,9 +22,9 @@ import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.work.GroupedTask;
 
 /**
- * The work on a cell, from when somebody takes it until there is nothing left to do. One
- * thread at a time has the turn, and it alone calls the instance. What others ask about
- * it is guarded by the monitor of the cell.
+ * The exclusive right to work on a cell, from the moment it is claimed until the cell has
+ * no work left. Only one thread at a time has the turn, and only that thread calls the
+ * instance. The fields that other threads query are guarded by the monitor of the cell.
  */
 final class Turn implements GroupedTask {
 
@@ -35,7 +35,7 @@ final class Turn implements GroupedTask {
 	private final Cell cell;
 
 	/**
-	 * The thread that is in the user's code, or on its way there.
+	 * The thread that is running user code for this turn, or is about to.
 	 */
 	private @Nullable Thread thread;
 
@@ -45,12 +45,12 @@ final class Turn implements GroupedTask {
 	private boolean interrupted;
 
 	/**
-	 * Whether the thread is that of a sender, which handles its own message.
+	 * Whether a sender is handling its own message on its own thread.
 	 */
 	private volatile boolean onCallersThread;
 
 	/**
-	 * What the thread has worked on before, and goes on with.
+	 * The enclosing turn on the same thread, which continues when this one returns.
 	 */
 	private @Nullable Turn callingTurn;
 
@@ -60,18 +60,18 @@ final class Turn implements GroupedTask {
 	private @Nullable Envelope current;
 
 	/**
-	 * What observes the message whose answer is promised.
+	 * The observation of a message whose handler has returned an incomplete stage.
 	 */
 	private HubObservation promised = HubObservation.NONE;
 
 	/**
-	 * What the handler at work has sent, which waits until the state is safe, or
-	 * {@code null} if nothing has to.
+	 * The messages from the current handler that are buffered until the state has been
+	 * persisted, or {@code null} if messages are sent immediately.
 	 */
 	private @Nullable List<Runnable> sent;
 
 	/**
-	 * The handler that the thread is in, unless the instance is a background process.
+	 * The handler that is running, unless the instance is a background process.
 	 */
 	private @Nullable MessageHandler handler;
 
@@ -81,7 +81,7 @@ final class Turn implements GroupedTask {
 	private long sentBytes;
 
 	/**
-	 * The method whose handler has begun and not ended.
+	 * The statistics of the method whose handler is in progress.
 	 */
 	private @Nullable MethodStatistics method;
 
@@ -92,7 +92,7 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Begin to handle a message on the thread of its sender.
+	 * Create a turn that handles a message on the thread of its sender.
 	 */
 	Turn(Cell cell, Envelope envelope) {
 		this(cell);
@@ -111,11 +111,11 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Note the method that is being handled, for diagnosis by other threads.
+	 * Publish the method that is being handled, for diagnostics on other threads.
 	 */
 	void method(@Nullable MethodStatistics method, long began) {
 		this.methodBegan = began;
-		// Another thread must not see the method without its time
+		// Another thread must not see the method before its start time
 		VarHandle.releaseFence();
 		this.method = method;
 	}
@@ -163,15 +163,15 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * End the observation of a message that will not be answered.
+	 * End the observation of an asynchronous handler whose result is no longer awaited.
 	 */
 	void abandon() {
 		this.promised.end(ObservationOutcome.UNKNOWN, null);
 	}
 
 	/**
-	 * Have what the next handler sends wait for its state.
-	 * @param waiting whether it has to
+	 * Reset the buffer for the messages that the next handler sends.
+	 * @param waiting whether the messages are buffered until the state has been persisted
 	 */
 	void collectSent(boolean waiting) {
 		this.sent = waiting ? new ArrayList<>(0) : null;
@@ -207,8 +207,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Send something when the state is safe: at once, if that is not saved before
-	 * answers. It is never sent if the state is lost.
+	 * Send a message immediately, or buffer it if output has to wait until the state has
+	 * been persisted. A buffered message is never sent if the state is lost.
 	 */
 	void send(Runnable sending, int size) {
 		if (this.sent != null) {
@@ -221,7 +221,7 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Let go what the handler at work has sent.
+	 * Send the buffered messages of the current handler immediately.
 	 */
 	void sendNow() {
 		if (this.sent != null && !this.sent.isEmpty()) {
@@ -237,7 +237,7 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Return what the handler has sent that still waits.
+	 * Remove and return the buffered messages of the current handler.
 	 */
 	List<Runnable> takeSent() {
 		List<Runnable> known = (this.sent != null) ? this.sent : List.of();
@@ -246,7 +246,7 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Work until there is nothing more to do, or others are to have their turn.
+	 * Work until the cell has nothing left to do or the time slice is used up.
 	 */
 	@Override
 	public void run() {
@@ -254,8 +254,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Start the process. What comes after that is for another thread, as this one has
-	 * others to start.
+	 * Start the process. Any further work is passed to another worker, because the
+	 * calling thread has more processes to start.
 	 */
 	void start() {
 		run(() -> {
@@ -274,8 +274,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Handle the message on the thread of its sender, unless its handler is not known to
-	 * be quick.
+	 * Handle the message on the thread of its sender if its handler is known to be quick,
+	 * and otherwise on a worker.
 	 */
 	void handleHere() {
 		int[] nesting = this.cell.supervision.nesting();
@@ -310,13 +310,12 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Go on after an error that is not the user's, such as one for want of memory: a cell
-	 * left as it is would never work again.
+	 * Recover from an error outside user code, such as an {@link OutOfMemoryError}.
+	 * Otherwise the turn would never be released and the cell would be stuck.
 	 */
 	private void recover(Throwable error) {
 		Supervision supervision = this.cell.supervision;
-		SafeLog.error(Supervision.logger, supervision.text(this.cell.id, "an error in its supervision, which goes on"),
-				error);
+		SafeLog.error(Supervision.logger, supervision.text(this.cell.id, "recovering from an internal error"), error);
 		Envelope message;
 		Instance instance;
 		synchronized (this.cell) {
@@ -377,8 +376,9 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Go on to what is next to do; if there is nothing, the turn is over.
-	 * @return the work; for a message it is {@link #current}
+	 * Finish the previous message and determine the next piece of work. The turn is
+	 * released if there is none.
+	 * @return the work; for {@link Work#HANDLE}, the message is in {@link #current}
 	 */
 	private Work proceed() {
 		synchronized (this.cell) {
@@ -390,7 +390,8 @@ final class Turn implements GroupedTask {
 			if (work == Work.LOST) {
 				return work;
 			}
-			// There may be only ticks of cancelled timers
+			// The result is null if the mailbox held only ticks of cancelled timers, or
+			// if no bulkhead permit is available
 			this.current = (work == Work.HANDLE) ? this.cell.beginMessage() : null;
 			if (work != Work.HANDLE && this.cell.load.bulkhead != null) {
 				this.cell.load.bulkhead.release(this.cell);
@@ -406,8 +407,10 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Let another thread go on; if there is nothing to do, the turn is over.
-	 * @return {@link Work#NONE} or {@link Work#LOST}, or what a worker is to run this for
+	 * Detach the calling thread so that another one can continue the turn. The turn is
+	 * released if there is no more work.
+	 * @return {@link Work#NONE}, {@link Work#LOST}, or the work for which the caller must
+	 * submit this turn to a worker
 	 */
 	private Work handOn() {
 		synchronized (this.cell) {
@@ -425,8 +428,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Leave the thread, but keep the turn.
-	 * @return {@code false} if it is lost
+	 * Detach the calling thread, but keep the turn.
+	 * @return {@code false} if the cell has terminated, so that the turn is lost
 	 */
 	boolean park() {
 		synchronized (this.cell) {
@@ -449,7 +452,7 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Put the message back, and let a worker handle it.
+	 * Put the message back at the head of the mailbox, and continue on a worker.
 	 */
 	void handleElsewhere() {
 		if (putBack()) {
@@ -458,7 +461,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Put the message back, and leave the cell until there is something else to do.
+	 * Put the message back at the head of the mailbox, and release the turn until the
+	 * cell has work that it may do.
 	 */
 	void shelve() {
 		if (putBack()) {
@@ -486,8 +490,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Give up the cell, to a worker if there is something to do, and answer.
-	 * @param outcome what is to be answered
+	 * Release the turn, or pass it to a worker if the cell has more work, and send the
+	 * reply.
 	 */
 	void giveAway(Outcome outcome) {
 		Supervision supervision = this.cell.supervision;
@@ -495,7 +499,8 @@ final class Turn implements GroupedTask {
 		if (work == Work.LOST) {
 			return;
 		}
-		// Who stops or moves a process may count on its answers being given
+		// Reply first, because a stop or move must not complete before the pending reply
+		// is sent
 		boolean answerFirst = work == Work.STOP || work == Work.SUSPEND;
 		if (answerFirst) {
 			outcome.answer(supervision, this.cell.id);
@@ -509,14 +514,14 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * What there is to do in a turn.
+	 * The kinds of work in a turn.
 	 */
 	enum Work {
 
 		NONE, START, TELL_ROLE, KEEP, ASK, COPY, SAVE, HANDLE, CRASH, END, SUSPEND, STOP,
 
 		/**
-		 * The cell is gone, and its owner must not touch it.
+		 * The cell has terminated, and the thread with the turn must not touch it.
 		 */
 		LOST
 

@@ -8,8 +8,8 @@ package io.processhub.supervisor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * The state of an instance that was stopped because this side of the cluster must not
- * work, or because another instance has taken its place. Thread-safe.
+ * The state of an instance that was stopped because this side of a network partition has
+ * no quorum, or because another instance has replaced it. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -28,24 +28,22 @@ public final class UnmergedState {
 	}
 
 	/**
-	 * Return what the instance ran under.
-	 * @return its assignment
+	 * Return the assignment of the stopped instance.
 	 */
 	public Assignment assignment() {
 		return this.assignment;
 	}
 
 	/**
-	 * Return whether the state can be united with that of another instance.
-	 * @return whether the process can do that
+	 * Return whether the process supports merging this state into another instance.
 	 */
 	public boolean mergeable() {
 		return this.mergeable;
 	}
 
 	/**
-	 * Return the state as it was before the {@code stopping} callback of the instance.
-	 * @return the serialized snapshot
+	 * Return the serialized snapshot, which was taken before the {@code stopping}
+	 * callback of the instance.
 	 */
 	public byte[] state() {
 		return this.state;

@@ -8,13 +8,13 @@ package io.processhub.supervisor;
 import java.util.Collection;
 
 /**
- * What a process waits for.
+ * An ongoing wait of a process for other processes, recorded for deadlock detection.
  *
- * @param ids other processes
- * @param starts whether for their start, rather than for their answers
- * @param number tells it from all that processes of this node have waited for
- * @param since the reading of the clock when it began
- * @param refuse ends it, since the process waits for itself
+ * @param ids the ids of the awaited processes
+ * @param starts whether the process waits for their start rather than for their replies
+ * @param number identifies the wait on this node
+ * @param since the value of the monotonic clock when the wait began
+ * @param refuse aborts the wait when it turns out to be part of a deadlock
  * @since 0.1.0
  */
 public record Wait(Collection<String> ids, boolean starts, long number, long since, Runnable refuse) {

@@ -19,9 +19,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which processes of this node wait for which, so that those that wait for each other
- * learn of it at once. Knows only of waits that have lasted long enough for a thread to
- * sleep, or for a handler to return a promise.
+ * The wait-for graph of the processes on this node, which detects a local deadlock as
+ * soon as it forms. A wait is only recorded once a thread is about to park for it, or a
+ * handler has returned its future. This class also tracks the current turn of each
+ * thread.
  */
 final class WaitGraph {
 
@@ -36,9 +37,9 @@ final class WaitGraph {
 	private final LongSupplier clock;
 
 	/**
-	 * Create new {@code WaitGraph}.
-	 * @param isStarting whether a process is here and not up yet
-	 * @param clock tells the time in nanoseconds
+	 * Create an empty graph.
+	 * @param isStarting tests whether a process is on this node but not up yet
+	 * @param clock the monotonic clock, in nanoseconds
 	 */
 	WaitGraph(Predicate<String> isStarting, LongSupplier clock) {
 		this.isStarting = isStarting;
@@ -46,8 +47,8 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Note that the calling thread has a turn from now on.
-	 * @return that which it has had until now, and goes on with after that
+	 * Make a turn the current turn of the calling thread.
+	 * @return the previous turn of the thread, which must be passed to {@link #leave}
 	 */
 	@Nullable Turn enter(Turn turn) {
 		@Nullable Turn[] present = this.present.get();
@@ -58,25 +59,26 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Return the turn that the calling thread has.
+	 * Return the current turn of the calling thread.
 	 */
 	@Nullable Turn present() {
 		return this.present.get()[0];
 	}
 
 	/**
-	 * Note that the calling thread goes on with another turn.
-	 * @param before the turn, or {@code null}
+	 * Restore the previous turn of the calling thread.
+	 * @param before the result of {@link #enter}
 	 */
 	void leave(@Nullable Turn before) {
 		this.present.get()[0] = before;
 	}
 
 	/**
-	 * Note that the process which the calling thread works on waits for others.
-	 * @param starts whether it waits for their start, rather than for their answers
-	 * @param refuse ends this, should it turn out that they wait for the process in turn
-	 * @return {@code false} if one of them waits for it already; then nothing is noted
+	 * Record that the current process of the calling thread waits for other processes.
+	 * The wait also applies to the processes of the enclosing turns.
+	 * @param starts whether it waits for their start rather than for their replies
+	 * @param refuse aborts the wait if it later turns out to be part of a deadlock
+	 * @return {@code false} if the wait would deadlock, in which case it is not recorded
 	 */
 	boolean begin(Collection<String> ids, boolean starts, Runnable refuse) {
 		Turn present = this.present.get()[0];
@@ -98,7 +100,7 @@ final class WaitGraph {
 		Set<String> seen = new HashSet<>();
 		Deque<String> open = new ArrayDeque<>();
 		for (String id : wait.ids()) {
-			// To start what is there takes no time
+			// A start only blocks on a process that is still starting
 			if (!wait.starts() || (!isAt(id, present) && this.isStarting.test(id))) {
 				open.add(id);
 			}
@@ -125,7 +127,7 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Note that the process which the calling thread works on waits no more.
+	 * Record that the processes of the calling thread have stopped waiting.
 	 */
 	void end() {
 		for (Turn turn = this.present.get()[0]; turn != null; turn = turn.callingTurn()) {
@@ -134,24 +136,22 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Note that a process waits no more.
+	 * Record that a process has stopped waiting.
 	 */
 	void end(Cell cell) {
 		this.waits.remove(cell.id);
 	}
 
 	/**
-	 * Return what processes wait for.
-	 * @return each wait that has not ended; those of processes that a thread works on at
-	 * once are one
+	 * Return the ongoing waits. Processes whose turns are nested on one thread share the
+	 * same wait.
 	 */
 	Collection<Wait> all() {
 		return this.waits.values();
 	}
 
 	/**
-	 * Return what a process waits for.
-	 * @return that, or {@code null} if it waits for nothing
+	 * Return the ongoing wait of a process, or {@code null} if there is none.
 	 */
 	@Nullable Wait of(String id) {
 		return this.waits.get(id);

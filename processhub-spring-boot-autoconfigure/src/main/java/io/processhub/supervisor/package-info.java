@@ -4,38 +4,38 @@
  */
 
 /**
- * Running processes on a node: mailbox, timers, restarts, and saving what must outlive
- * the node.
+ * Runs the processes (actors) of a hub on one node: their mailboxes, timers, restarts and
+ * state persistence.
  * <p>
- * {@link io.processhub.supervisor.ProcessSupervisor} is the entry point. It has a
- * {@code Cell} for each process, whose {@code next()} says what is to be done. A thread
- * takes a {@code Turn}, and does it until nothing is left: it starts and ends an
- * {@code Instance}, handles messages, and has states saved by its
- * {@code StatePersistence}.
+ * {@link io.processhub.supervisor.ProcessSupervisor} is the entry point. It keeps one
+ * {@code Cell} per process, and the {@code next()} method of the cell determines the next
+ * piece of work. A thread claims a {@code Turn} on the cell and works until nothing is
+ * left to do: it starts and stops an {@code Instance}, handles messages, and persists the
+ * state through the {@code StatePersistence} of the cell.
  * <p>
- * Each field has one owner, and only that writes it. A cell is one object in layers, from
- * {@code Mailbox} and {@code CellPhase} to {@code Cell}; what it has only at times are
- * objects of their own: {@code NextStart}, {@code Turn}, {@code Reminding} and
- * {@code Ending}.
+ * A request from another thread modifies the cell under the monitor of the cell, and
+ * claims a turn if none is in progress. User code never runs under the monitor, and
+ * methods that require the monitor assert that it is held.
  * <p>
- * A request changes the cell under its lock, and takes a turn if nobody has one. No user
- * code runs under the lock, and methods that need it assert it.
+ * Each field is written only by the class that declares it. A cell is a single object
+ * that is split into a chain of superclasses. Data that a cell needs only temporarily is
+ * kept in separate objects:
  * <ul>
- * <li>{@code Cell}, with the layers {@code Mailbox}, {@code CellPhase},
- * {@code CellProcess} and {@code CellEnding} knows the messages, the phase, the
- * assignment, who waits for a move or the end. It exists always.</li>
- * <li>{@code TypeLoad} knows the backlog of a process type, and its {@code Bulkhead}. The
+ * <li>{@code Cell}, with its superclasses {@code Mailbox}, {@code CellPhase},
+ * {@code CellProcess} and {@code CellEnding}, holds the messages, the phase, the
+ * assignment and any pending request to suspend or stop.</li>
+ * <li>{@code TypeLoad} holds the backlog and the {@code Bulkhead} of a process type. All
  * cells of the type share it.</li>
- * <li>{@code NextStart} knows what the next instance begins with. It exists until that is
- * up.</li>
- * <li>{@code Turn} knows the thread, the message at work, what its handler has sent. It
- * exists during work.</li>
- * <li>{@code StatePersistence} knows how the state is persisted, and buffers the replies
- * that wait for a write. It exists always.</li>
- * <li>{@code Reminding} knows the reminders and their timer. It exists if the process has
- * any.</li>
- * <li>{@code Ending} knows why the process stops, and who takes its place. It exists once
- * it stops.</li>
+ * <li>{@code NextStart} holds the initial state of the next instance. It exists until
+ * that instance has started.</li>
+ * <li>{@code Turn} holds the working thread, the current message and the messages that
+ * its handler has sent. It exists while the cell has work.</li>
+ * <li>{@code StatePersistence} persists the state and buffers the replies that wait for a
+ * write. Every cell has one.</li>
+ * <li>{@code Reminding} holds the reminders and their timer. It is created with the first
+ * reminder.</li>
+ * <li>{@code Ending} holds the stop reason and the successor of the cell. It exists once
+ * a stop has been requested.</li>
  * </ul>
  */
 @NullMarked
