@@ -17,8 +17,8 @@ import org.springframework.core.CollectionFactory;
 import org.springframework.core.ResolvableType;
 
 /**
- * Gives collections and maps the class that a method declares: on their way between nodes
- * they may have become ones of a near relative.
+ * Converts collections and maps to the class that a method declares. Serialization
+ * between nodes may have replaced them with a different implementation.
  *
  * @since 0.1.0
  */
@@ -30,19 +30,18 @@ public final class DeclaredCollections {
 	}
 
 	/**
-	 * Return whether values of a type may have to be fit: a list or a map may, but not
-	 * what is declared as no more than that.
+	 * Return whether values of a declared type may need conversion. This is the case for
+	 * collection and map types other than the plain {@code Collection}, {@code List},
+	 * {@code Set} and {@code Map} interfaces.
 	 */
 	public static boolean areFit(Class<?> type) {
 		return !PLAIN.contains(type) && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type));
 	}
 
 	/**
-	 * Return a value as a method declares it.
-	 * @param value the value
-	 * @param declared the type that the method declares
-	 * @return the value, or a collection or map of the declared class with the same
-	 * elements
+	 * Convert a value to the type that a method declares.
+	 * @return the value itself, or a collection or map of the declared class with the
+	 * same elements
 	 */
 	public static @Nullable Object fit(@Nullable Object value, ResolvableType declared) {
 		if (value instanceof Optional<?> optional && isNested(declared)) {
@@ -89,7 +88,7 @@ public final class DeclaredCollections {
 		if (raw.isInstance(collection) && allFit(collection, elements)) {
 			return collection;
 		}
-		// For a Collection, the factory would make a set, which drops what is there twice
+		// For Collection, the factory would create a set, which drops duplicates
 		Collection<@Nullable Object> fitting = CollectionFactory
 			.createCollection((raw != Collection.class) ? raw : List.class, elements.resolve(), collection.size());
 		collection.forEach((each) -> fitting.add(fit(each, elements)));

@@ -27,8 +27,9 @@ import io.processhub.annotation.OnOverflow;
 import io.processhub.process.ProcessLifecycle;
 
 /**
- * The methods that may be called on a process by their names: those of the interfaces
- * that its class implements, but for the ones by which the hub talks to it.
+ * The methods that clients can call on a process by name. These are the methods of all
+ * interfaces that the process class implements, except for the callback interfaces of the
+ * hub.
  */
 final class InterfaceMethods {
 
@@ -73,8 +74,8 @@ final class InterfaceMethods {
 	}
 
 	/**
-	 * Return whether a method of a process class is one of an interface through which the
-	 * process may be called.
+	 * Return whether a method of a process class implements an interface through which
+	 * the process can be called.
 	 */
 	static boolean isOne(Method method, Class<?> userClass) {
 		Class<?> owner = ClassUtils.getInterfaceMethodIfPossible(method, userClass).getDeclaringClass();
@@ -95,8 +96,7 @@ final class InterfaceMethods {
 	}
 
 	/**
-	 * Return whether the class implements an interface.
-	 * @param interfaceName the class name of the interface
+	 * Return whether the process class implements the interface with the given name.
 	 */
 	boolean contains(String interfaceName) {
 		return this.interfaces.containsKey(interfaceName);
@@ -104,8 +104,8 @@ final class InterfaceMethods {
 
 	/**
 	 * Find the handler for an invocation.
-	 * @return the handler, or {@code null} if there is no such method, or the arguments
-	 * are not for it
+	 * @return the handler, or {@code null} if there is no such method or the arguments do
+	 * not match its parameters
 	 */
 	@Nullable MessageHandler find(MethodInvocation invocation) {
 		Class<?> type = this.interfaces.get(invocation.interfaceName());

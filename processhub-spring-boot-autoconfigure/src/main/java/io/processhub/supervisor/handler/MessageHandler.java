@@ -13,8 +13,9 @@ import io.processhub.annotation.OnOverflow;
 import io.processhub.process.ProcessContext;
 
 /**
- * The handler for one kind of message of a process type. It remembers how long it took
- * lately. Thread-safe.
+ * The handler for one kind of message of a process type. It tracks its recent execution
+ * time, which decides whether it is quick enough to run on the thread of a caller.
+ * Thread-safe.
  *
  * @since 0.1.0
  */
@@ -23,13 +24,14 @@ public final class MessageHandler {
 	private static final long QUICK_NANOS = 100_000;
 
 	/**
-	 * How many quick handlings one that takes long is forgiven for: its thread may have
-	 * been held up, which says nothing about the next.
+	 * The number of consecutive quick invocations after which a slow one counts as an
+	 * outlier. Its thread may have been descheduled, which does not predict the next
+	 * invocation.
 	 */
 	private static final int FORGIVING = 32;
 
 	/**
-	 * What one that is forgiven counts.
+	 * The maximum duration with which an outlier enters the average.
 	 */
 	private static final long FORGIVEN_NANOS = 3 * QUICK_NANOS;
 
@@ -48,23 +50,18 @@ public final class MessageHandler {
 	 */
 	private final @Nullable String method;
 
-	// An average that leans to the latest; racy updates only blur it
+	// An exponential moving average. Updates are racy, which only costs precision
 	private volatile long recentNanos = UNKNOWN;
 
 	private int quickOnes;
 
-	/**
-	 * Create a new {@code MessageHandler}.
-	 * @param invoker calls the user's code
-	 */
 	public MessageHandler(Invoker invoker) {
 		this(invoker, false);
 	}
 
 	/**
-	 * Create a new {@code MessageHandler}.
-	 * @param invoker calls the user's code
-	 * @param readOnly whether that leaves the state of the process as it is
+	 * Create a handler.
+	 * @param readOnly whether the handler leaves the state of the process unchanged
 	 */
 	public MessageHandler(Invoker invoker, boolean readOnly) {
 		this(invoker, readOnly, false, null, null);
@@ -80,7 +77,7 @@ public final class MessageHandler {
 	}
 
 	/**
-	 * Return the same handler, which does not know how long it takes.
+	 * Return a copy without a recorded execution time, which is therefore not quick.
 	 */
 	MessageHandler copy() {
 		return new MessageHandler(this.invoker, this.readOnly, this.asynchronous, this.overflow, this.method);
@@ -111,7 +108,8 @@ public final class MessageHandler {
 	}
 
 	/**
-	 * Return what a method that streams says about slow subscribers, if anything.
+	 * Return the policy of a streaming method for slow subscribers, or {@code null} if it
+	 * declares none.
 	 */
 	public @Nullable OnOverflow overflow() {
 		return this.overflow;
@@ -148,17 +146,16 @@ public final class MessageHandler {
 	}
 
 	/**
-	 * Calls the user's code for a message.
+	 * Invokes the user code for a message.
 	 */
 	@FunctionalInterface
 	public interface Invoker {
 
 		/**
 		 * Handle a message.
-		 * @param context the context of the instance
-		 * @return the answer, possibly as a {@link java.util.concurrent.CompletionStage},
+		 * @return the reply, which may be a {@link java.util.concurrent.CompletionStage}
 		 * or {@code null}
-		 * @throws Throwable what the user's code throws
+		 * @throws Throwable any exception from the user code
 		 */
 		@Nullable Object invoke(Object instance, Object message, ProcessContext context) throws Throwable;
 

@@ -19,16 +19,16 @@ public interface MessageHandlers {
 
 	/**
 	 * Find the handler for a message. The same handler is returned for the same kind of
-	 * message, as it remembers how long it takes.
-	 * @param processId the id of the process that is to handle the message, for errors
-	 * @throws io.processhub.MessageHandlerException if there is none, or more than one
-	 * that fit equally well
+	 * message, because a handler tracks its execution time.
+	 * @param processId the id of the receiving process, for error messages
+	 * @throws io.processhub.MessageHandlerException if no handler matches, or several
+	 * match equally well
 	 */
 	MessageHandler find(String processId, Object message);
 
 	/**
-	 * Return the class of a message that was stored.
-	 * @param name the name that the class had then
+	 * Resolve the class of a stored message.
+	 * @param name the class name at the time when the message was stored
 	 * @throws IllegalArgumentException if there is no handler for such messages
 	 */
 	default Class<?> messageClass(String name) {
@@ -36,18 +36,17 @@ public interface MessageHandlers {
 	}
 
 	/**
-	 * Return an interface through which the process can be called.
-	 * @param name its name
-	 * @return the interface, or {@code null} if the process does not implement it
+	 * Return the interface with the given name through which the process can be called,
+	 * or {@code null} if the process does not implement it.
 	 */
 	default @Nullable Class<?> implemented(String name) {
 		return null;
 	}
 
 	/**
-	 * Return what is to be handled in place of a message.
-	 * @param message the message, or what it came in
-	 * @return the message itself
+	 * Return the message to pass to a handler. For an invocation through an interface
+	 * that the process does not implement, this may be the only argument of the
+	 * invocation.
 	 */
 	default Object unwrap(Object message) {
 		return message;
@@ -61,8 +60,8 @@ public interface MessageHandlers {
 	}
 
 	/**
-	 * Return the same handlers, none of which is ever known to be quick: they run on
-	 * workers only, never on the thread of a caller.
+	 * Return a view of these handlers in which none ever counts as quick, so that they
+	 * always run on a worker rather than on the thread of a caller.
 	 */
 	default MessageHandlers onWorkers() {
 		MessageHandlers handlers = this;
@@ -92,8 +91,7 @@ public interface MessageHandlers {
 	}
 
 	/**
-	 * Return handlers that give every message to the same code.
-	 * @param invoker the code
+	 * Return handlers that pass every message to the same invoker.
 	 */
 	static MessageHandlers forAll(MessageHandler.Invoker invoker) {
 		MessageHandler handler = new MessageHandler(invoker);

@@ -8,7 +8,7 @@ package io.processhub.supervisor.handler;
 import org.springframework.util.ClassUtils;
 
 /**
- * Names the types of messages for people.
+ * Provides human-readable names for message types.
  *
  * @since 0.1.0
  */
@@ -18,9 +18,7 @@ public final class MessageNames {
 	}
 
 	/**
-	 * Return the name of the type of a message.
-	 * @param message the message
-	 * @return the name of its class, or of the method that it calls, without the package
+	 * Return the short name of the class of a message, or of the method that it invokes.
 	 */
 	public static String of(Object message) {
 		if (message instanceof MethodInvocation call) {

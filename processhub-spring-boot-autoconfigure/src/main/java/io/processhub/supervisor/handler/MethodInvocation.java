@@ -13,7 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of an interface method as a message within a node.
+ * The message for a call of an interface method within a node, with arguments that are
+ * not serialized.
  *
  * @since 0.1.0
  */
@@ -34,11 +35,9 @@ public final class MethodInvocation {
 	private final List<Class<?>> declaredExceptions;
 
 	/**
-	 * Create a new {@code MethodInvocation}.
+	 * Create an invocation from names.
 	 * @param interfaceName the class name of the interface
-	 * @param method the name of the method
 	 * @param parameterTypes the class names of the parameters
-	 * @param arguments the arguments
 	 */
 	public MethodInvocation(String interfaceName, String method, String[] parameterTypes,
 			@Nullable Object[] arguments) {
@@ -61,11 +60,9 @@ public final class MethodInvocation {
 	}
 
 	/**
-	 * Return the invocation of a method.
+	 * Create the invocation of a method.
 	 * @param interfaceType the interface through which the method is called
-	 * @param method the method
 	 * @param arguments the arguments, or {@code null} for none
-	 * @return the invocation
 	 */
 	public static MethodInvocation of(Class<?> interfaceType, Method method, @Nullable Object @Nullable [] arguments) {
 		String[] parameterTypes = typeNames(method);
@@ -76,9 +73,8 @@ public final class MethodInvocation {
 	}
 
 	/**
-	 * Return an invocation of the same method.
+	 * Return an invocation of the same method with other arguments.
 	 * @param arguments the arguments, or {@code null} for none
-	 * @return the invocation
 	 */
 	public MethodInvocation with(@Nullable Object @Nullable [] arguments) {
 		return new MethodInvocation(this.interfaceName, this.method, this.parameterTypes,
@@ -86,9 +82,8 @@ public final class MethodInvocation {
 	}
 
 	/**
-	 * Find the method that is invoked.
-	 * @param type the interface
-	 * @return the method, or {@code null} if the interface has none like it
+	 * Find the invoked method in an interface.
+	 * @return the method, or {@code null} if the interface has none with this signature
 	 */
 	public @Nullable Method methodOf(Class<?> type) {
 		for (Method each : type.getMethods()) {
@@ -121,8 +116,8 @@ public final class MethodInvocation {
 	}
 
 	/**
-	 * Return the exceptions that the method declares.
-	 * @return the types, which only the node of the caller knows
+	 * Return the exception types that the method declares. They are only known on the
+	 * node of the caller, and the list is empty elsewhere.
 	 */
 	public List<Class<?>> declaredExceptions() {
 		return this.declaredExceptions;

@@ -13,7 +13,7 @@ import java.lang.reflect.Method;
 import io.processhub.process.ProcessContext;
 
 /**
- * Calls methods of the user's classes.
+ * Creates invokers for the methods of application classes, based on method handles.
  */
 final class MethodInvokers {
 
@@ -21,8 +21,8 @@ final class MethodInvokers {
 	}
 
 	/**
-	 * Return an invoker that calls a method with the message, and with the context if it
-	 * takes that.
+	 * Return an invoker that calls a method with the message, and with the process
+	 * context if the method has a parameter for it.
 	 */
 	static MessageHandler.Invoker forMessage(Method method) {
 		MethodHandle handle = unreflect(method);

@@ -63,14 +63,11 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	/**
-	 * Find the handlers of a class whose instances are no proxies.
-	 * @param userClass the class that the user wrote
-	 * @param invocable turns a method of that class into one that can be called on the
+	 * Find the handlers of a class whose instances are not proxies.
+	 * @param userClass the application's process class
+	 * @param invocable maps a method of that class to one that can be invoked on the
 	 * instances
-	 * @param hub the hub id
-	 * @param typeName the name of the process type
-	 * @return the handlers
-	 * @throws IllegalStateException if the methods are not what handlers must be
+	 * @throws IllegalStateException if a handler method is invalid
 	 */
 	public static OnMessageHandlers of(Class<?> userClass, UnaryOperator<Method> invocable, String hub,
 			String typeName) {
@@ -79,14 +76,11 @@ public final class OnMessageHandlers implements MessageHandlers {
 
 	/**
 	 * Find the handlers of a class.
-	 * @param userClass the class that the user wrote
-	 * @param invocable turns a method of that class into one that can be called on the
+	 * @param userClass the application's process class
+	 * @param invocable maps a method of that class to one that can be invoked on the
 	 * instances, which may be proxies
-	 * @param receivers decides what the methods are called on
-	 * @param hub the hub id
-	 * @param typeName the name of the process type
-	 * @return the handlers
-	 * @throws IllegalStateException if the methods are not what handlers must be
+	 * @param receivers selects the object on which each method is invoked
+	 * @throws IllegalStateException if a handler method is invalid
 	 */
 	public static OnMessageHandlers of(Class<?> userClass, UnaryOperator<Method> invocable, Receivers receivers,
 			String hub, String typeName) {
@@ -108,7 +102,8 @@ public final class OnMessageHandlers implements MessageHandlers {
 			}
 		}
 		called.forEach((messageType, candidates) -> {
-			// Which of several is meant, only a client can say
+			// If several interface methods take the same message type, a plain message is
+			// ambiguous, so they can only be called through a client
 			if (candidates.size() == 1) {
 				methods.putIfAbsent(messageType, candidates.get(0));
 			}
@@ -122,7 +117,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	private static List<Method> annotatedMethods(Class<?> userClass) {
-		// By name, so that errors are the same each time
+		// Sort by signature, so that error messages are deterministic
 		Map<String, Method> methods = new TreeMap<>();
 		MethodIntrospector
 			.selectMethods(userClass,
@@ -174,10 +169,9 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	/**
-	 * Return whether the class has its own form of a default method.
-	 * @param interfaceType the interface that the method is called through
-	 * @param method the method
-	 * @return whether the class implements the interface and overrides the method
+	 * Return whether the process class implements an interface and overrides one of its
+	 * default methods.
+	 * @param interfaceType the interface through which the method is called
 	 */
 	public boolean overrides(Class<?> interfaceType, Method method) {
 		return interfaceType.isAssignableFrom(this.userClass)
@@ -257,8 +251,8 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	/**
-	 * Return the class of a message that was stored. It may have moved to another package
-	 * since.
+	 * Resolve the class of a stored message, even if the class has since moved to another
+	 * package.
 	 */
 	@Override
 	public Class<?> messageClass(String name) {

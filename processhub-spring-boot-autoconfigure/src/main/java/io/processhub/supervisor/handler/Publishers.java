@@ -16,8 +16,8 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Converts between the types of streams that methods declare and {@link Flow.Publisher}.
- * Besides that one, these are the types of many values that Spring has an adapter for.
+ * Converts between {@link Flow.Publisher} and the stream types that methods declare. Any
+ * multi-value reactive type for which Spring has an adapter is supported.
  *
  * @since 0.1.0
  */
@@ -40,31 +40,31 @@ public final class Publishers {
 	}
 
 	/**
-	 * Return whether a method with a return type streams.
+	 * Return whether a return type makes a method a streaming method.
 	 */
 	public static boolean isStream(Class<?> type) {
 		return STREAMS.get(type);
 	}
 
 	/**
-	 * Return what a method that streams has returned as a publisher.
-	 * @throws IllegalStateException if it is none
+	 * Convert the return value of a streaming method to a publisher.
+	 * @throws IllegalStateException if the value is {@code null} or not a stream
 	 */
 	public static Flow.Publisher<?> from(@Nullable Object returned) {
-		Assert.state(returned != null, "A method that streams must not return null");
+		Assert.state(returned != null, "A streaming method must not return null");
 		return (returned instanceof Flow.Publisher<?> publisher) ? publisher : Adapters.from(returned);
 	}
 
 	/**
-	 * Return a publisher as the type that a method declares.
-	 * @param type a type that {@linkplain #isStream streams}
+	 * Convert a publisher to the type that a method declares.
+	 * @param type a {@linkplain #isStream stream type}
 	 */
 	public static Object as(Class<?> type, Flow.Publisher<?> publisher) {
 		return (type == Flow.Publisher.class) ? publisher : Adapters.as(type, publisher);
 	}
 
 	/**
-	 * What needs Reactive Streams on the class path.
+	 * Isolates the code that requires Reactive Streams on the class path.
 	 */
 	private static final class Adapters {
 
@@ -83,7 +83,7 @@ public final class Publishers {
 
 		private static ReactiveAdapter adapter(Class<?> type) {
 			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
-			Assert.state(adapter != null, () -> "A " + type.getName() + " is no stream");
+			Assert.state(adapter != null, () -> "A " + type.getName() + " is not a stream type");
 			return adapter;
 		}
 

@@ -8,8 +8,9 @@ package io.processhub.supervisor.handler;
 import java.lang.reflect.Method;
 
 /**
- * Decides what a method of a process is called on. That is another object than the
- * instance if the instance is a proxy that does not pass on the call.
+ * Selects the object on which a method of a process is invoked. This object differs from
+ * the instance if the instance is a proxy that does not delegate the method to its
+ * target.
  *
  * @since 0.1.0
  */
@@ -17,15 +18,15 @@ import java.lang.reflect.Method;
 public interface Receivers {
 
 	/**
-	 * For instances that all methods can be called on.
+	 * Invokes every method on the instance itself.
 	 */
 	Receivers INSTANCES = (method, invoker) -> invoker;
 
 	/**
-	 * Return an invoker that calls the right object.
-	 * @param method a method of the user's class, or of an interface of that class
-	 * @param invoker calls the method on what it is given
-	 * @return calls it on the receiver for the instance that it is given
+	 * Decorate an invoker so that it invokes a method on the right object.
+	 * @param method a method of the process class, or of one of its interfaces
+	 * @param invoker invokes the method on the object that is passed to it
+	 * @return an invoker that takes the instance and invokes the method on its receiver
 	 */
 	MessageHandler.Invoker reach(Method method, MessageHandler.Invoker invoker);
 
