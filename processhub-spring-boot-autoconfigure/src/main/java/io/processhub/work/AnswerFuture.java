@@ -17,21 +17,22 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a request of user code. It may arrive on any thread, one of the cluster
- * library's too; what depends on it runs on the workers, whatever it was combined with.
+ * The future for the reply to a request from user code. The reply may arrive on any
+ * thread, including those of the cluster library, but dependent stages always run on the
+ * workers, even if this future was combined with others.
  * <p>
- * A thread that waits for the answer is woken directly, and completes the future itself:
- * to go by way of a worker would take longer than most calls. If none waits, a worker
- * does so.
+ * A thread that is waiting for the reply is unparked directly and completes the future
+ * itself, because a detour through a worker would take longer than most calls. If no
+ * thread is waiting, a worker completes the future.
  *
- * @param <T> the type of the answer
+ * @param <T> the type of the reply
  * @since 0.1.0
  */
 public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 
 	/**
-	 * The longest time for which a thread sleeps without looking, as not all ways to
-	 * complete a future wake it.
+	 * The longest time for which a thread parks before it checks again, because some ways
+	 * of completing a future do not unpark it.
 	 */
 	private static final long MAX_SLEEP = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -44,19 +45,19 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	private final AtomicReference<@Nullable Answer<T>> answer = new AtomicReference<>();
 
 	/**
-	 * The thread that waits, if it sleeps, or {@link #LOOKING}. There is one at most;
-	 * others wait as for any future.
+	 * The waiting thread if it is parked, or {@link #LOOKING} while it spins. Only one
+	 * thread waits in this way; any others wait as they would for an ordinary future.
 	 */
 	private final AtomicReference<@Nullable Object> waiter = new AtomicReference<>();
 
 	/**
-	 * The thread that makes the request, until others know of this.
+	 * The thread that makes the request, until this future is published.
 	 */
 	private @Nullable Thread maker = Thread.currentThread();
 
 	/**
-	 * Create a new {@code AnswerFuture}, on the thread that makes the request.
-	 * @param workers run what depends on the answer
+	 * Create a future. Must be called on the thread that makes the request.
+	 * @param workers the executor for dependent stages
 	 */
 	protected AnswerFuture(Executor workers) {
 		super(workers);
@@ -64,8 +65,9 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	/**
-	 * Note that the request is made. Until then an answer that the calling thread gives
-	 * completes this at once. To be called before user code gets to see this.
+	 * Mark the request as submitted. Until then, a reply on the requesting thread
+	 * completes this future immediately. Must be called before this future is exposed to
+	 * user code.
 	 * @return this future
 	 */
 	public final CompletableFuture<T> made() {
@@ -74,24 +76,21 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	/**
-	 * Return whether the answer is there, which can be before this is complete.
-	 * @return whether it is there
+	 * Return whether the reply has arrived, which can be before this future completes.
 	 */
 	public final boolean isAnswered() {
 		return this.answer.get() != null || isDone();
 	}
 
 	/**
-	 * Give the answer.
-	 * @param value the answer
+	 * Deliver the reply.
 	 */
 	protected final void answer(@Nullable T value) {
 		arrive(new Answer<>(value, null));
 	}
 
 	/**
-	 * Say that there will be no answer.
-	 * @param error why
+	 * Deliver a failure instead of a reply.
 	 */
 	protected final void refuse(Throwable error) {
 		arrive(new Answer<>(null, error));
@@ -120,9 +119,8 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 			this.workers.execute(this::settle);
 		}
 		catch (RuntimeException | Error ex) {
-			// The hub has stopped, or there is no memory for a thread: who waits must
-			// learn
-			// of the answer all the same
+			// The hub has stopped, or no thread can be created. Complete the future here,
+			// because its dependents must still get the reply
 			settle();
 		}
 	}
@@ -191,8 +189,8 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	/**
-	 * Wait until the answer is there or the time is over, unless the thread is
-	 * interrupted or another one waits already.
+	 * Wait until the reply arrives or the timeout expires. Returns early if the thread is
+	 * interrupted or another thread is already waiting.
 	 */
 	private void await(long nanos) {
 		if (isDone() || !this.waiter.compareAndSet(null, LOOKING)) {
@@ -214,7 +212,7 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	/**
-	 * Look for the answer for a moment before the thread sleeps, if that may save time.
+	 * A hook for subclasses to spin briefly for the reply before the thread parks.
 	 */
 	protected void look() {
 	}
@@ -224,7 +222,7 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 		this.waiter.set(Thread.currentThread());
 		Sleep sleep = new Sleep(System.nanoTime(), nanos);
 		try {
-			// Lets another thread take the place of this one, if its pool does that
+			// Allows a ForkJoinPool to compensate for the blocked thread
 			ForkJoinPool.managedBlock(sleep);
 		}
 		catch (InterruptedException ex) {
@@ -236,14 +234,14 @@ public class AnswerFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	/**
-	 * What came of a request.
+	 * The reply to a request, or its failure.
 	 */
 	private record Answer<T extends @Nullable Object>(@Nullable T value, @Nullable Throwable error) {
 
 	}
 
 	/**
-	 * The sleep of the thread that waits.
+	 * Parks the waiting thread until the reply arrives or the timeout expires.
 	 */
 	private final class Sleep implements ForkJoinPool.ManagedBlocker {
 

@@ -14,16 +14,13 @@ package io.processhub.work;
 public interface GroupedTask extends Runnable {
 
 	/**
-	 * Return the group.
-	 * @return an object of which there are few, and which is compared by identity
+	 * Return the key of the group. Keys are compared by identity, and there must be only
+	 * a few distinct ones.
 	 */
 	Object group();
 
 	/**
-	 * Assign a task to a group.
-	 * @param group the group
-	 * @param task the task
-	 * @return the task of that group
+	 * Wrap a task so that it belongs to a group.
 	 */
 	static GroupedTask of(Object group, Runnable task) {
 		return new GroupedTask() {

@@ -10,34 +10,34 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Waits for a moment without sleeping, as long as that pays. To wake a thread takes
- * longer than most messages, above all if its processor has gone idle. A thread that
- * looks out gives way to every other, so it only uses a processor that is to spare.
+ * An adaptive spin wait, which yields in a short loop before the caller parks. Unparking
+ * a thread takes longer than handling most messages, especially if its processor has gone
+ * idle. A spinning thread yields to all others, so it only uses spare processor time.
  * <p>
- * It does not pay if what is awaited seldom comes in time, or if other threads keep the
- * processor for a whole time slice: a thread that sleeps would be woken before that ends.
- * Then only an occasional wait tries whether that has changed. Thread-safe; updates that
- * get lost only blur the count.
+ * Spinning is switched off if the awaited event rarely arrives in time, or if other
+ * threads keep the processor for a whole time slice, in which case a parked thread would
+ * wake up sooner. An occasional trial then checks whether conditions have changed.
+ * Thread-safe; lost updates only make the score less precise.
  *
  * @since 0.1.0
  */
 public final class Lookout {
 
 	/**
-	 * One in so many waits is a trial, while it does not pay. So few that they are not
-	 * among the slowest percent.
+	 * While spinning is off, one in this many waits is a trial. Trials are rare enough
+	 * not to affect the 99th percentile of the latency.
 	 */
 	static final int TRIAL = 256;
 
 	private static final int MAX_CREDIT = 1024;
 
 	/**
-	 * What a wait in vain costs; a successful one earns 1.
+	 * The credit that an unsuccessful spin costs. A successful one earns 1.
 	 */
 	private static final int IN_VAIN = 2;
 
 	/**
-	 * What it costs to have lost the processor for long.
+	 * The credit that it costs to be descheduled for a long time.
 	 */
 	private static final int DISPLACED = 128;
 
@@ -48,28 +48,29 @@ public final class Lookout {
 	private final LongSupplier giveWay;
 
 	/**
-	 * Positive while it pays; otherwise it counts down the waits since the last trial.
+	 * Positive while spinning is on. Otherwise it counts down the waits since the last
+	 * trial.
 	 */
 	private int credit = 1;
 
 	/**
-	 * How often the processor was lost for long. What has held up many threads at once
-	 * counts once.
+	 * The number of times that a spinning thread was descheduled for a long time. It
+	 * ensures that a delay which affects many threads at once is penalized only once.
 	 */
 	private int displacements;
 
 	/**
-	 * Create a lookout.
-	 * @param looks how often to look, which takes less than a microsecond of processor
-	 * time each
+	 * Create a spin wait.
+	 * @param looks the maximum number of spins per wait, each of which takes less than a
+	 * microsecond of processor time
 	 */
 	public Lookout(int looks) {
 		this(looks, Lookout::giveWay);
 	}
 
 	/**
-	 * Create a lookout.
-	 * @param giveWay lets other threads run, and returns how many nanoseconds that took
+	 * Create a spin wait with a custom way of yielding.
+	 * @param giveWay yields to other threads, and returns how many nanoseconds that took
 	 */
 	Lookout(int looks, LongSupplier giveWay) {
 		this.looks = looks;
@@ -83,8 +84,8 @@ public final class Lookout {
 	}
 
 	/**
-	 * Wait for a moment, unless that does not pay.
-	 * @param arrived whether what is awaited is there
+	 * Spin briefly until a condition holds, unless spinning is switched off. The caller
+	 * must check the condition again afterwards.
 	 */
 	public void await(BooleanSupplier arrived) {
 		int before = this.credit;

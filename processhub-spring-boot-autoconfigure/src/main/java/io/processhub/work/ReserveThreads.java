@@ -36,7 +36,8 @@ final class ReserveThreads {
 	private final Map<Object, WorkerPool> pools = new IdentityHashMap<>();
 
 	/**
-	 * The groups that hold their share, or {@code null} unless the pool is saturated.
+	 * The groups that already occupy their share of the threads, or {@code null} unless
+	 * the pool is saturated.
 	 */
 	private volatile @Nullable Set<Object> served;
 
@@ -50,10 +51,10 @@ final class ReserveThreads {
 	private boolean closed;
 
 	/**
-	 * Create a new {@code ReserveThreads}.
+	 * Create the reserve for a pool.
 	 * @param queue the queue of the pool
 	 * @param threads the number of threads of the pool
-	 * @param poolFactory creates the pool of a group, given its number of threads
+	 * @param poolFactory creates the reserve pool of a group, given its number of threads
 	 */
 	ReserveThreads(WorkQueue queue, int threads, Function<Integer, WorkerPool> poolFactory) {
 		this.queue = queue;

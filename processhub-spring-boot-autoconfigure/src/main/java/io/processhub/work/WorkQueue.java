@@ -16,13 +16,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks that wait for a thread of a pool, first in, first out. To wake a thread takes
- * longer than most messages, so one thread at a time {@linkplain Lookout looks out} for
- * the next task before it sleeps, and the thread that slept last is woken first. Without
- * that, a call to a process on the same node takes ten times as long.
+ * The FIFO task queue of a worker pool. Unparking a thread takes longer than handling
+ * most messages, so one idle thread at a time, the searcher, {@linkplain Lookout spins}
+ * for the next task before it parks, and the most recently parked thread is unparked
+ * first. Without this, a call to a process on the same node takes ten times as long.
  * <p>
- * A task that comes in wakes a thread only if none is searching. So whoever stops
- * searching looks once more, and wakes the next one if there is more than it takes.
+ * A new task unparks a thread only if there is no searcher. A thread that stops searching
+ * therefore polls once more, and unparks another thread if tasks remain.
  */
 final class WorkQueue extends LinkedTransferQueue<Runnable> {
 
@@ -57,7 +57,7 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 				&& this.searching.compareAndSet(false, true)) {
 			Sleeper sleeper = this.sleepers.pollFirst();
 			if (sleeper != null) {
-				// It is the one that searches now
+				// The unparked thread takes over the role of the searcher
 				sleeper.wake();
 				return;
 			}
@@ -75,7 +75,8 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 		while (task == null) {
 			Sleeper sleeper = new Sleeper();
 			this.sleepers.addFirst(sleeper);
-			// What has come in between was for nobody to see
+			// Check again before parking, because a task that arrived before this thread
+			// was registered has not unparked any thread
 			boolean woken = isEmpty() ? sleeper.sleep(deadline) : sleeper.isWoken();
 			if (!woken && this.sleepers.remove(sleeper)) {
 				task = poll();
@@ -94,8 +95,8 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	}
 
 	/**
-	 * Look for a task, as the one that does so, until there is one or it is time to
-	 * sleep.
+	 * Poll and spin for a task as the searcher, and then give up that role.
+	 * @return the task, or {@code null} if the thread should park
 	 */
 	private @Nullable Runnable search() {
 		Runnable task = poll();
@@ -122,7 +123,7 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	}
 
 	/**
-	 * A thread that sleeps until there is a task for it.
+	 * A thread that is parked until a task is available.
 	 */
 	private static final class Sleeper {
 
@@ -140,8 +141,8 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 		}
 
 		/**
-		 * Sleep until this is woken or interrupted, or it is time to go on.
-		 * @return whether it was woken
+		 * Park until this thread is woken or interrupted, or the deadline passes.
+		 * @return whether the thread was woken
 		 */
 		boolean sleep(long deadline) {
 			long left = deadline - System.nanoTime();

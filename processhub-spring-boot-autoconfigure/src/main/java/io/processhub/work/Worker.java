@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread that runs user code for a hub. It knows how many requests to hubs its present
- * task has made that are not answered yet, and so whether it waits for one of them.
+ * A thread that runs user code for a hub. It counts the requests to hubs that its current
+ * task has in flight, to detect whether the thread is blocked on one of them.
  *
  * @since 0.1.0
  */
@@ -35,8 +35,7 @@ public final class Worker {
 	}
 
 	/**
-	 * Use the calling thread as a worker.
-	 * @param work what is done on it
+	 * Run an action with the calling thread registered as a worker.
 	 */
 	public static void run(Consumer<Worker> work) {
 		Worker before = CURRENT.get();
@@ -51,9 +50,9 @@ public final class Worker {
 	}
 
 	/**
-	 * Note that the calling thread makes a request to a hub.
-	 * @return to be told when there is an answer, or {@code null} if the thread is no
-	 * worker
+	 * Record that the calling thread makes a request to a hub.
+	 * @return the counter to notify when the request completes, or {@code null} if the
+	 * thread is not a worker
 	 */
 	public static @Nullable Requests request() {
 		Worker worker = CURRENT.get();
@@ -66,8 +65,8 @@ public final class Worker {
 	}
 
 	/**
-	 * Begin with another task on this thread, if it is a worker. That does not wait for
-	 * what the one before has left open.
+	 * Mark the start of a new task on the calling thread, if it is a worker. Requests
+	 * that the previous task has left in flight no longer count.
 	 */
 	public static void nextTask() {
 		nextTask(null);
@@ -91,10 +90,9 @@ public final class Worker {
 	}
 
 	/**
-	 * Return the wait of a thread for a {@link CompletableFuture}.
-	 * @param thread the thread
-	 * @return an object that is the same as long as that wait lasts, or {@code null} if
-	 * the thread waits for no future
+	 * Identify the current wait of a thread for a {@link CompletableFuture}.
+	 * @return an object that stays the same for the duration of that wait, or
+	 * {@code null} if the thread is not waiting for a future
 	 */
 	public static @Nullable Object waitForFuture(Thread thread) {
 		Object blocker = LockSupport.getBlocker(thread);
@@ -102,8 +100,8 @@ public final class Worker {
 	}
 
 	/**
-	 * Return whether the thread stands still, and a request of its task is open.
-	 * @return whether it seems to wait for a hub
+	 * Return whether the thread appears to be blocked on a hub, because it is waiting
+	 * while its task has a request in flight.
 	 */
 	public boolean isWaiting() {
 		if (this.requests.open.get() <= 0) {
@@ -114,7 +112,7 @@ public final class Worker {
 	}
 
 	/**
-	 * The requests that a task has made.
+	 * Counts the requests that a task has in flight.
 	 */
 	public static final class Requests {
 
@@ -124,7 +122,7 @@ public final class Worker {
 		}
 
 		/**
-		 * Note that one of them is answered. To be called once for each.
+		 * Record that a request has completed. Must be called once for each request.
 		 */
 		public void answered() {
 			this.open.decrementAndGet();

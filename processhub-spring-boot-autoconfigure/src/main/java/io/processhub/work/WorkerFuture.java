@@ -20,9 +20,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A future whose dependents run on the workers of a hub, each as a task of its own, so
- * that one that blocks holds up no other; or at once if the result is there already. The
- * same holds for the futures that its methods return.
+ * A future whose dependent stages run on the workers of a hub. Each stage runs as a
+ * separate task, so that a blocking stage does not delay the others. A stage that is
+ * added after completion runs immediately on the calling thread. Derived futures behave
+ * in the same way.
  *
  * @param <T> the type of the result
  * @since 0.1.0
@@ -32,18 +33,18 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	private final Executor workers;
 
 	/**
-	 * What has to be complete before this can be.
+	 * The future that this one is derived from, and that must complete first.
 	 */
 	private @Nullable WorkerFuture<?> source;
 
 	/**
-	 * What is cancelled with this.
+	 * The request that is cancelled when this future is cancelled.
 	 */
 	private volatile @Nullable Future<?> request;
 
 	/**
-	 * Create a new {@code WorkerFuture}.
-	 * @param workers run what depends on the result
+	 * Create a future.
+	 * @param workers the executor for dependent stages
 	 */
 	protected WorkerFuture(Executor workers) {
 		this.workers = workers;
@@ -62,8 +63,7 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	}
 
 	/**
-	 * Let this stand for a request: to cancel this cancels that, too.
-	 * @param request the request
+	 * Propagate the cancellation of this future to a request.
 	 */
 	public final void standFor(Future<?> request) {
 		this.request = request;
@@ -80,8 +80,9 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	}
 
 	/**
-	 * Note that user code waits for this: a thread that is about to sleep, or a process
-	 * whose handler has returned this. Called on the thread of that code.
+	 * Signal that user code begins to wait for this future, either because a thread is
+	 * about to park or because a handler has returned the future. Called on the thread of
+	 * that code.
 	 */
 	public void awaited() {
 		if (this.source != null) {
@@ -90,7 +91,7 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	}
 
 	/**
-	 * Note that the calling thread waits no more.
+	 * Signal that the calling thread has stopped waiting for this future.
 	 */
 	protected void awaitedNoMore() {
 		if (this.source != null) {

@@ -19,16 +19,17 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.time.HubScheduler;
 
 /**
- * The threads that run user code for a hub, where the application has no virtual ones.
- * Threads that wait for a hub do not count: while tasks wait for a thread, others take
- * their place. No {@linkplain GroupedTask group of tasks} can starve the others.
+ * The thread pool that runs user code for a hub when the application does not use virtual
+ * threads. Threads that are blocked on a request to a hub do not count towards the pool
+ * size: while tasks are queued, the pool adds threads to compensate for them. No
+ * {@linkplain GroupedTask group of tasks} can starve the others.
  *
  * @since 0.1.0
  */
 public final class WorkerPool extends ThreadPoolExecutor {
 
 	/**
-	 * How many threads that wait for a hub are replaced at most.
+	 * The maximum number of threads that are added to compensate for blocked ones.
 	 */
 	static final int MAX_REPLACED = 2000;
 
@@ -55,11 +56,12 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	private final AtomicBoolean shrinking = new AtomicBoolean();
 
 	/**
-	 * Create a new {@code WorkerPool}.
-	 * @param threads how many threads there are at most that do not wait for a hub
-	 * @param prefix what their names start with
-	 * @param scheduler tells when to look whether threads wait
-	 * @param clear clears what the task before has left bound to the calling thread
+	 * Create a pool.
+	 * @param threads the maximum number of threads that are not blocked on a hub
+	 * @param prefix the prefix of the thread names
+	 * @param scheduler schedules the checks for blocked threads
+	 * @param clear clears the thread-local values that the previous task has left on the
+	 * calling thread
 	 */
 	public WorkerPool(int threads, String prefix, HubScheduler scheduler, Runnable clear) {
 		this(threads, new WorkQueue(), new Workers(WorkerThreads.platform(prefix)), scheduler, clear, true);
@@ -154,7 +156,7 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	}
 
 	/**
-	 * Makes threads that are known as workers.
+	 * A thread factory that registers its threads as workers.
 	 */
 	private static final class Workers implements ThreadFactory {
 

@@ -10,9 +10,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Makes threads for user code. They take nothing over from the thread that happens to
- * need them, which is that of a caller: neither what is bound to it and its children, nor
- * its class loader.
+ * Creates threads for user code. The thread that triggers their creation is an arbitrary
+ * caller, so they inherit neither its inheritable thread-locals nor its context class
+ * loader.
  *
  * @since 0.1.0
  */
@@ -27,9 +27,7 @@ public final class WorkerThreads implements ThreadFactory {
 	}
 
 	/**
-	 * Make daemon threads.
-	 * @param prefix what their names start with
-	 * @return the thread factory
+	 * Return a factory for daemon platform threads whose names have the given prefix.
 	 */
 	public static WorkerThreads platform(String prefix) {
 		AtomicInteger number = new AtomicInteger();
@@ -41,10 +39,8 @@ public final class WorkerThreads implements ThreadFactory {
 	}
 
 	/**
-	 * Make virtual threads.
-	 * @param prefix what their names start with
-	 * @return the thread factory
-	 * @throws IllegalStateException if this version of Java has none
+	 * Return a factory for virtual threads whose names have the given prefix.
+	 * @throws IllegalStateException if this version of Java has no virtual threads
 	 */
 	public static WorkerThreads virtual(String prefix) {
 		try {

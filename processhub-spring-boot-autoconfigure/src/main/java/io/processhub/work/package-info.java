@@ -4,21 +4,22 @@
  */
 
 /**
- * The threads that run user code.
+ * The threads that run user code, and the futures that deliver replies to it.
  * <ul>
- * <li>No lock is held while user code runs, and no user code runs on a thread of
- * Hazelcast.</li>
- * <li>Workers that wait for a hub are replaced ({@code WorkerPool}). If something else
- * blocks them all, the hub's own work continues, up to the start of instances.</li>
+ * <li>No lock is held while user code runs, and no user code runs on a Hazelcast
+ * thread.</li>
+ * <li>{@code WorkerPool} adds a thread for each worker that is blocked on a request to a
+ * hub. If all workers are blocked on something else, the internal work of the hub
+ * continues up to the point where it has to start an instance.</li>
  * <li>If one process type blocks all workers, other types get additional threads
  * ({@code ReserveThreads}).</li>
- * <li>Whatever can queue up has a limit.</li>
- * <li>A caller, and one idle worker, yield a few times before they sleep, as long as what
- * they wait for tends to come in that time and no other thread keeps the processor
- * ({@code Lookout}).</li>
- * <li>The thread that reads from a connection runs no handler, however quick it has been:
- * one that blocks once would hold up all messages and answers, the one that it waits for
- * among them.</li>
+ * <li>Every source of queued work is bounded.</li>
+ * <li>A waiting caller, and one idle worker, yield a few times before they park. They do
+ * so only while the awaited event tends to arrive within that time and the processor is
+ * not contended ({@code Lookout}).</li>
+ * <li>The thread that reads from a connection never runs a handler, not even a quick one.
+ * A handler that blocked there would delay all messages and replies on the connection,
+ * including the reply that it is waiting for.</li>
  * </ul>
  */
 @NullMarked
