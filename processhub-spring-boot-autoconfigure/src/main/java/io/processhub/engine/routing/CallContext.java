@@ -10,12 +10,12 @@ import java.util.concurrent.Executor;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * The parts that the futures of answers work with.
+ * The collaborators that every {@link CallFuture} of a hub needs.
  *
  * @param hubId the hub id
- * @param continuations runs user code that continues with an answer
- * @param supervisor knows which processes on this node wait for each other
- * @param probes finds processes on several nodes that wait for each other
+ * @param continuations runs the callbacks that user code attaches to a future
+ * @param supervisor tracks which processes on this node are waiting for each other
+ * @param probes detects deadlocks between processes on different nodes
  * @since 0.1.0
  */
 public record CallContext(String hubId, Executor continuations, ProcessSupervisor supervisor, WaitProbes probes) {

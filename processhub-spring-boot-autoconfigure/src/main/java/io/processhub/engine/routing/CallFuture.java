@@ -20,10 +20,10 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.work.AnswerFuture;
 
 /**
- * The future of an answer. The observation of the request ends before the future
- * completes.
+ * The future result of a call or another hub operation. The observation of the operation
+ * is ended before the future completes.
  *
- * @param <T> the type of the answer
+ * @param <T> the type of the result
  * @since 0.1.0
  */
 public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
@@ -55,21 +55,22 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	}
 
 	/**
-	 * Note that the process on the calling thread waits for this answer.
-	 * @param supervisor knows who waits for whom
-	 * @return {@code false} if there can be no answer before that process continues
+	 * Record, for deadlock detection, that the process on the calling thread is about to
+	 * block on this future.
+	 * @return {@code false} if blocking would deadlock, because the result depends on the
+	 * waiting process
 	 */
 	public boolean beginToWait(ProcessSupervisor supervisor) {
 		return true;
 	}
 
 	/**
-	 * Fail this call, because there can be no answer before the waiting process
-	 * continues.
+	 * Fail this future because a process that blocks on it is deadlocked: the result
+	 * depends on that same process.
 	 */
 	public final void refuseToWait() {
 		waitsForItself(new CallTimeoutException(this.calls.hubId(), null,
-				("A process in hub '%s' waits for an answer that needs the process itself, directly or through other "
+				("A process in hub '%s' waits for a reply that needs the process itself, directly or through other "
 						+ "processes. Do not wait for it in the handler, or use 'send' instead")
 					.formatted(this.calls.hubId())));
 	}
@@ -96,8 +97,7 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	}
 
 	/**
-	 * Complete with the answer.
-	 * @param value the answer
+	 * End the observation and complete this future successfully.
 	 */
 	public final void succeed(@Nullable T value) {
 		this.observation.end(null);
@@ -105,8 +105,7 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	}
 
 	/**
-	 * Complete with a failure.
-	 * @param error why
+	 * End the observation and complete this future exceptionally.
 	 */
 	public final void end(Throwable error) {
 		this.observation.end(error);
@@ -114,9 +113,8 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	}
 
 	/**
-	 * Complete as a task does.
-	 * @param task the task
-	 * @return what the caller gets
+	 * Complete this future with the result or the failure of the given task.
+	 * @return the future to hand to the caller
 	 */
 	public final CompletableFuture<T> follow(CompletionStage<? extends T> task) {
 		task.whenComplete((value, failure) -> {

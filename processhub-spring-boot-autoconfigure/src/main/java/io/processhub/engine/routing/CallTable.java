@@ -26,8 +26,8 @@ import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.work.Lookout;
 
 /**
- * Tracks the calls of this node that wait for an answer from another thread or node, and
- * completes each with its answer or its timeout.
+ * Tracks the in-flight calls of this node, which are waiting for a reply from another
+ * thread or node, and completes each with its reply or a timeout.
  *
  * @since 0.1.0
  */
@@ -36,15 +36,16 @@ public final class CallTable {
 	private static final Duration SWEEP_INTERVAL = Duration.ofMillis(20);
 
 	/**
-	 * With more calls in progress than this, answers of other nodes come in batches, and
-	 * too late to look out for.
+	 * The number of in-flight calls above which callers do not spin for remote replies.
+	 * Under such load, replies arrive in batches and too late for spinning to help.
 	 */
 	private static final int MANY = Runtime.getRuntime().availableProcessors();
 
 	private static final int LOCAL_LOOKS = 50;
 
 	/**
-	 * Enough for a round trip of about 100 microseconds.
+	 * The number of spins for a remote reply, enough for a round trip of about 100
+	 * microseconds.
 	 */
 	private static final int REMOTE_LOOKS = 200;
 
@@ -67,7 +68,7 @@ public final class CallTable {
 	private final AtomicBoolean sweeping = new AtomicBoolean();
 
 	/**
-	 * Calls below this have ended.
+	 * All calls with a lower correlation id have completed.
 	 */
 	private volatile long settledBelow = Long.MIN_VALUE;
 
@@ -78,7 +79,8 @@ public final class CallTable {
 		this.payloads = payloads;
 		this.monitor = monitor;
 		this.errors = errors;
-		// Answers to a hub that ran on this member before must not fit
+		// Start at a random value, so that late replies to a hub that previously ran on
+		// this member do not match new calls
 		this.correlations = new AtomicLong(context.random().nextLong() >>> 2);
 	}
 
@@ -91,14 +93,14 @@ public final class CallTable {
 	}
 
 	/**
-	 * Return the calls that have no answer yet.
+	 * Return the calls that are still waiting for a reply.
 	 */
 	Collection<PendingCall> all() {
 		return this.pending.values();
 	}
 
 	/**
-	 * Wait a moment for the answer to a call, before the thread sleeps.
+	 * Spin briefly for the reply to a call before the waiting thread parks.
 	 */
 	void lookOut(PendingCall call) {
 		if (call.isAnswered()) {
@@ -137,10 +139,11 @@ public final class CallTable {
 	}
 
 	/**
-	 * Read the exception of a handler, with which a call ends.
-	 * @param known what is known without it
-	 * @param thrown what was sent
-	 * @return the failure of the call
+	 * Deserialize the exception that a remote handler threw, and record the call as
+	 * failed in the metrics.
+	 * @param known the failure without its cause, as read from the reply frame
+	 * @param thrown the serialized exception
+	 * @return the exception with which the call fails
 	 */
 	ProcessCallException read(PendingCall call, ProcessCallException known, byte[] thrown) {
 		List<Class<?>> declared = (call.message() instanceof MethodInvocation invocation)
@@ -152,11 +155,9 @@ public final class CallTable {
 	}
 
 	/**
-	 * Read the answer to a call, which ends with it.
-	 * @param answer what was sent
-	 * @return the answer
-	 * @throws ProcessHubException if it is none that the caller expects, or cannot be
-	 * read
+	 * Deserialize the reply to a call, and record the outcome in the metrics.
+	 * @throws ProcessHubException if the reply cannot be deserialized or is not of the
+	 * type that the caller expects
 	 */
 	@Nullable Object read(PendingCall call, byte[] answer) {
 		try {
@@ -173,8 +174,8 @@ public final class CallTable {
 
 	/**
 	 * Stop tracking a call.
-	 * @param call the call, which may not have been tracked
-	 * @param failure why there is no answer, or {@code null} if there is one
+	 * @param call the call, which may never have been tracked
+	 * @param failure the failure of the call, or {@code null} if it succeeded
 	 */
 	void ended(PendingCall call, @Nullable ProcessHubException failure) {
 		if (call.correlation() != 0 && this.pending.remove(call.correlation()) != null) {
@@ -203,7 +204,7 @@ public final class CallTable {
 	}
 
 	/**
-	 * Return below which correlation no call waits for an answer any more.
+	 * Return the correlation id below which no call is waiting for a reply any more.
 	 */
 	long settledBelow() {
 		return this.settledBelow;
@@ -211,7 +212,8 @@ public final class CallTable {
 
 	private void sweep() {
 		long now = this.context.scheduler().nanoTime();
-		// What has a number since the last time may not be in the table yet
+		// A call that got its correlation id since the previous sweep may not be in the
+		// table yet, so the watermark must not pass the highest id of that sweep
 		long[] oldest = { this.lastSeen };
 		this.lastSeen = this.correlations.get();
 		this.pending.forEach((correlation, call) -> {

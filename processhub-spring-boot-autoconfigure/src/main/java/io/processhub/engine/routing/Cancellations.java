@@ -17,13 +17,15 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Tells handlers that ask for it when nobody waits for their answers any more. Calls are
- * known by their correlations, which differ from node to node.
+ * Notifies interested handlers when their call is cancelled or times out. Calls are
+ * identified by correlation id alone, because each node starts its ids at a different
+ * random value.
  */
 final class Cancellations {
 
 	/**
-	 * How many cancelled calls are remembered, for handlers that have not asked yet.
+	 * The number of cancelled calls that are remembered for handlers that start to watch
+	 * only after the cancellation.
 	 */
 	private static final int MAX_CANCELLED = 10_000;
 
@@ -41,8 +43,8 @@ final class Cancellations {
 	}
 
 	/**
-	 * Return what completes when a call is cancelled, or its time is over.
-	 * @param deadline the reading of the clock at which the caller gives up
+	 * Return a future that completes when the call is cancelled or times out.
+	 * @param deadline the caller's deadline on the monotonic clock
 	 */
 	synchronized CompletableFuture<Void> watch(long call, long deadline) {
 		long left = deadline - this.context.now();
@@ -70,7 +72,7 @@ final class Cancellations {
 	}
 
 	/**
-	 * Forget a call that was watched and has ended.
+	 * Stop watching a call because it has completed.
 	 */
 	void ended(long call) {
 		end(call, false);

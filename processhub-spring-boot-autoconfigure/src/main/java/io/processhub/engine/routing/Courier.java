@@ -31,8 +31,8 @@ import io.processhub.time.Durations;
 import io.processhub.wire.WireWriter;
 
 /**
- * Carries messages to the members that their processes run on, and answers back to their
- * callers.
+ * Sends messages to the members that host their processes, and replies back to the
+ * members of their callers.
  *
  * @since 0.1.0
  */
@@ -61,16 +61,19 @@ public final class Courier {
 	private final RedeliveryFilter redeliveries = new RedeliveryFilter();
 
 	/**
-	 * Incremented when members have left, or this node has become another member.
+	 * Incremented whenever a member has left or this node has got a new member id, so
+	 * that queued calls can skip the membership check while nothing has changed.
 	 */
 	private volatile int era;
 
 	private Set<String> members = Set.of();
 
 	/**
-	 * Create a courier.
-	 * @param here receives what goes back to this member
-	 * @param rejected counts a message for which the queue to another member has no room
+	 * Create a sender.
+	 * @param here receives the replies and notifications that are addressed to this
+	 * member
+	 * @param rejected counts a message that is rejected because the outbound queue to
+	 * another member is full
 	 */
 	public Courier(HubContext context, Membership membership, Messaging messaging, PayloadSerializer payloads,
 			Executor continuations, BiConsumer<String, Frame> here, Consumer<Parcel> rejected) {
@@ -91,8 +94,9 @@ public final class Courier {
 	}
 
 	/**
-	 * Return an exception from a handler as it is sent.
-	 * @return what is sent, or {@code null} if other nodes could not read it
+	 * Convert an exception of a handler to the form in which it is sent to other nodes.
+	 * @return the converted exception, or {@code null} if other nodes could not
+	 * deserialize it
 	 */
 	@Nullable SentException sent(Throwable thrown) {
 		logger.debug("A caller on another node gets this exception without its stack", thrown);
@@ -132,21 +136,23 @@ public final class Courier {
 	}
 
 	/**
-	 * Log that a message without a caller was dropped.
+	 * Log a rate-limited warning about a dropped message whose loss cannot be reported to
+	 * a caller.
 	 */
 	void dropped(String text) {
 		this.warnings.warn(() -> text);
 	}
 
 	/**
-	 * Send a message to a process, behind the earlier ones to it.
+	 * Send a message, in order with earlier messages to the same process.
 	 */
 	void send(String member, String processId, byte[] message) {
 		this.messaging.send(member, Lane.MESSAGE, processId.hashCode(), message);
 	}
 
 	/**
-	 * Send a call or a message of the application, and count it if the queue is full.
+	 * Send a call or one-way message of the application, and count it as rejected if the
+	 * outbound queue is full.
 	 */
 	void deliver(String member, Parcel parcel, byte[] message) {
 		try {
@@ -177,7 +183,8 @@ public final class Courier {
 	}
 
 	/**
-	 * Tell the member that has a call, behind that call, that it is cancelled.
+	 * Send a cancellation to the member that holds a call. The cancellation is ordered
+	 * behind the call.
 	 */
 	void cancel(String member, String processId, long correlation) {
 		try {
@@ -189,11 +196,12 @@ public final class Courier {
 	}
 
 	/**
-	 * Tell a caller which member has its call now. The caller repeats the call if that
-	 * member is lost, rather than the one that it was first sent to.
+	 * Notify a caller that its call has been forwarded. From then on, the caller
+	 * redelivers the call if the new member is lost, instead of watching the member that
+	 * it originally sent the call to.
 	 * @param origin the member of the caller
-	 * @param correlation the call
-	 * @param member the member that has it, or empty if the caller is to look again
+	 * @param member the member that now holds the call, or an empty string if the caller
+	 * must route the call again
 	 */
 	void tellCaller(String origin, long correlation, String member) {
 		WireWriter note = Frame.begin(MessageKind.PASSED_ON, correlation, 48).writeString(member);
@@ -213,13 +221,13 @@ public final class Courier {
 			this.messaging.send(member, Lane.REPLY, key, reply.toByteArray());
 		}
 		catch (ProcessHubException ex) {
-			dropped("Hub '%s' dropped an answer: %s".formatted(hub(), ex.getMessage()));
+			dropped("Hub '%s' dropped a reply: %s".formatted(hub(), ex.getMessage()));
 		}
 	}
 
 	/**
-	 * Send a flush after the messages to a process.
-	 * @return whether it is on its way
+	 * Send a flush marker behind the earlier messages to a process.
+	 * @return whether the marker was sent
 	 */
 	boolean sendFlush(String recordId, String member, byte[] flush) {
 		try {
@@ -249,11 +257,12 @@ public final class Courier {
 	}
 
 	/**
-	 * Return whether the member that sent a call now takes this one for gone. Then it has
-	 * sent the call to another.
-	 * @param origin the member that sent it
-	 * @param local the member that this one was when the call came
-	 * @return whether the call must not be handled here any more
+	 * Return whether this member has been disconnected from the sender of a call since
+	 * the call arrived. In that case the sender considers this member lost and has
+	 * redelivered the call elsewhere.
+	 * @param origin the member that sent the call
+	 * @param local the member id that this node had when the call arrived
+	 * @return whether the call must no longer be handled here
 	 */
 	public boolean isParted(String origin, String local) {
 		return !local.equals(local()) || !isMember(origin);

@@ -25,7 +25,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 
 /**
- * Creates the errors of messages that cannot be delivered.
+ * Creates the exceptions for messages that cannot be delivered.
  *
  * @since 0.1.0
  */
@@ -55,9 +55,10 @@ public final class DeliveryErrors {
 	}
 
 	/**
-	 * Return the error of a message whose time is over.
-	 * @param creation what the message starts, or {@code null} if only a process type may
-	 * say so
+	 * Return the exception for a message that has timed out. If the process is known to
+	 * be waiting for a node or for its state, the exception names that cause.
+	 * @param creation the spec with which the message starts a missing process, or
+	 * {@code null} if only an on-demand type can start it
 	 */
 	ProcessHubException timedOut(String id, @Nullable ProcessSpec creation) {
 		ProcessRecord record = this.registry.get(id);
@@ -94,13 +95,14 @@ public final class DeliveryErrors {
 
 	ProcessHubException givenUp(ProcessRecord record) {
 		return new ProcessUnavailableException(this.context.hubId(), record.process(),
-				"Process '%s' in hub '%s' was given up after %d restarts. Start it again".formatted(record.process(),
-						this.context.hubId(), record.restarts()));
+				"Process '%s' in hub '%s' failed permanently after %d restarts. Start it again"
+					.formatted(record.process(), this.context.hubId(), record.restarts()));
 	}
 
 	/**
-	 * Return the error of a process that is assigned to this node but does not run.
-	 * @return the error, or {@code null} if the process is about to run
+	 * Return the exception for a process that is assigned to this node but is not
+	 * running.
+	 * @return the exception, or {@code null} if the process is expected to run soon
 	 */
 	@Nullable ProcessHubException whyStuck(ProcessRecord record) {
 		if (record.state() == ProcessState.FAILED) {
@@ -127,7 +129,8 @@ public final class DeliveryErrors {
 	}
 
 	private ProcessHubException rejection(Parcel parcel, String text) {
-		// A MailboxFullException promises that no instance has handled the call
+		// A MailboxFullException guarantees that no instance has handled the call, which
+		// is not certain for a redelivered call
 		return parcel.isRepeated() ? new ProcessUnavailableException(this.context.hubId(), parcel.processId(), text)
 				: new MailboxFullException(this.context.hubId(), parcel.processId(), text);
 	}

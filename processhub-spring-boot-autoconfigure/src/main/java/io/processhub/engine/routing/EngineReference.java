@@ -13,9 +13,10 @@ import io.processhub.client.ProcessAddress;
 import io.processhub.client.ProcessProxy;
 
 /**
- * A reference to a process, valid on this node.
+ * A {@link ProcessReference} that sends its messages through the {@link MessageSender} of
+ * this node.
  *
- * @param sender sends messages to it
+ * @param sender the message sender of this node
  * @param id the process id
  * @param replica the number of the replica, or {@link Parcel#ANY_REPLICA}
  */

@@ -19,8 +19,9 @@ import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 
 /**
- * A marker that follows the earlier messages of a node to a process. When it arrives
- * where the process is, or cannot get any further, its sender is told.
+ * A marker that follows the earlier messages from a node to a process along the same
+ * route. Its sender is notified when the marker reaches the node of the process or cannot
+ * be forwarded any further.
  */
 final class FlushParcel extends PassedParcel {
 
@@ -55,8 +56,8 @@ final class FlushParcel extends PassedParcel {
 	}
 
 	/**
-	 * Tell the sender that its earlier messages have reached the node of the process, or
-	 * will be forwarded from there in order.
+	 * Notify the sender that its earlier messages have reached the node of the process,
+	 * or will be forwarded from there in order.
 	 */
 	private void end() {
 		this.courier.tellFlushed(this.origin, this.correlation, recordId());

@@ -29,7 +29,8 @@ import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * Sends the messages of callers on this node.
+ * The entry point through which callers on this node send calls, one-way messages and
+ * stream requests to processes.
  *
  * @since 0.1.0
  */
@@ -88,19 +89,16 @@ public final class MessageSender {
 
 	/**
 	 * Return a reference to an instance of a process.
-	 * @param id the process id
 	 * @param replica the number of the instance, or {@link Parcel#ANY_REPLICA}
-	 * @return the reference
 	 */
 	public ProcessReference reference(String id, int replica) {
 		return new EngineReference(this, id, replica);
 	}
 
 	/**
-	 * Return references to the instances of a process.
-	 * @param id the process id
-	 * @return the references, that of the active instance first; empty if there is no
-	 * such process
+	 * Return references to all instances of a process.
+	 * @return the references, beginning with the active instance; empty if the process
+	 * does not exist
 	 */
 	public List<ProcessReference> references(String id) {
 		if (this.router.isOnly(id)) {
@@ -121,8 +119,8 @@ public final class MessageSender {
 
 	/**
 	 * Call a process.
-	 * @param creation what to start if there is none, or {@code null} if the call then
-	 * fails
+	 * @param creation the spec with which to start the process if it does not exist, or
+	 * {@code null} if only an on-demand type can start it
 	 */
 	public CompletableFuture<@Nullable Object> call(String id, int replica, @Nullable ProcessSpec creation,
 			Object message, @Nullable Class<?> answerType, Duration timeout) {
@@ -133,8 +131,8 @@ public final class MessageSender {
 	}
 
 	/**
-	 * Call a method that streams.
-	 * @param starting whether the process is started or woken if it does not run
+	 * Call a streaming method.
+	 * @param starting whether the process is started or activated if it is not running
 	 */
 	public CompletableFuture<@Nullable Object> call(StreamRequest request, StreamCall message, boolean starting) {
 
@@ -168,7 +166,8 @@ public final class MessageSender {
 	}
 
 	/**
-	 * Send a message to a process, and start it first if there is none.
+	 * Send a one-way message to a process, starting the process first if it does not
+	 * exist.
 	 */
 	public void send(ProcessSpec spec, Object message) {
 		send(spec.id(), Parcel.ANY_REPLICA, spec, message);
@@ -192,7 +191,7 @@ public final class MessageSender {
 	}
 
 	/**
-	 * Return what the calling thread has that goes with its messages.
+	 * Capture the context of the calling thread that is propagated with its messages.
 	 */
 	private SenderContext context() {
 		return SenderContext.of(this.propagation.capture());

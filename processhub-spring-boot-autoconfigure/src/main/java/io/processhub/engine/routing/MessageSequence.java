@@ -21,20 +21,20 @@ import io.processhub.registry.Registry;
 
 /**
  * Keeps the messages of a sender in order when their process moves between two other
- * nodes. Earlier messages may still be on their way through the old node, and messages
- * that go directly to the new node would overtake them.
+ * nodes. Earlier messages may still be in flight through the old node, and messages that
+ * are sent directly to the new node would overtake them.
  * <p>
- * So before a node sends the first message to the new node, it sends a flush after the
- * earlier ones, through the old node. Messages for the process wait until the flush has
- * arrived, but for three seconds at most. They do not wait if the old or the new node is
- * gone, because messages are lost then anyway.
+ * Before a node sends its first message to the new node, it therefore sends a flush
+ * marker behind the earlier messages, through the old node. Messages for the process wait
+ * until the marker has arrived, but for three seconds at most. They do not wait if the
+ * old or the new node has left, because messages are lost in that case anyway.
  *
  * @since 0.1.0
  */
 public final class MessageSequence {
 
 	/**
-	 * How long after a move earlier messages may still be on their way.
+	 * How long after a move earlier messages may still be in flight.
 	 */
 	private static final Duration MEMORY = Duration.ofSeconds(5);
 
@@ -55,7 +55,7 @@ public final class MessageSequence {
 	private final AtomicBoolean forgetting = new AtomicBoolean();
 
 	/**
-	 * The former routes of messages to processes that have moved, by record id.
+	 * The pending flushes of processes that have moved, by record id.
 	 */
 	private final Map<String, Flush> flushes = new ConcurrentHashMap<>();
 
@@ -65,15 +65,14 @@ public final class MessageSequence {
 		this.nodes = nodes;
 		this.courier = courier;
 		this.whenEnded = whenEnded;
-		// Answers to a hub that ran on this member before must not fit
+		// Start at a random value, so that late acknowledgements to a hub that previously
+		// ran on this member do not match new flushes
 		this.correlations = new AtomicLong(context.random().nextLong() >>> 2);
 	}
 
 	/**
-	 * Note that the registry is about to record a move. Must be called before the change
-	 * is visible.
-	 * @param before the present record
-	 * @param after the new record
+	 * Register a pending flush if a registry change moves a process away from another
+	 * node. Must be called before the change is visible.
 	 */
 	void moving(@Nullable ProcessRecord before, @Nullable ProcessRecord after) {
 		if (before == null || after == null || before.node().equals(after.node())
@@ -105,9 +104,9 @@ public final class MessageSequence {
 	}
 
 	/**
-	 * Return whether a message has to wait for a flush, and send that if necessary. Must
-	 * be called after the registry was read.
-	 * @param recordId the instance that the message is for
+	 * Return whether a message has to wait for a flush, and send the flush marker if it
+	 * has not been sent yet. Must be called after the registry has been read.
+	 * @param recordId the instance that the message is addressed to
 	 */
 	boolean isPending(String recordId) {
 		return !this.flushes.isEmpty() && isPending(recordId, true);
@@ -130,8 +129,8 @@ public final class MessageSequence {
 	}
 
 	/**
-	 * Send a flush, unless it has been sent.
-	 * @return whether it could not be sent
+	 * Send the flush marker, unless it has already been sent.
+	 * @return {@code true} if sending failed
 	 */
 	private boolean begin(Flush flush) {
 		String member = this.nodes.cluster().member(flush.node);
@@ -156,9 +155,7 @@ public final class MessageSequence {
 	}
 
 	/**
-	 * Note that a flush has arrived at the node of its process.
-	 * @param correlation which one
-	 * @param recordId the instance that it was for
+	 * Handle the acknowledgement that a flush marker has reached the node of its process.
 	 */
 	void ended(long correlation, String recordId) {
 		Flush flush = this.flushes.get(recordId);
@@ -173,7 +170,7 @@ public final class MessageSequence {
 	}
 
 	/**
-	 * The former route of messages to a process.
+	 * A flush of the route through the previous node of a process.
 	 */
 	private static final class Flush {
 
@@ -213,7 +210,7 @@ public final class MessageSequence {
 		}
 
 		/**
-		 * Add a flush that follows this one, because the process has moved again.
+		 * Append a flush to run after this one, because the process has moved again.
 		 */
 		void thenBy(Flush flush) {
 			Flush current = this.next;

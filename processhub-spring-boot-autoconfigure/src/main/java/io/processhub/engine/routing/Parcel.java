@@ -13,19 +13,20 @@ import io.processhub.directory.ReplicaId;
 import io.processhub.supervisor.Envelope;
 
 /**
- * A message on its way to a process, on this node or another.
+ * A message that is being routed to a process on this node or another.
  *
  * @since 0.1.0
  */
 public interface Parcel extends Envelope {
 
 	/**
-	 * How often a message may be forwarded before it has to wait for a moment.
+	 * The number of times that a message may be forwarded before it is queued briefly, so
+	 * that the nodes can agree on the location of its process.
 	 */
 	int MAX_HOPS = 8;
 
 	/**
-	 * The number for a message that any instance of its process may get.
+	 * The replica number of a message that any instance of the process may handle.
 	 */
 	int ANY_REPLICA = -1;
 
@@ -38,49 +39,52 @@ public interface Parcel extends Envelope {
 	int replica();
 
 	/**
-	 * Return the record id of the instance that the message is for, under which it waits.
+	 * Return the record id of the addressed instance, which is also the key under which
+	 * the message is queued.
 	 */
 	default String recordId() {
 		return ReplicaId.of(processId(), Math.max(0, replica()));
 	}
 
 	/**
-	 * Return the deadline as a reading of the monotonic clock.
+	 * Return the deadline on the monotonic clock.
 	 */
 	@Override
 	long deadline();
 
 	/**
-	 * Return whether no caller waits for the answer any more.
+	 * Return whether the message is obsolete because no caller is waiting for its reply
+	 * any more.
 	 */
 	default boolean isOver() {
 		return isVoid();
 	}
 
 	/**
-	 * Return whether this node is where the message comes from.
+	 * Return whether the message originates from this node.
 	 */
 	default boolean isOwn() {
 		return false;
 	}
 
 	/**
-	 * Return what to start if there is no such process, or {@code null} if the message
-	 * then fails.
+	 * Return the spec with which to start the process if it does not exist, or
+	 * {@code null} if the message carries none.
 	 */
 	default @Nullable ProcessSpec creation() {
 		return null;
 	}
 
 	/**
-	 * Return whether the message starts a process that is on demand and missing.
+	 * Return whether the message starts an on-demand process that is not running.
 	 */
 	default boolean isDemand() {
 		return true;
 	}
 
 	/**
-	 * Return whether this is a flush, which ends where the process is.
+	 * Return whether this is a flush marker, which is acknowledged by the node of the
+	 * process instead of being handled.
 	 */
 	default boolean isFlush() {
 		return false;
@@ -92,20 +96,17 @@ public interface Parcel extends Envelope {
 	int hops();
 
 	/**
-	 * Prepare for a wait, after which another thread sends the message.
+	 * Prepare the message for being queued, after which a different thread sends it.
 	 */
 	default void beforeWaiting() {
 	}
 
-	/**
-	 * Reset the number of hops.
-	 */
 	default void rest() {
 	}
 
 	/**
-	 * Return the serialized {@linkplain #context() context}, for another node.
-	 * @return the bytes, none if there is no context
+	 * Return the serialized {@linkplain #context() context} to send to another node.
+	 * @return the bytes, which are empty if there is no context
 	 */
 	default byte[] sentContext() {
 		return new byte[0];
@@ -117,17 +118,17 @@ public interface Parcel extends Envelope {
 	void sendTo(String member);
 
 	/**
-	 * Return the message because this node stops routing. A sender on another node looks
-	 * for the process again.
-	 * @param why the reason
+	 * Return the message to its sender because this node stops routing. A caller on
+	 * another node routes its call again; any other message fails.
 	 */
 	void giveBack(ProcessHubException why);
 
 	/**
-	 * Fail the message because this side of the cluster has no quorum. A message from
-	 * another node may be spared, because that node may be on a side with a quorum.
-	 * @param why the reason
-	 * @return whether it has failed
+	 * Reject the message because this side of a network partition has no quorum. A
+	 * message from another node need not fail, because its sender may be on a side that
+	 * has a quorum.
+	 * @return {@code true} if the message was failed or returned to its sender,
+	 * {@code false} if it must keep waiting
 	 */
 	boolean refuse(ProcessHubException why);
 

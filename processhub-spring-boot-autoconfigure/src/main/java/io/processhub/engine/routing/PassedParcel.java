@@ -6,7 +6,8 @@
 package io.processhub.engine.routing;
 
 /**
- * A message that nodes can forward until it reaches its process.
+ * Base class for messages that are forwarded from node to node until they reach their
+ * process.
  */
 abstract class PassedParcel implements Parcel {
 

@@ -34,7 +34,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A call from this node: its message, and the future of its answer.
+ * A call that originates from this node. The same object is both the routed message and
+ * the future of its reply.
  */
 final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
@@ -57,7 +58,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private int size;
 
 	/**
-	 * The share of the memory budget that the serialized call has until it ends.
+	 * The bytes of the memory budget that the serialized call holds until it completes.
 	 */
 	private volatile long reserved;
 
@@ -79,12 +80,13 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private boolean sampled;
 
 	/**
-	 * Whether a local process gets and returns copies, as a remote one does.
+	 * Whether the message and the reply are copied by serialization even if the process
+	 * is local.
 	 */
 	private boolean copying;
 
 	/**
-	 * The thread of the caller, until the call has returned to it.
+	 * The caller's thread, set only while that thread is routing the call.
 	 */
 	private @Nullable Thread caller;
 
@@ -93,12 +95,13 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private volatile boolean demand = true;
 
 	/**
-	 * Whether a handler on this node wants to know if it is cancelled.
+	 * Whether a handler on this node is watching the call for cancellation.
 	 */
 	private volatile boolean watched;
 
 	/**
-	 * Whether a member that is gone may have handled it.
+	 * Whether the call is a redelivery, so that a lost member may already have handled
+	 * it.
 	 */
 	private volatile boolean repeated;
 
@@ -159,7 +162,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	/**
-	 * Return the message as the caller has passed it.
+	 * Return the message object that the caller passed, never a copy.
 	 */
 	Object original() {
 		return this.message;
@@ -259,9 +262,9 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	/**
-	 * Begin to wait for the answer of another thread or node.
-	 * @param correlation ties the answer to the call
-	 * @param stamp the time
+	 * Mark the call as waiting for a reply from another thread or node.
+	 * @param correlation the id that matches the reply to the call
+	 * @param stamp the scheduler's time stamp at which the wait begins
 	 */
 	void waitFor(long correlation, int stamp) {
 		this.correlation = correlation;
@@ -281,8 +284,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	/**
-	 * Note that the call is no longer on its way to a member.
-	 * @return whether it was until now
+	 * Detach the call from the member that it was sent to, and mark it as a redelivery.
+	 * @return {@code false} if the call has completed or was not in flight to that member
 	 */
 	synchronized boolean leave(String member) {
 		boolean left = member.equals(this.member) && !isAnswered();
@@ -316,7 +319,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	/**
-	 * Serialize the message before the caller can change it.
+	 * Serialize the message before the call is queued, because the caller may modify the
+	 * message once the call has returned.
 	 */
 	@Override
 	public void beforeWaiting() {
@@ -330,7 +334,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 			fail(ex);
 		}
 		catch (ProcessHubException ex) {
-			// The call fails only if its process turns out to be on another node
+			// Ignore the failure here: serialization is only required if the process
+			// turns out to be on another node
 		}
 	}
 
@@ -362,7 +367,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	/**
-	 * Change the reservation, which ends when the call has ended.
+	 * Set the size of the memory reservation. The reservation is released if the call has
+	 * already completed.
 	 */
 	private void retain(long bytes) {
 		if (this.reserved != 0 || bytes > MemoryBudget.ALLOWANCE) {
@@ -506,7 +512,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	/**
-	 * Take the answer of another node. Whoever completes this call reads it.
+	 * Accept the serialized reply from another node. The thread that completes this
+	 * future deserializes it.
 	 */
 	void replied(SentAnswer answer) {
 		answer(answer);
@@ -536,7 +543,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	/**
-	 * Return whether the process is started again if it has ended when the call comes.
+	 * Return whether the call starts its process again if the process has ended by the
+	 * time the call arrives.
 	 */
 	private boolean isCreating() {
 		return this.creation != null || (this.demand && this.router.isOnDemand(this.processId));
@@ -556,7 +564,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	public void fail(Throwable error) {
 		if (this.member != null && error instanceof ProcessNotFoundException missing
 				&& this.processId.equals(missing.getProcessId()) && isCreating()) {
-			// It had ended when the call came to its node
+			// The process had already ended when the call reached its node, so start it
+			// again
 			this.member = null;
 			this.router.create(this);
 			return;

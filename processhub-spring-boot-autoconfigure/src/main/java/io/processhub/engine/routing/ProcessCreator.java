@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import io.processhub.ProcessSpec;
 
 /**
- * Starts processes that are called before they are there.
+ * Starts a process that receives a message before it exists.
  *
  * @since 0.1.0
  */
@@ -18,9 +18,8 @@ import io.processhub.ProcessSpec;
 public interface ProcessCreator {
 
 	/**
-	 * Start a process, unless another node has done so meanwhile.
-	 * @param spec what to start
-	 * @return completes when the registry has it
+	 * Start a process, unless another node has started it in the meantime.
+	 * @return a stage that completes when the process is in the registry
 	 */
 	CompletionStage<?> create(ProcessSpec spec);
 

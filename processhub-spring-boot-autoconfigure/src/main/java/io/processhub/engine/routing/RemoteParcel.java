@@ -30,8 +30,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A serialized message: one from another node, or one from this node that expects no
- * answer.
+ * A serialized message: either a message from another node, or a one-way message from
+ * this node.
  */
 final class RemoteParcel extends PassedParcel {
 
@@ -56,7 +56,7 @@ final class RemoteParcel extends PassedParcel {
 	private SenderContext context = SenderContext.NONE;
 
 	/**
-	 * Whether its handler wants to know if it is cancelled.
+	 * Whether the handler is watching this call for cancellation.
 	 */
 	private volatile boolean watched;
 
@@ -110,7 +110,8 @@ final class RemoteParcel extends PassedParcel {
 		writer.writeString(parcel.processId()).writeInt(parcel.replica() + 1).writeByte(hops);
 		writer.writeLong(millis).writeString(origin).writeBytes(payload);
 		TraceFields.write(writer, parcel.trace());
-		// An older node ignores what it does not expect here
+		// The remaining fields are optional. An older node ignores the trailing fields
+		// that it does not know
 		byte[] context = parcel.sentContext();
 		long unsettled = correlation - parcel.settledBelow();
 		boolean known = parcel.isCall() && unsettled >= 0 && unsettled < Integer.MAX_VALUE;

@@ -22,12 +22,14 @@ import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Sends the clients and references of a hub as the addresses of their processes. A
- * description is a list of the id, the replica, the spec and the timeout, followed for a
- * proxy by its interface and whether it is a client.
+ * Lets the clients and references of a hub be sent between nodes by describing them as
+ * the addresses of their processes. A description is a list of the process id, the
+ * replica number, the spec and the timeout. For a proxy, the list also has the interface
+ * and a flag that marks a client.
  *
  * @param hub the hub id
- * @param sender supplies the sender of this node, which is created after the codec
+ * @param sender supplies the message sender of this node, which is created later than the
+ * codec
  * @since 0.1.0
  */
 public record RoutedHandles(String hub, Supplier<MessageSender> sender) implements ProcessHandles {

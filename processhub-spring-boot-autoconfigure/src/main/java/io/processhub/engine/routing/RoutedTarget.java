@@ -18,10 +18,8 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * A process that a proxy calls through the sender of this node.
- *
- * @param sender sends the messages
- * @param address the process
+ * The target of a process proxy, which routes invocations through the
+ * {@link MessageSender} of this node.
  */
 record RoutedTarget(MessageSender sender, ProcessAddress address) implements ProcessProxy.Target {
 

@@ -40,8 +40,8 @@ import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.wire.WireException;
 
 /**
- * Routes messages to processes, and answers to callers. A message waits while its process
- * moves, or until the process of a lost node has been taken over.
+ * Routes messages to processes, and replies to callers. A message is queued while its
+ * process is moving or is failing over from a lost node.
  *
  * @since 0.1.0
  */
@@ -68,14 +68,15 @@ public final class Router {
 	private final WaitingRoom waiting;
 
 	/**
-	 * The messages that wait until earlier ones have arrived by another route.
+	 * The messages that wait for a flush, so that they do not overtake earlier messages
+	 * that are in flight through the previous node of their process.
 	 */
 	private final WaitingRoom held;
 
 	private final MessageSequence sequence;
 
 	/**
-	 * The serialized calls of this node that wait for a reply, by process id.
+	 * The memory that the serialized in-flight calls of this node hold, by process id.
 	 */
 	private final KeyedQueues serializedCalls;
 
@@ -113,16 +114,17 @@ public final class Router {
 	}
 
 	/**
-	 * Return whether a process has one instance, so that no other instance can answer.
+	 * Return whether a process exists and has no replicas, so that only one instance can
+	 * reply.
 	 */
 	public boolean isOnly(String id) {
 		return this.registry.get(id) != null && this.registry.replicas(id).isEmpty();
 	}
 
 	/**
-	 * Route a message to its process, behind those that already wait for it.
-	 * @param parcel the message
-	 * @param mayRunHere whether the handler may run on this thread
+	 * Route a message to its process, behind the messages that are already queued for
+	 * that process.
+	 * @param mayRunHere whether the handler may run on the calling thread
 	 */
 	public void route(Parcel parcel, boolean mayRunHere) {
 		if (this.waiting.join(parcel)) {
@@ -135,18 +137,15 @@ public final class Router {
 	}
 
 	/**
-	 * Route the messages again that an instance has left unhandled.
-	 * @param id the process id
+	 * Evict a suspended instance, and route its unhandled messages again.
 	 */
 	public void reroute(String id) {
 		this.supervisor.evict(id).forEach((envelope) -> route((Parcel) envelope, false));
 	}
 
 	/**
-	 * Run a task with the messages of an instance while later messages to its process
-	 * wait.
-	 * @param record the instance
-	 * @param task the task
+	 * Run a task while new messages to an instance are held back, so that the task can
+	 * forward earlier messages first.
 	 */
 	public void whileHeld(ProcessRecord record, Runnable task) {
 		List<String> ids = (record.number() == 0) ? List.of(record.id()) : List.of(record.process(), record.id());
@@ -163,10 +162,8 @@ public final class Router {
 	}
 
 	/**
-	 * Send the messages that an instance has left unhandled to the node that has its
-	 * process now. They wait if that has gone.
-	 * @param id the process id
-	 * @param node the node
+	 * Evict a suspended instance, and forward its unhandled messages to the new node of
+	 * the process. If that node has left, the messages are queued instead.
 	 */
 	public void forward(String id, HubNode node) {
 		String member = this.nodes.cluster().member(node.id());
@@ -182,18 +179,16 @@ public final class Router {
 	}
 
 	/**
-	 * Return whether a process starts when it is called.
+	 * Return whether a process is started on demand, by its first message.
 	 */
 	boolean isOnDemand(String id) {
 		return this.context.onDemand(id) != null;
 	}
 
 	/**
-	 * Return the type of a process: of the one that is there, or else of the one that a
-	 * call starts.
-	 * @param id the process id
-	 * @param creation what a call starts, or {@code null} if only a process type may say
-	 * so
+	 * Return the type of an existing process, or else the type that a call would start.
+	 * @param creation the spec with which the call starts a missing process, or
+	 * {@code null} if only an on-demand type can start it
 	 * @return the type, or {@code null} if this node does not know it
 	 */
 	public @Nullable ProcessType type(String id, @Nullable ProcessSpec creation) {
@@ -204,7 +199,7 @@ public final class Router {
 	}
 
 	/**
-	 * Let a call wait until its process has been started.
+	 * Queue a call whose process does not exist, which triggers the start of the process.
 	 */
 	void create(PendingCall call) {
 		this.waiting.add(call, Attempt.UNKNOWN);
@@ -223,7 +218,8 @@ public final class Router {
 		}
 		ProcessRecord record = addressee(parcel);
 		if (record == null) {
-			// A replica that was lost comes back
+			// If the process exists and only the addressed replica is missing, wait for
+			// the replica to be replaced
 			return (this.registry.get(parcel.processId()) != null) ? Attempt.WAIT : Attempt.UNKNOWN;
 		}
 		if (record.state() == ProcessState.FAILED && parcel.creation() != null) {
@@ -247,7 +243,8 @@ public final class Router {
 			return Attempt.DONE;
 		}
 		if (here) {
-			// Behind the messages that are still kept here, if it has just moved
+			// If the process has just moved away, this queues the message behind those
+			// that its suspended instance still buffers
 			return deliver(parcel, record, mayRunHere);
 		}
 		if (record.state() == ProcessState.FAILED) {
@@ -257,7 +254,8 @@ public final class Router {
 		Cluster cluster = this.nodes.cluster();
 		String member = cluster.member(record.node());
 		if (member == null || !this.courier.isMember(member)) {
-			// What hubs run where is known later than that a member has left
+			// The node has left, so wait for the failover. Membership is checked too,
+			// because the cluster view is updated later than the member list
 			return Attempt.WAIT;
 		}
 		if (cluster.isForeign(record.node())) {
@@ -265,11 +263,13 @@ public final class Router {
 			return Attempt.DONE;
 		}
 		if (parcel.hops() >= Parcel.MAX_HOPS) {
-			// Nodes do not agree where the process is, but soon will
+			// The nodes disagree about the location of the process. Wait until their
+			// registries have converged
 			parcel.rest();
 			return Attempt.WAIT;
 		}
-		// What was kept here for the process is on its way, or goes on before this
+		// Do not overtake the messages that were buffered here during a move and are
+		// being forwarded right now
 		if (from != From.SENDER && this.waiting.isHeld(parcel.recordId())) {
 			return Attempt.WAIT;
 		}
@@ -279,15 +279,17 @@ public final class Router {
 		parcel.sendTo(member);
 		ProcessRecord after = this.registry.get(record.id());
 		if (after != record) {
-			// Sent to where it was until now, perhaps after a flush
+			// The record changed while the message was being sent. The message may have
+			// gone to the previous node behind a flush marker, so another flush is needed
 			this.sequence.moving(record, after);
 		}
 		return Attempt.DONE;
 	}
 
 	/**
-	 * Let a message wait if earlier ones are still on their way to the former node of its
-	 * process.
+	 * Queue a message if earlier messages may still be in flight to the previous node of
+	 * its process.
+	 * @return whether the message was queued
 	 */
 	private boolean holdBack(Parcel parcel, ProcessRecord record) {
 		if (this.held.join(parcel)) {
@@ -342,9 +344,8 @@ public final class Router {
 	}
 
 	/**
-	 * Count a message for which this node has no room. The method of a call is counted on
-	 * the node of its caller.
-	 * @param parcel the message
+	 * Count a message that this node has rejected for lack of capacity. The per-method
+	 * statistics of a call are not updated here, but on the node of its caller.
 	 */
 	public void rejected(Parcel parcel) {
 		this.monitor.mailboxFull();
@@ -367,7 +368,7 @@ public final class Router {
 
 	/**
 	 * Reserve the memory that is needed to serialize a call.
-	 * @throws ProcessHubException if the budget has no room
+	 * @throws ProcessHubException if the memory budget is exhausted
 	 */
 	void reserve(PendingCall call, long bytes) {
 		if (!this.serializedCalls.tryAdd(call.processId(), bytes, true)) {
@@ -376,7 +377,8 @@ public final class Router {
 	}
 
 	/**
-	 * Count a call of this node that has timed out or was refused.
+	 * Update the per-method statistics if a call from this node has timed out or was
+	 * rejected.
 	 */
 	void failed(PendingCall call, ProcessHubException failure) {
 		boolean timeout = failure instanceof CallTimeoutException;
@@ -412,7 +414,7 @@ public final class Router {
 	}
 
 	/**
-	 * Tell the handler of a call from this node that it is cancelled.
+	 * Propagate the cancellation of a call from this node to its local or remote handler.
 	 */
 	void cancel(PendingCall call) {
 		this.courier.cancellations().cancel(call.correlation());
@@ -423,7 +425,7 @@ public final class Router {
 	}
 
 	/**
-	 * Tell the handler of a call from another node that it is cancelled.
+	 * Handle the cancellation of a call from another node by notifying its handler.
 	 */
 	public void cancelled(Frame frame) {
 		this.courier.cancellations().cancel(frame.correlation());
@@ -435,7 +437,8 @@ public final class Router {
 			return;
 		}
 		if (parcel.isCall() && parcel.origin().equals(this.courier.local())) {
-			// The call is back at its caller, which need not wait for the notice
+			// The call was forwarded back to the node of its caller, so record its
+			// location without waiting for the forwarding notice
 			callMoved(parcel.correlation(), parcel.origin());
 		}
 		if (parcel.isCall() && replying != null) {
@@ -449,9 +452,9 @@ public final class Router {
 	}
 
 	/**
-	 * Take in what other nodes tell of the messages of this one.
-	 * @param member the member that they come from
-	 * @param frame an answer, or where a call or a flush is now
+	 * Handle a frame that concerns a message from this node: a reply, a flush
+	 * acknowledgement, or a notice that a call was forwarded.
+	 * @param member the member that sent the frame
 	 */
 	public void returned(String member, Frame frame) {
 		switch (frame.kind()) {
@@ -486,9 +489,9 @@ public final class Router {
 	}
 
 	/**
-	 * Repeat the calls that were sent to members which have left, and retry waiting
+	 * Redeliver the calls that were sent to members that have left, and retry the queued
 	 * messages.
-	 * @param members the members that are there
+	 * @param members the current members
 	 */
 	public void membersChanged(Collection<String> members) {
 		Set<String> current = Set.copyOf(members);
@@ -504,7 +507,7 @@ public final class Router {
 	}
 
 	/**
-	 * Fail all calls of this node because its side of the cluster has no quorum.
+	 * Fail all calls of this node because its side of a network partition has no quorum.
 	 */
 	public void refuseAll() {
 		this.table.all().forEach((call) -> call.fail(this.context.refusal(call.processId())));
@@ -541,22 +544,22 @@ public final class Router {
 	}
 
 	/**
-	 * The place that a message comes from when it is routed.
+	 * The origin of a delivery attempt.
 	 */
 	private enum From {
 
 		/**
-		 * Its sender.
+		 * The message comes directly from its sender.
 		 */
 		SENDER,
 
 		/**
-		 * The queue of messages that wait for their process.
+		 * The message was queued because its process was unreachable.
 		 */
 		WAITING,
 
 		/**
-		 * The queue of messages that wait for earlier ones.
+		 * The message was queued to wait for a flush.
 		 */
 		HELD
 
@@ -568,12 +571,12 @@ public final class Router {
 	enum Attempt {
 
 		/**
-		 * It was delivered or sent, or has failed for good.
+		 * The message was delivered, was sent, or has failed permanently.
 		 */
 		DONE,
 
 		/**
-		 * It cannot be delivered now.
+		 * The message cannot be delivered now and must be retried.
 		 */
 		WAIT,
 

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.engine.protocol.PayloadSerializer;
 
 /**
- * The values of a sender's thread that go with a message. They are serialized when the
- * message leaves the node, and read where it is handled.
+ * The thread-bound values of a sender that are propagated with a message. The values are
+ * serialized when the message leaves the node, and deserialized on the node that handles
+ * it.
  */
 final class SenderContext {
 

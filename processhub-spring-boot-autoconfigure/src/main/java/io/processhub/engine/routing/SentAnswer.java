@@ -12,22 +12,23 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessCallException;
 
 /**
- * An answer that has come from another node and has not been read yet. That can take
- * long, so it is not done by the thread that brings it, which would hold up the answers
- * behind it, but by the one that waits for it, or else a worker. Thread-safe.
+ * A reply from another node that has not been deserialized yet. Deserialization can be
+ * slow and would delay later replies on the network thread that receives them, so it is
+ * done by the thread that waits for the reply, or else by a worker. Thread-safe.
  */
 final class SentAnswer {
 
 	private byte @Nullable [] bytes;
 
 	/**
-	 * The thread that brings it, which can be the one that is making the call.
+	 * The thread that received the reply, while it is handing the reply over. This can be
+	 * the thread that is making the call.
 	 */
 	private @Nullable Thread bringer = Thread.currentThread();
 
 	/**
-	 * What is known without reading it if a handler has thrown an exception, or
-	 * {@code null} if it has answered.
+	 * The failure without its cause if the handler threw an exception, or {@code null} if
+	 * the handler returned normally.
 	 */
 	private final @Nullable ProcessCallException failure;
 
@@ -41,18 +42,19 @@ final class SentAnswer {
 	}
 
 	/**
-	 * Note that the thread which has brought the answer goes on, and may read it as any
-	 * other.
+	 * Record that the receiving thread has finished handing the reply over. From now on,
+	 * that thread may deserialize the reply like any other thread.
 	 */
 	void arrived() {
 		this.bringer = null;
 	}
 
 	/**
-	 * Leave the answer to a worker if the calling thread is just bringing it.
-	 * @param workers read it
-	 * @param read how
-	 * @return whether one of them does; not if the hub has stopped
+	 * Delegate deserialization to a worker if the calling thread is the one that is
+	 * handing the reply over.
+	 * @param read the task that deserializes the reply
+	 * @return whether a worker has accepted the task; {@code false} on any other thread,
+	 * or if the hub has stopped
 	 */
 	boolean isLeftTo(Executor workers, Runnable read) {
 		if (this.bringer != Thread.currentThread()) {
@@ -69,8 +71,8 @@ final class SentAnswer {
 	}
 
 	/**
-	 * Take the answer to read it.
-	 * @return its bytes, or {@code null} if another thread has taken it
+	 * Claim the serialized reply, so that only one thread deserializes it.
+	 * @return the bytes, or {@code null} if another thread has claimed them
 	 */
 	synchronized byte @Nullable [] take() {
 		byte[] taken = this.bytes;

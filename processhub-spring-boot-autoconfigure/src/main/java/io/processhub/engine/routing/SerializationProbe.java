@@ -53,8 +53,9 @@ final class SerializationProbe {
 	}
 
 	/**
-	 * Check the message of a call, if it is due.
-	 * @return whether the call is a sample, so that its reply is checked too
+	 * Check that the message of a call can be serialized, if the call is sampled or has
+	 * an argument of a class that has not been checked yet.
+	 * @return whether the call is sampled, in which case its reply is checked too
 	 */
 	boolean checkMessage(String processId, Object message) {
 		Object key = (message instanceof MethodInvocation) ? message.toString() : message.getClass();

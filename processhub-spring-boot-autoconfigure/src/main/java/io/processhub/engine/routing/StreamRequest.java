@@ -14,14 +14,17 @@ import io.processhub.ProcessSpec;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * What a caller wants who has called a method that streams.
+ * A caller's invocation of a streaming method, with everything needed to call the method
+ * again when the stream has to be reopened.
  *
  * @param processId the process id
  * @param replica the number of the instance, or {@link Parcel#ANY_REPLICA}
- * @param creation what to start if there is no such process, or {@code null}
+ * @param creation the spec with which to start the process if it does not exist, or
+ * {@code null}
  * @param invocation the method and its arguments
- * @param context the values of the caller's thread that go with each call of the method
- * @param timeout how long such a call may take
+ * @param context the values of the caller's thread that are propagated with each call of
+ * the method
+ * @param timeout the timeout of each call of the method
  * @since 0.1.0
  */
 public record StreamRequest(String processId, int replica, @Nullable ProcessSpec creation, MethodInvocation invocation,

@@ -23,13 +23,14 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Detects deadlocks between processes on several nodes, so that one of them fails long
- * before its timeout. The supervisor detects those within one node at once.
+ * Detects deadlocks between processes on different nodes, so that one of the calls fails
+ * long before its timeout. Deadlocks within one node are detected immediately by the
+ * supervisor.
  * <p>
- * When a process has waited for a while, a probe follows the chain of processes that wait
- * for each other. If it returns to the wait where it began, it goes round a second time.
- * Only if it finds the same waits again have they all existed at the same moment, so that
- * none of the processes can continue.
+ * When a process has been blocked for a while, a probe follows the chain of processes
+ * that wait for each other. If the probe returns to the wait where it began, it makes a
+ * second round. A deadlock is reported only if the second round finds the same waits,
+ * because that proves that all of them existed at the same time.
  *
  * @since 0.1.0
  */
@@ -46,7 +47,7 @@ public final class WaitProbes {
 	private static final int MAX_HOPS = 32;
 
 	/**
-	 * How many of the processes that one waits for are followed.
+	 * The maximum number of processes that a probe follows from a single wait.
 	 */
 	private static final int MAX_BRANCHES = 16;
 
@@ -72,7 +73,8 @@ public final class WaitProbes {
 	}
 
 	/**
-	 * Check the waits of this node as long as there are any.
+	 * Check the blocked processes of this node periodically, for as long as there are
+	 * any.
 	 */
 	void watch() {
 		if (!this.supervisor.callers().waits().isEmpty() && this.watching.compareAndSet(false, true)) {
@@ -106,7 +108,8 @@ public final class WaitProbes {
 		}
 		Cluster cluster = this.nodes.cluster();
 		ProcessRecord record = this.registry.get(id);
-		// One that the registry does not know comes up on a node that has not told yet
+		// An unknown process may be starting on a node that has not announced it yet, so
+		// probe all nodes if there is no record
 		cluster.others()
 			.stream()
 			.filter((node) -> record == null || record.node().equals(node.id()))
@@ -123,8 +126,7 @@ public final class WaitProbes {
 	}
 
 	/**
-	 * Receive a probe from another node.
-	 * @param message the probe
+	 * Handle a probe from another node.
 	 */
 	public void arrived(WireReader message) {
 		arrive(message.readString(), message.readBoolean(), Probe.readFrom(message));
@@ -148,12 +150,12 @@ public final class WaitProbes {
 	}
 
 	/**
-	 * What a probe has seen.
+	 * The state that a probe carries from wait to wait.
 	 *
-	 * @param token tells the wait that it began with
-	 * @param path tells the waits on its way
-	 * @param before the path of the first time round, 0 if this is the first
-	 * @param hops how many waits there were on its way
+	 * @param token identifies the wait where the probe began
+	 * @param path a hash of the waits visited in this round
+	 * @param before the path hash of the first round, or 0 during the first round
+	 * @param hops the number of waits visited in this round
 	 */
 	private record Probe(long token, long path, long before, int hops) {
 

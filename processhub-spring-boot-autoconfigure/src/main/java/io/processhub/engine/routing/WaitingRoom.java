@@ -52,7 +52,8 @@ final class WaitingRoom {
 	private static final long ROOM_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/**
-	 * How long messages wait until it is known what has come of a start.
+	 * How long messages wait for the outcome of a start before they are delivered to a
+	 * process that is already in the registry.
 	 */
 	private static final Duration START_PATIENCE = Duration.ofMillis(500);
 
@@ -75,7 +76,7 @@ final class WaitingRoom {
 	private final KeyedQueues memory;
 
 	/**
-	 * Creates the failure of a message for which the memory budget has no room.
+	 * Creates the exception for a message that exceeds the memory budget.
 	 */
 	private final Function<Parcel, ProcessHubException> rejection;
 
@@ -105,9 +106,8 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Queue a message if others already wait for its process.
-	 * @param parcel the message
-	 * @return whether it waits
+	 * Queue a message if its process already has a queue.
+	 * @return whether the message was queued
 	 */
 	boolean join(Parcel parcel) {
 		if (this.queues.isEmpty() || !this.queues.containsKey(parcel.recordId())) {
@@ -121,9 +121,8 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Queue a message.
-	 * @param parcel the message
-	 * @param why the result of the attempt to deliver it
+	 * Queue a message, and schedule a retry if it is the first for its process.
+	 * @param why the result of the failed delivery attempt
 	 */
 	void add(Parcel parcel, Attempt why) {
 		ProcessHubException reason = this.closed;
@@ -173,9 +172,10 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Drop messages that nobody waits for any more: their processes may be starting for
-	 * as long as the store does not answer.
-	 * @return whether there is room
+	 * Drop expired and obsolete messages, at most once a second. Such messages can pile
+	 * up because a queue is not drained while its process is starting, which lasts as
+	 * long as the store is unavailable.
+	 * @return whether the number of queued messages is within the capacity
 	 */
 	private boolean makeRoom() {
 		long now = this.context.now();
@@ -187,7 +187,8 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Hold all messages for a process from now on, even if it can be reached.
+	 * Hold back all messages for a process until {@link #release}, even if the process is
+	 * reachable.
 	 */
 	void hold(String id) {
 		this.queues.compute(id, (key, current) -> {
@@ -198,7 +199,7 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Return whether all messages for a process are held, even if it can be reached.
+	 * Return whether the messages for a process are being {@linkplain #hold held back}.
 	 */
 	boolean isHeld(String id) {
 		Queue queue = this.queues.get(id);
@@ -261,8 +262,10 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Return whether messages cannot go on yet. A process that is being started may be
-	 * there long before all that start with it, if a node does not answer.
+	 * Return whether a queue must not be drained yet, because it is held back or its
+	 * process is starting. After a short timeout, a registered process gets its messages
+	 * even though the start has not completed: an unresponsive node can delay the other
+	 * processes of the same start batch for much longer.
 	 */
 	private boolean isToWait(String id, Queue queue) {
 		if (queue.held || !queue.creating) {
@@ -350,8 +353,8 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Retry the queue of a process when a search has ended. Until then there is no use in
-	 * asking again.
+	 * Retry the queue of a process when the search for it in the store has ended. Until
+	 * then, retries skip the directory lookup.
 	 */
 	private void goOnAfter(String id, CompletionStage<?> search) {
 		Queue queue = this.queues.get(id);
@@ -370,8 +373,9 @@ final class WaitingRoom {
 	}
 
 	/**
-	 * Start a process that does not exist, if any message says how.
-	 * @return whether it is being started
+	 * Start a missing process if a queued message carries a spec, or if the process is
+	 * started on demand.
+	 * @return whether the process is being started
 	 */
 	private boolean create(String id) {
 		Queue queue = this.queues.get(id);
@@ -434,7 +438,7 @@ final class WaitingRoom {
 		private volatile long creatingSince;
 
 		/**
-		 * Whether the process is being looked for in the store.
+		 * Whether the store is being searched for the process.
 		 */
 		private volatile boolean searching;
 
@@ -456,7 +460,8 @@ final class WaitingRoom {
 		}
 
 		/**
-		 * Return what to start if there is no such process.
+		 * Return the first spec that a live message carries for starting the process, if
+		 * any.
 		 */
 		synchronized @Nullable ProcessSpec creation() {
 			return this.parcels.stream()
@@ -497,7 +502,7 @@ final class WaitingRoom {
 		}
 
 		/**
-		 * Drop the messages that nobody waits for, unless they are being delivered.
+		 * Drop the expired and obsolete messages, unless the queue is being drained.
 		 * @return the dropped messages
 		 */
 		synchronized List<Parcel> dropOver(long now) {

@@ -4,25 +4,26 @@
  */
 
 /**
- * Routes messages to their processes on any node, and answers to their callers.
+ * Routes messages to their processes on any node, and replies back to their callers.
  * <p>
- * The way of a call:
+ * A call takes these steps:
  * <ol>
- * <li>{@code routing.Router} looks up the instance in the registry; with replicas,
- * {@code placement.Replicas} chooses it.</li>
- * <li>While the process moves or is taken over, the call waits in
+ * <li>{@code routing.Router} looks up the instance in the registry. If the process has
+ * replicas, {@code placement.Replicas} chooses one of them.</li>
+ * <li>While the process is moving or failing over, the call waits in
  * {@code routing.WaitingRoom}, behind earlier messages.</li>
  * <li>After a move between two other nodes, {@code routing.MessageSequence} sends a
- * <em>flush</em> behind the earlier messages, through the old node. The call waits until
- * it arrives, for at most three seconds.</li>
- * <li>{@code ProcessSupervisor} delivers it to an instance here; otherwise it is sent to
- * the other node.</li>
- * <li>There, {@code MessageDispatcher} gives it to {@code routing.Router}, which forwards
- * it if the process has moved.</li>
- * <li>{@code routing.CallTable} ends the call with its answer or timeout. The thread that
- * waits for the answer deserializes it, or a worker if none waits, so that a large one
- * holds up no other.</li>
- * <li>If the node that has the call leaves, {@code routing.Router} sends it again.</li>
+ * <em>flush</em> marker behind the earlier messages, through the old node. The call waits
+ * until the marker has arrived, for at most three seconds.</li>
+ * <li>If the instance is local, {@code ProcessSupervisor} delivers the call. Otherwise
+ * the call is sent to the node of the instance.</li>
+ * <li>On that node, {@code MessageDispatcher} passes the call to {@code routing.Router},
+ * which forwards it if the process has moved.</li>
+ * <li>{@code routing.CallTable} completes the call with its reply or a timeout. The reply
+ * is deserialized by the thread that waits for it, or by a worker if no thread waits, so
+ * that a large reply does not delay other replies.</li>
+ * <li>If the node that holds the call leaves the cluster, {@code routing.Router} on the
+ * caller's node redelivers the call.</li>
  * </ol>
  */
 @NullMarked
