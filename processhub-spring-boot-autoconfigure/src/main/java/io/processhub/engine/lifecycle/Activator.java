@@ -56,8 +56,8 @@ import io.processhub.time.HubScheduler.Cancellable;
 public final class Activator {
 
 	/**
-	 * The longest time until the other nodes are told of processes that are still
-	 * starting.
+	 * The maximum delay before processes are announced to the other nodes, even if they
+	 * are still starting.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -110,30 +110,30 @@ public final class Activator {
 	}
 
 	/**
-	 * Run processes on this node, and tell the other nodes which ones run. A process
-	 * whose start fails is restarted as after a crash.
-	 * @param records the records of the processes, with this node as theirs
-	 * @return what failed, by process id
+	 * Run processes that this node has taken over, and announce the running ones to the
+	 * other nodes. A process that fails to start is restarted as if it had crashed.
+	 * @param records the records, which assign the processes to this node
+	 * @return the failures by process id
 	 */
 	public CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records) {
 		return activate(records, StartCause.TAKEN_OVER);
 	}
 
 	/**
-	 * Run processes that have moved to this node, and tell the other nodes which ones
-	 * run. A process whose start fails is restarted as after a crash.
-	 * @param records the records of the processes, with this node as theirs
-	 * @return what failed, by process id
+	 * Run processes that have moved to this node, and announce the running ones to the
+	 * other nodes. A process that fails to start is restarted as if it had crashed.
+	 * @param records the records, which assign the processes to this node
+	 * @return the failures by process id
 	 */
 	public CompletionStage<Map<String, Throwable>> activateMoved(Collection<ProcessRecord> records) {
 		return activate(records, StartCause.MOVED);
 	}
 
 	/**
-	 * Run processes of this node with other specs, and tell the other nodes. A process
-	 * whose start fails is restarted as after a crash.
-	 * @param records the records of the processes, with this node as theirs
-	 * @return the failures of those that cannot run here, by process id
+	 * Run processes of this node whose specs were replaced, and announce them to the
+	 * other nodes. A process that fails to start is restarted as if it had crashed.
+	 * @param records the records, which assign the processes to this node
+	 * @return the failures of the processes that cannot run here, by process id
 	 */
 	public CompletionStage<Map<String, Throwable>> activateChanged(Collection<ProcessRecord> records) {
 		this.events.starting(StartCause.REQUESTED, ids(List.copyOf(records)));
@@ -146,12 +146,12 @@ public final class Activator {
 	}
 
 	/**
-	 * Run newly started processes on this node, and tell the other nodes which ones run.
-	 * A process whose start fails is given up at once. The caller adds the replicas of
-	 * the others.
-	 * @param records the records of the processes, with this node as theirs
-	 * @param why whether they are new or woken
-	 * @return what failed, by process id
+	 * Run newly started processes on this node, and announce the running ones to the
+	 * other nodes. A process that fails to start is not retried. The caller adds the
+	 * replicas of the processes that did start.
+	 * @param records the records, which assign the processes to this node
+	 * @param why whether the processes are new or are activated after passivation
+	 * @return the failures by process id
 	 */
 	CompletionStage<Map<String, Throwable>> activateNew(Collection<ProcessRecord> records, ProcessStart why) {
 		return activate(records, (activations) -> this.supervisor.start(activations, false), Duration.ZERO,
@@ -159,23 +159,25 @@ public final class Activator {
 	}
 
 	/**
-	 * Run newly started processes as {@link #activateNew} does, but restart those whose
-	 * start fails as after a crash.
-	 * @param records the records of the processes, with this node as theirs
-	 * @return completes when all are up
+	 * Run newly started processes like {@link #activateNew}, but restart a process that
+	 * fails to start as if it had crashed.
+	 * @param records the records, which assign the processes to this node
+	 * @return the failures of the processes that cannot run here, by process id
 	 */
 	CompletionStage<Map<String, Throwable>> activateForGood(Collection<ProcessRecord> records) {
 		return activate(records, StartCause.REQUESTED);
 	}
 
 	/**
-	 * Run processes that have moved to this node, and that go back if their start fails.
-	 * @param records the records of the processes, with this node as theirs
-	 * @param trial how long they can go back
-	 * @param confirm whether a process that is not up by then goes back, however long its
-	 * start would take
-	 * @param retention how long the directory keeps the state for another instance
-	 * @return what failed, by process id
+	 * Run processes that have moved to this node and that are returned to their previous
+	 * node if they fail to start.
+	 * @param records the records, which assign the processes to this node
+	 * @param trial the period in which a process can still be returned
+	 * @param confirm whether a process that is still starting at the end of that period
+	 * is returned too
+	 * @param retention how long the directory keeps the handover state in case the new
+	 * instance is lost
+	 * @return the failures by process id
 	 */
 	public CompletionStage<Map<String, Throwable>> activateOnTrial(Collection<ProcessRecord> records, Duration trial,
 			boolean confirm, Duration retention) {
@@ -192,7 +194,8 @@ public final class Activator {
 	private CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start, Duration retention,
 			StartCause cause, ProcessStart why) {
-		// No process waits for a store or a register that it does not need
+		// Start the processes in groups by the source of their state, so that none waits
+		// for a store or a replicated register that it does not use
 		Map<StateHome, List<ProcessRecord>> parts = new EnumMap<>(StateHome.class);
 		records.forEach((record) -> parts.computeIfAbsent(homeOf(record), (home) -> new ArrayList<>()).add(record));
 		if (parts.isEmpty()) {
@@ -243,7 +246,8 @@ public final class Activator {
 				continue;
 			}
 			if (isOutdated(record)) {
-				// A replica may run here once another has gone
+				// Skip the start but register the assignment: the replica may run here
+				// later, once another instance has left this node
 				this.registry.apply(RegistryChange.of(record));
 				continue;
 			}
@@ -267,7 +271,8 @@ public final class Activator {
 		}
 		CompletionStage<Map<String, Throwable>> started = activations.isEmpty()
 				? CompletableFuture.completedStage(Map.of()) : start.apply(activations);
-		// Only now, for a passive instance must not get messages before it is active
+		// Register continued instances only after the start, because a passive instance
+		// must not receive messages before it has become active
 		continued.forEach((record) -> this.registry.apply(RegistryChange.of(record)));
 		List<ProcessRecord> assigned = List.copyOf(wanted.values());
 		AtomicBoolean told = new AtomicBoolean();
@@ -280,10 +285,12 @@ public final class Activator {
 			this.events.started(cause, fresh, failures);
 			Map<String, Throwable> unopened = UnopenedStateException.among(failed);
 			if (isNew(why)) {
-				// It slept, and wakes on a node that can read its state
+				// The process was passivated. This is not a failure, because it is
+				// redirected to a node that can read its state
 				failures.keySet().removeAll(unopened.keySet());
 			}
-			// Whoever waits is served first
+			// Complete the caller's future first, so that it does not wait for the
+			// bookkeeping
 			result.complete(failures);
 			tell(assigned, assigned.stream().filter((record) -> !failed.containsKey(record.process())).toList(),
 					(cause == StartCause.TAKEN_OVER) ? withoutState(fresh) : Set.of(), told, lineage);
@@ -307,7 +314,7 @@ public final class Activator {
 	}
 
 	/**
-	 * Return why instances start, as they are told.
+	 * Map the cause of a start to the reason that is reported to the instances.
 	 */
 	private static ProcessStart told(StartCause cause) {
 		return switch (cause) {
@@ -318,7 +325,8 @@ public final class Activator {
 	}
 
 	/**
-	 * Start stored processes batch by batch, as the store hands out their state.
+	 * Start stored processes in batches, each as soon as the store has returned its
+	 * state.
 	 */
 	private CompletionStage<Map<String, Throwable>> startStoredInBatches(List<Activation> activations,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
@@ -335,7 +343,8 @@ public final class Activator {
 
 	private CompletionStage<Map<String, Throwable>> startStored(List<Activation> activations,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
-		// An instance that continues keeps its state
+		// An instance that is already running and continues under the new assignment
+		// keeps its state, so it is not loaded from the store
 		Map<Boolean, List<Activation>> current = activations.stream()
 			.collect(Collectors.partitioningBy(
 					(each) -> InstanceCheck.isContinued(this.supervisor.assignment(each.spec().id()), each.token())
@@ -348,7 +357,7 @@ public final class Activator {
 	}
 
 	/**
-	 * Return the processes that have started without their former state.
+	 * Return the ids of the processes that have started without their previous state.
 	 */
 	private Set<String> withoutState(List<ProcessRecord> started) {
 		return started.stream()
@@ -362,8 +371,8 @@ public final class Activator {
 	}
 
 	/**
-	 * Return whether any process has too few instances now that its first one is here, or
-	 * an instance that does not belong here any more.
+	 * Return whether the replicas of any of these processes need reconciling now that its
+	 * first instance is on this node, because a replica is missing or misplaced.
 	 */
 	private boolean isAnyUnsettled(List<ProcessRecord> assigned) {
 		Cluster cluster = this.nodes.cluster();
@@ -371,15 +380,18 @@ public final class Activator {
 	}
 
 	/**
-	 * Return whether the instance on this node continues under the assignment.
+	 * Return whether the existing instance on this node continues under the given
+	 * assignment, instead of being replaced.
 	 */
 	private boolean isContinued(ProcessRecord record) {
 		return InstanceCheck.isContinued(this.supervisor.assignment(record.process()), record);
 	}
 
 	/**
-	 * Tell the other nodes where processes are now: those that are up once all starts
-	 * have ended, or all that were assigned if that takes too long.
+	 * Announce the new location of processes to the other nodes. This is called with the
+	 * running processes when all starts have ended, and before that with all assigned
+	 * processes if the starts are slow. A second call only announces the processes that
+	 * have lost their state.
 	 */
 	private void tell(List<ProcessRecord> assigned, List<ProcessRecord> running, Set<String> withoutState,
 			AtomicBoolean told, int lineage) {
@@ -405,7 +417,8 @@ public final class Activator {
 		ProcessRecord here = this.registry.on(record.node(), record.process());
 		if (here != null && here.number() != record.number() && record.number() > 0
 				&& (here.number() == 0 || here.epoch() > record.epoch())) {
-			// Two nodes took different views of the cluster
+			// Two nodes with different views of the cluster have each assigned an
+			// instance of the process to this node
 			return true;
 		}
 		ProcessRecord known = this.registry.get(record.id());
@@ -417,8 +430,9 @@ public final class Activator {
 	}
 
 	/**
-	 * Return whether a process has been assigned to this node once more during the start,
-	 * when nobody looked after it because it was busy, and does not run.
+	 * Return whether a process was assigned to this node again during its start and does
+	 * not run under the new assignment. The reconciler skipped that assignment because
+	 * the process was marked as busy.
 	 */
 	private boolean isAssignedAnew(ProcessRecord record) {
 		String local = this.context.node().id();
@@ -440,8 +454,8 @@ public final class Activator {
 	}
 
 	/**
-	 * Remove the states from the directory that instances have taken over, but only after
-	 * these have run for a while.
+	 * Remove the handover state of processes from the directory, once their new instances
+	 * have run for the retention period.
 	 */
 	private void settleAfter(Duration retention, Collection<ProcessRecord> records) {
 		Map<String, Long> waiting = new HashMap<>();
@@ -467,7 +481,7 @@ public final class Activator {
 	}
 
 	/**
-	 * Where an instance gets its state from.
+	 * The source from which an instance loads its state.
 	 */
 	private enum StateHome {
 

@@ -18,8 +18,8 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.strategy.DistributionStrategy;
 
 /**
- * The nodes that a caller has chosen for processes, checked against what the distribution
- * strategy allows.
+ * The nodes that a caller has chosen for its processes (manual placement), validated
+ * against the distribution strategy.
  */
 final class ChildMapping {
 
@@ -33,8 +33,9 @@ final class ChildMapping {
 
 	/**
 	 * Create a mapping.
-	 * @param mapping the names of the nodes, by process id
-	 * @throws InvalidProcessException if there is one, and the strategy takes none
+	 * @param mapping the node names by process id
+	 * @throws InvalidProcessException if the mapping is not empty and the strategy does
+	 * not support manual placement
 	 */
 	ChildMapping(HubContext context, Nodes nodes, DistributionStrategy distribution,
 			Map<String, List<String>> mapping) {
@@ -51,10 +52,12 @@ final class ChildMapping {
 	}
 
 	/**
-	 * Return the names of the nodes of a process.
-	 * @return the names; empty if the hub chooses
-	 * @throws MissingChildMappingException if the caller must choose, and did not
-	 * @throws InvalidProcessException if the number of nodes is not that of the instances
+	 * Return the names of the nodes that the caller has chosen for a process.
+	 * @return the names; empty if the distribution strategy chooses the nodes
+	 * @throws MissingChildMappingException if the strategy requires a mapping and the
+	 * process has none
+	 * @throws InvalidProcessException if the number of distinct nodes differs from the
+	 * number of instances
 	 */
 	List<String> nodes(String id) {
 		if (!this.guided) {

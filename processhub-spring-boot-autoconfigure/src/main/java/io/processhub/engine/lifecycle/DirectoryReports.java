@@ -31,8 +31,9 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 
 /**
- * Reports restarts, ends and failures of processes to the directory. Reports are
- * collected for a moment and sent together, and kept until the directory has them.
+ * Reports restarts, terminations and failures of local processes to the directory.
+ * Reports are collected briefly, sent as a batch, and retried until the directory has
+ * accepted them.
  *
  * @since 0.1.0
  */
@@ -63,9 +64,9 @@ public final class DirectoryReports {
 	private boolean scheduled;
 
 	/**
-	 * Create a new {@code DirectoryReports}.
-	 * @param successors receives the replicas that continue as the first instances of
-	 * their processes, by node id
+	 * Create a reporter.
+	 * @param successors receives a node id and the replicas on that node that the
+	 * directory has promoted to first instance
 	 */
 	public DirectoryReports(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, BusyIds busy, BiConsumer<String, List<ProcessRecord>> successors, StoredProcesses stored) {
@@ -85,7 +86,7 @@ public final class DirectoryReports {
 	}
 
 	/**
-	 * Report that a process has ended. It ends on all nodes.
+	 * Report that an instance has terminated, which ends its process on all nodes.
 	 */
 	public void ended(String id, long epoch) {
 		ProcessRecord record = this.registry.get(recordId(id, epoch));
@@ -94,7 +95,7 @@ public final class DirectoryReports {
 	}
 
 	public void failed(String id, long epoch, int restarts) {
-		logger.warn("Process '%s' of hub '%s' was given up after %d restarts".formatted(id, this.context.hubId(),
+		logger.warn("Process '%s' of hub '%s' failed permanently after %d restarts".formatted(id, this.context.hubId(),
 				restarts));
 		report(new SlotOperation.Amend(recordId(id, epoch), epoch, ProcessState.FAILED, restarts));
 	}
@@ -109,25 +110,26 @@ public final class DirectoryReports {
 	}
 
 	/**
-	 * Let a running replica continue as the first instance, which was given up by a node
-	 * that did not know the replica.
-	 * @param first the record of the first instance
+	 * Report the permanent failure of a first instance again, so that the directory
+	 * promotes a running replica. The replica was not known when the failure was first
+	 * reported.
+	 * @param first the record of the failed first instance
 	 */
 	void succeed(ProcessRecord first) {
 		report(new SlotOperation.Amend(first.id(), first.epoch(), ProcessState.FAILED, first.restarts()));
 	}
 
 	/**
-	 * Report that an instance is up with the state that the directory kept for it.
-	 * @param id the process id
-	 * @param epoch the epoch of its assignment
+	 * Report that an instance has started, so that the directory can discard the handover
+	 * state that it kept for the instance.
+	 * @param epoch the epoch of the instance's assignment
 	 */
 	public void settled(String id, long epoch) {
 		report(new SlotOperation.Settle(recordId(id, epoch), epoch));
 	}
 
 	/**
-	 * Return the id of the record of an instance of this node.
+	 * Return the record id of the instance of a process that has the given epoch.
 	 */
 	private String recordId(String process, long epoch) {
 		for (ProcessRecord replica : this.registry.replicas(process)) {
@@ -157,8 +159,8 @@ public final class DirectoryReports {
 	}
 
 	/**
-	 * Send the reports to the directory now.
-	 * @return completes when the directory has answered, or failed to
+	 * Send the collected reports to the directory now.
+	 * @return a stage that completes when the request has succeeded or failed
 	 */
 	public CompletionStage<Void> flush() {
 		List<SlotOperation> operations;

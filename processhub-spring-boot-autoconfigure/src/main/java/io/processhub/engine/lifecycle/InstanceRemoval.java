@@ -30,7 +30,8 @@ import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * Removes the records of instances that this node does not run, or not any more.
+ * Removes the directory records of instances that this node has failed to start or no
+ * longer needs.
  *
  * @since 0.1.0
  */
@@ -61,10 +62,10 @@ public final class InstanceRemoval {
 	}
 
 	/**
-	 * Remove the entries of processes that did not come up on this node.
-	 * @param records the records of the processes
-	 * @return the ids of those that have no entry any more, as no other instance has
-	 * taken it; fails if the directory does not answer
+	 * Remove the directory records of instances that do not run on this node, unless they
+	 * have been reassigned in the meantime.
+	 * @return the ids that no longer have a record; fails if the directory does not
+	 * respond
 	 */
 	public CompletionStage<Set<String>> abandon(Collection<ProcessRecord> records) {
 		if (records.isEmpty()) {
@@ -88,9 +89,8 @@ public final class InstanceRemoval {
 	}
 
 	/**
-	 * Stop replicas of this node that are not needed any more.
-	 * @param surplus their records
-	 * @return completes when the directory has answered
+	 * Remove the records of surplus replicas on this node, and stop the replicas.
+	 * @return a stage that completes when the directory has responded
 	 */
 	public CompletionStage<Void> release(List<ProcessRecord> surplus) {
 		List<ProcessRecord> released = surplus.stream().filter((each) -> this.busy.tryMark(each.id())).toList();

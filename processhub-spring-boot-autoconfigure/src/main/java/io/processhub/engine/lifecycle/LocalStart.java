@@ -53,7 +53,8 @@ import io.processhub.supervisor.ProcessSupervisor;
 public final class LocalStart {
 
 	/**
-	 * How long the answer waits until the records of failed processes are removed.
+	 * How long the reply to a start waits for the records of failed processes to be
+	 * removed.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -86,8 +87,8 @@ public final class LocalStart {
 	private final StoredProcesses stored;
 
 	/**
-	 * The requests that are being carried out, by their tokens. One that is repeated
-	 * comes again while it is.
+	 * The requests in progress by token. A retry of a request can arrive while the
+	 * original is still in progress.
 	 */
 	private final Map<Long, Attempt> underWay = new ConcurrentHashMap<>();
 
@@ -113,9 +114,8 @@ public final class LocalStart {
 
 	/**
 	 * Start processes on this node.
-	 * @param order what to start
-	 * @param deadline the reading of the clock at which to give up
-	 * @return the outcome of each process, by id
+	 * @param deadline the deadline on the monotonic clock
+	 * @return the outcomes by process id
 	 */
 	CompletionStage<Map<String, StartOutcome>> start(StartOrder order, long deadline) {
 		if (!this.nodes.cluster().quorum()) {
@@ -125,7 +125,8 @@ public final class LocalStart {
 		Attempt attempt = new Attempt(order, new CompletableFuture<>());
 		Attempt before = this.underWay.putIfAbsent(order.token(), attempt);
 		if (before != null && before.includes(order)) {
-			// If that attempt fails, it removes what another would have started
+			// Join the attempt in progress. If a second attempt ran beside it, the first
+			// one could fail and remove the processes that the second had started
 			return TimeLimit.bound(this.context, before.outcomesOf(order), TimeLimit.left(this.context, deadline),
 					() -> this.startErrors.late(order.specs()));
 		}
@@ -149,7 +150,8 @@ public final class LocalStart {
 		List<SlotOperation> claims = new ArrayList<>(order.size());
 		for (StoredSpec spec : order.specs()) {
 			if (!cluster.fitsHere(spec)) {
-				// The sender does not know the labels of this node, or of the type
+				// The sender chose this node without knowing its labels, or the labels
+				// that the type requires
 				refused.put(spec.id(), new Failed(this.startErrors.unlabelled(spec, cluster)));
 			}
 			else if (this.context.types().get(spec.type()) != null) {
@@ -183,7 +185,7 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Precede claims with the removals and records that this node knows, in case the
+	 * Precede claims with the tombstones and records that this node knows, in case the
 	 * directory has lost them. A removed process must not be confused with the new one,
 	 * and an existing process must not be started twice.
 	 */
@@ -222,10 +224,11 @@ public final class LocalStart {
 				this.registry.apply(RegistryChange.of(current));
 				if (!order.waking() && isWaking(current)) {
 					outcomes.putAll(this.startErrors.fail(List.of(spec), Reason.UNAVAILABLE,
-							"It is being woken, and may have been stopped"));
+							"A reminder is reactivating this process; retry the start"));
 					continue;
 				}
-				// Another node may have taken it over since
+				// Recognize an earlier attempt of this request by the incarnation and not
+				// by the node, because another node may have taken the process over since
 				boolean own = current.incarnation() == order.token();
 				if (own) {
 					repeated.add(current);
@@ -235,13 +238,15 @@ public final class LocalStart {
 			}
 		}
 		if (TimeLimit.left(this.context, deadline).isNegative()) {
-			// The caller has been told that it failed
+			// The deadline has passed, so the caller has already received a failure. Undo
+			// the claims, except for processes that have a handover state to preserve
 			outcomes.putAll(this.startErrors.late(claimed.values().stream().map(ProcessRecord::spec).toList()));
 			startForGood(claimed.values().stream().filter((record) -> record.handover() != null).toList());
 			return abandon(claimed.values().stream().filter((record) -> record.handover() == null).toList())
 				.thenApply((removed) -> outcomes);
 		}
-		// Whoever has claimed them may have been lost before they were in the store
+		// Add the processes of an earlier attempt to the store, because the node that
+		// claimed them may have been lost before it did so
 		return this.stored.add(repeated)
 			.thenCompose((added) -> confirm(repeated, outcomes))
 			.thenCompose((confirmed) -> bringUp(order, claimed, deadline))
@@ -258,8 +263,8 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Return whether this node is about to take a process from the store, where it may
-	 * not be any more.
+	 * Return whether this node is activating a passivated process but has not loaded it
+	 * from the store yet. The process may have been stopped and deleted from the store.
 	 */
 	private boolean isWaking(ProcessRecord current) {
 		return HubContext.isWaking(current.incarnation()) && current.node().equals(this.context.node().id())
@@ -267,8 +272,8 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Look whether processes are still there that an earlier attempt has claimed: it may
-	 * have failed meanwhile, and removed them.
+	 * Verify that the processes claimed by an earlier attempt of this request still
+	 * exist. That attempt may have failed in the meantime and removed them.
 	 */
 	private CompletionStage<Void> confirm(List<ProcessRecord> repeated, Map<String, StartOutcome> outcomes) {
 		if (repeated.isEmpty()) {
@@ -284,10 +289,10 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Run the claimed processes on this node. Those that are to run for good, or were
-	 * given up and have a state, are restarted as after a crash if their start fails, and
-	 * may take their time.
-	 * @return the failures, except those of processes that are retried from now on
+	 * Run the claimed processes on this node. If the request asks for retries, or a
+	 * process had failed permanently and still has a state, the deadline does not stop
+	 * the process, and a failed start is retried as if it had crashed.
+	 * @return the failures, excluding processes whose start is being retried
 	 */
 	private CompletionStage<Map<String, Throwable>> bringUp(StartOrder order, Map<String, ProcessRecord> claimed,
 			long deadline) {
@@ -317,8 +322,8 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Start the further replicas of processes whose first instance is up. Those that are
-	 * not up in time follow later.
+	 * Start the remaining replicas of the processes whose first instance is running.
+	 * Replicas that miss the deadline keep starting in the background.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> replicate(Map<String, ProcessRecord> claimed, Set<String> failed,
 			long deadline) {
@@ -337,10 +342,11 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Remove the records of processes whose start failed, and then what the store has of
-	 * them: if the same start was repeated on another side of the cluster, it may have
-	 * succeeded there. The answer waits for it for a limited time, and the ids stay busy
-	 * until it has ended.
+	 * Remove processes whose start failed, first from the directory and then from the
+	 * store. Only processes whose record was really removed are deleted from the store,
+	 * because a retry of the same request may have succeeded on another side of a network
+	 * partition. The returned stage waits for a limited time, but the ids stay busy until
+	 * the removal has ended.
 	 */
 	private CompletionStage<Void> abandon(Collection<ProcessRecord> records) {
 		List<String> ids = records.stream().map(ProcessRecord::id).toList();
@@ -353,8 +359,9 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Return the failures once every process is up or has failed, or the time is over. A
-	 * process that is not up by then is stopped and counts as failed.
+	 * Return the failures once every process has started or failed, or the deadline has
+	 * passed. A process that has not started by the deadline is stopped and reported as
+	 * failed.
 	 */
 	private CompletionStage<Map<String, Throwable>> inTime(CompletionStage<Map<String, Throwable>> activation,
 			Collection<ProcessRecord> records, long deadline) {
@@ -379,10 +386,7 @@ public final class LocalStart {
 	}
 
 	/**
-	 * A request that is being carried out.
-	 *
-	 * @param order the request
-	 * @param outcomes completes with what has become of them
+	 * A start request in progress, with the future of its outcomes by process id.
 	 */
 	private record Attempt(StartOrder order, CompletableFuture<Map<String, StartOutcome>> outcomes) {
 

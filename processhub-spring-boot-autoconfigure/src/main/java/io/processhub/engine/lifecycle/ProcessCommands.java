@@ -63,8 +63,8 @@ public final class ProcessCommands {
 	private static final Log logger = LogFactory.getLog(ProcessCommands.class);
 
 	/**
-	 * How long a caller waits for the directory after the start itself: to remove failed
-	 * processes, or to find existing ones.
+	 * How long a caller waits for the directory requests that follow a start: the removal
+	 * of failed processes, or the lookup of existing ones.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -122,11 +122,8 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Start processes that no caller would start again. One whose start fails is
-	 * restarted as after a crash, and counts as started.
-	 * @param specs the processes
-	 * @param options as with other processes
-	 * @return completes as with other processes
+	 * Start processes for which no caller would retry a failed start. A process that
+	 * fails to start is restarted as if it had crashed, and is reported as started.
 	 */
 	public CompletableFuture<StartResult> startForGood(Collection<ProcessSpec> specs, StartOptions options) {
 		return start(specs, options, true);
@@ -159,7 +156,7 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Start processes after hooks have altered them.
+	 * Pass the specs through the {@code CHILD_DATA_ALTER} hooks, and start the result.
 	 */
 	private void alter(Collection<ProcessSpec> specs, StartOptions options, boolean forGood,
 			CallFuture<StartResult> result) {
@@ -172,22 +169,18 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Start processes that are missing. Those that others start at the same time are
-	 * taken as they are. One that is reported as failed may come up nevertheless: it is
-	 * not taken back, because others may use it already.
-	 * @param specs what to start
-	 * @param deadline the reading of the clock at which to give up
-	 * @return completes with the outcome
+	 * Start processes unless they exist. A process that another caller starts
+	 * concurrently is accepted as it is. A process that is reported as failed may still
+	 * start: it is not removed, because other callers may already be using it.
+	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StartResult> startMissing(List<StoredSpec> specs, long deadline) {
 		return carryOut(new StartOrder(this.context.token(), 0, false, specs, false, false), deadline);
 	}
 
 	/**
-	 * Start processes that sleep, unless they are stopped meanwhile.
-	 * @param specs the processes
-	 * @param deadline the reading of the clock at which to give up
-	 * @return completes with the outcome
+	 * Activate passivated processes, unless they have been stopped in the meantime.
+	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StartResult> wake(List<StoredSpec> specs, long deadline) {
 		return carryOut(new StartOrder(this.context.wakingToken(), 0, false, specs, false, true), deadline);
@@ -218,7 +211,8 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Return whether the hub refused to start any of the processes.
+	 * Return whether the hub rejected the whole start, because processes already exist or
+	 * the node has no quorum.
 	 */
 	private static boolean isRefused(StartResult result) {
 		return result.status() == Status.FAILED && result.errors()
@@ -227,7 +221,8 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Return the errors of processes when the hub could not complete an operation.
+	 * Convert the unavailability of the hub into an error for each process. Any other hub
+	 * exception is rethrown.
 	 */
 	private List<ProcessError> errors(Collection<String> ids, Throwable failure) {
 		ProcessHubException typed = unavailable(failure);
@@ -281,8 +276,8 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Return the errors of processes that exist already. A process in the registry may
-	 * have been stopped on another node a moment ago, so the directory is asked.
+	 * Return an error for each process that already exists. A registry hit is verified in
+	 * the directory, because the process may just have been stopped on another node.
 	 */
 	private CompletionStage<List<ProcessError>> existing(List<StoredSpec> stored) {
 		List<String> known = known(stored.stream().map(StoredSpec::id).toList()).stream()
@@ -304,8 +299,9 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Add processes to the registry that existed before, or were started while this node
-	 * joined another side of the cluster.
+	 * Load the started processes that the registry lacks from the directory. These either
+	 * existed before the request, or were started while this node merged with another
+	 * side of a network partition.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> learn(Map<String, StartOutcome> outcomes, boolean current) {
 		List<String> unknown = new ArrayList<>();
@@ -320,10 +316,12 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Remove processes that may have been started although the caller is told that they
-	 * failed.
-	 * @param givenUp those that were there before, and may have a state
-	 * @return completes when they are removed, or when that takes too long
+	 * Remove the processes that are reported to the caller as failed, because they may
+	 * have started nevertheless.
+	 * @param givenUp the processes that had failed permanently before this request, which
+	 * are kept because they may have a state
+	 * @return a stage that completes when the processes are removed, or after a short
+	 * timeout
 	 */
 	private CompletionStage<Void> takeBack(StartOrder order, StartResult started, Set<String> givenUp) {
 		List<String> failed = new ArrayList<>();
@@ -357,9 +355,8 @@ public final class ProcessCommands {
 
 	/**
 	 * Replace the metadata of a process.
-	 * @param id the process id
-	 * @param metadata the string pairs
-	 * @return completes when the directory has them; fails if there is no such process
+	 * @return a stage that completes when the directory is updated, and fails if the
+	 * process does not exist
 	 */
 	public CompletionStage<Void> describe(String id, Map<String, String> metadata) {
 		this.specs.checkId(id);
@@ -380,9 +377,9 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Replace the metadata of processes.
-	 * @param metadata the string pairs, by process id
-	 * @return completes with the changes of those that are there
+	 * Replace the metadata of several processes.
+	 * @param metadata the new metadata by process id
+	 * @return the registry changes of the processes that exist
 	 */
 	public CompletionStage<List<RegistryChange>> describe(Map<String, Map<String, String>> metadata) {
 		List<SlotOperation> operations = new ArrayList<>();
@@ -420,7 +417,8 @@ public final class ProcessCommands {
 	private void log(boolean disabled, String what, int count, List<ProcessError> errors, long from) {
 		boolean failed = errors.stream()
 			.anyMatch((error) -> error.reason() != Reason.ALREADY_STARTED && error.reason() != Reason.NOT_FOUND);
-		// Not a line for each, unless somebody should look: the caller may not
+		// An operation on a single process is only logged if debug logging is on or the
+		// operation failed, because the caller may ignore the result
 		if (disabled || (count + errors.size() == 1 && !failed && !logger.isDebugEnabled())) {
 			return;
 		}

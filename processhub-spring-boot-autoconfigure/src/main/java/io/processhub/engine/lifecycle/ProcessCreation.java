@@ -34,9 +34,9 @@ import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
 
 /**
- * Starts the processes that are called before they are there, or while they sleep. When
- * many are called at the same time, they start in batches, so that neither the store nor
- * the directory gets more requests than it can carry out.
+ * Starts processes that receive a message while they do not exist or are passivated.
+ * Concurrent starts are combined into a limited number of batches, so that neither the
+ * store nor the directory is overloaded.
  *
  * @since 0.1.0
  */
@@ -47,8 +47,9 @@ public final class ProcessCreation implements ProcessCreator {
 	private static final int MAX_BATCHES = 4;
 
 	/**
-	 * After what time others may start beside a batch that takes long: a process that
-	 * starts may itself call one that has to start.
+	 * The time after which a slow batch no longer counts against the limit of concurrent
+	 * batches. This prevents a deadlock when a starting process calls another process
+	 * that has to be started.
 	 */
 	private static final Duration PATIENCE = Duration.ofMillis(100);
 
@@ -137,16 +138,16 @@ public final class ProcessCreation implements ProcessCreator {
 	}
 
 	/**
-	 * Return when to give up a start that begins now. The store may have taken its time
-	 * before.
+	 * Return the deadline of a start that begins now. It is computed this late so that a
+	 * slow store lookup does not use up the timeout.
 	 */
 	private long deadline() {
 		return this.context.now() + OPTIONS.timeout().toNanos();
 	}
 
 	/**
-	 * Return what to start: a process that sleeps is what it was, whatever the caller
-	 * says.
+	 * Return the specs to start. A passivated process keeps its stored spec, regardless
+	 * of the spec that the caller has passed.
 	 */
 	private CompletionStage<List<StoredSpec>> specs(Map<String, Wanted> batch, List<StoredSpec> asleep) {
 		List<StoredSpec> specs = new ArrayList<>(asleep);
@@ -190,7 +191,7 @@ public final class ProcessCreation implements ProcessCreator {
 	}
 
 	/**
-	 * A process that is to start.
+	 * A queued start, with the future that reports its outcome.
 	 */
 	private record Wanted(ProcessSpec spec, CompletableFuture<@Nullable Void> done) {
 	}

@@ -29,8 +29,8 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 
 /**
- * Assigns processes whose state this node cannot read to nodes that may. If no node can
- * read it, the process waits, and the directory keeps its state.
+ * Reassigns processes whose state this node cannot deserialize to nodes that may be able
+ * to. If no node can read the state, the process waits and the directory keeps its state.
  *
  * @since 0.1.0
  */
@@ -71,9 +71,10 @@ public final class ProcessRedirector {
 	}
 
 	/**
-	 * Assign processes to other nodes because this one cannot read their states.
-	 * @param records the processes
-	 * @param failures what is wrong with their states, by process id
+	 * Reassign the processes whose state this node could not read.
+	 * @param records the processes that this node tried to run
+	 * @param failures the deserialization failures by process id; the state of the other
+	 * processes is recorded as readable
 	 */
 	public void passOn(Collection<ProcessRecord> records, Map<String, Throwable> failures) {
 		Cluster cluster = this.nodes.cluster();
@@ -101,7 +102,8 @@ public final class ProcessRedirector {
 			}
 		}
 		plan.forEach((node, passed) -> reassign(cluster, node, passed));
-		// The node of the first instance adds others, which begin without a state
+		// Remove the replicas instead of reassigning them. The node of the first instance
+		// adds new replicas, which start without state
 		this.removal.abandon(further);
 		if (!stranded.isEmpty()) {
 			String first = stranded.get(0).process();
@@ -112,12 +114,9 @@ public final class ProcessRedirector {
 	}
 
 	/**
-	 * Assign processes of this node to another one, without handing over any state but
-	 * the copy in the directory, and order that node to run them.
-	 * @param cluster the cluster
-	 * @param node the other node
-	 * @param records the processes
-	 * @return completes when the other node has replied
+	 * Assign processes of this node to another node, and ask that node to run them. No
+	 * state is handed over except the copy that is already in the directory.
+	 * @return a stage that completes when the other node has replied
 	 */
 	public CompletionStage<Void> reassign(Cluster cluster, HubNode node, List<ProcessRecord> records) {
 		String member = cluster.member(node.id());
@@ -134,7 +133,8 @@ public final class ProcessRedirector {
 		return this.directory.change(assignments).thenCompose((answers) -> run(member, answers)).thenAccept((back) -> {
 			this.unopened.refuse(node.id(), back.reasons());
 			if (!back.reasons().isEmpty()) {
-				// They are this node's again
+				// The other node has returned some processes, so the reconciler of this
+				// node must handle them again
 				this.trigger.sweep();
 			}
 		});

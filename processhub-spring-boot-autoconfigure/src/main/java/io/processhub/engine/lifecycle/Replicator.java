@@ -89,8 +89,9 @@ public final class Replicator {
 	}
 
 	/**
-	 * Start to add the missing replicas of all processes of this node.
-	 * @return whether no process had to be skipped
+	 * Begin to add the missing replicas of all processes of this node.
+	 * @return {@code false} if a process was skipped because it is busy or not running
+	 * yet
 	 */
 	public CompletionStage<Boolean> completeAll() {
 		Cluster cluster = this.nodes.cluster();
@@ -111,13 +112,15 @@ public final class Replicator {
 				}
 			}
 		}
-		// It may take long, and others need not wait for it
+		// Do not await the result: adding replicas can be slow and must not block the
+		// reconciler
 		complete(incomplete);
 		return CompletableFuture.completedStage(!busy);
 	}
 
 	/**
-	 * Let a replica on this node continue as the first instance if that was given up.
+	 * Have a replica on this node promoted if the first instance of its process has
+	 * failed permanently.
 	 */
 	private void succeed(ProcessRecord record) {
 		ProcessRecord first = (record.number() > 0) ? this.registry.get(record.process()) : null;
@@ -128,9 +131,9 @@ public final class Replicator {
 	}
 
 	/**
-	 * Add the missing replicas of processes.
-	 * @param processes the process ids
-	 * @return completes when all their instances run, or could not be made to
+	 * Add the missing replicas of the given processes.
+	 * @return a stage that completes when all new replicas are running or could not be
+	 * started
 	 */
 	CompletionStage<Void> complete(Collection<String> processes) {
 		Cluster cluster = this.loads.batch();
@@ -177,8 +180,8 @@ public final class Replicator {
 	}
 
 	/**
-	 * Return a token that no other replica has, so that they can be told apart when one
-	 * becomes the first.
+	 * Return a unique token for each replica, so that the promoted replica can be
+	 * identified when one of them becomes the first instance.
 	 */
 	private long token() {
 		return this.context.token();
@@ -224,7 +227,8 @@ public final class Replicator {
 		return this.orders.send(member, records).handle((answer, failure) -> {
 			HubNode target = this.nodes.node(node);
 			if (failure != null) {
-				// That node looks for itself what is to run there
+				// No retry is needed, because the reconciler of that node finds its
+				// assignments
 				logger.warn("Hub '%s' got no confirmation from %s that %d replicas run there: %s"
 					.formatted(this.context.hubId(), target, records.size(), FailureCode.unwrap(failure).getMessage()));
 			}

@@ -13,12 +13,11 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The processes that a node could not run, and that continue on the node that they came
- * from.
+ * The processes that a node could not run and has returned to their previous node.
  *
- * @param reasons why, by process id
- * @param unopened the ids of those whose state the node cannot read, so that it is
- * pointless to send them there again
+ * @param reasons the reasons by process id
+ * @param unopened the ids of the processes whose state the node cannot read, which should
+ * therefore not be sent there again
  * @since 0.1.0
  */
 public record ReturnedProcesses(Map<String, String> reasons, Set<String> unopened) {
@@ -29,11 +28,6 @@ public record ReturnedProcesses(Map<String, String> reasons, Set<String> unopene
 		writer.writeStrings(this.reasons).writeAll(this.unopened, WireWriter::writeString);
 	}
 
-	/**
-	 * Read what was given back.
-	 * @param reader where from
-	 * @return what was given back
-	 */
 	public static ReturnedProcesses readFrom(WireReader reader) {
 		return new ReturnedProcesses(reader.readStrings(), new TreeSet<>(reader.readAll(WireReader::readString)));
 	}

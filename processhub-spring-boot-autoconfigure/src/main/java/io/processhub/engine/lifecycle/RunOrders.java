@@ -37,11 +37,10 @@ public final class RunOrders {
 
 	/**
 	 * Ask another node to run the processes that are assigned to it.
-	 * @param member the member of that node
-	 * @param records the records of the processes
-	 * @param trace the trace to continue there
-	 * @return completes when they run there, with those that were given back because the
-	 * node cannot read their states; fails if it does not answer in time
+	 * @param trace the trace context to propagate
+	 * @return a stage that completes when the processes run there, with the processes
+	 * that the node has returned because it cannot read their state; fails if the node
+	 * does not reply in time
 	 */
 	public CompletionStage<ReturnedProcesses> send(String member, Collection<ProcessRecord> records,
 			Map<String, String> trace) {

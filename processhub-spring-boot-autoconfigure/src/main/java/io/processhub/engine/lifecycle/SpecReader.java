@@ -45,7 +45,8 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.time.Durations;
 
 /**
- * Validates the specs of processes to start, and completes them from the process types.
+ * Validates the specs of processes to start, and fills in defaults from their process
+ * types.
  *
  * @since 0.1.0
  */
@@ -76,11 +77,9 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Return the specs as they are stored.
-	 * @param specs the specs as the caller gave them
-	 * @param metadata string pairs for all of them
-	 * @param mapping which nodes they are to run on
-	 * @return the complete specs
+	 * Validate the specs of a caller and convert them to their stored form.
+	 * @param metadata the metadata that applies to all processes
+	 * @param mapping the nodes that the caller has chosen
 	 */
 	List<StoredSpec> read(Collection<ProcessSpec> specs, Map<String, String> metadata, ChildMapping mapping) {
 		Set<String> ids = new LinkedHashSet<>(specs.size() * 2);
@@ -106,10 +105,9 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Return specs as they are stored, after hooks have altered them.
-	 * @param specs the specs
-	 * @param options the metadata and the nodes of all of them
-	 * @return completes with the specs
+	 * Validate specs and convert them to their stored form, after applying the
+	 * {@code CHILD_DATA_ALTER} hooks.
+	 * @param options supplies the common metadata and the node mapping
 	 */
 	public CompletionStage<List<StoredSpec>> read(Collection<ProcessSpec> specs, StartOptions options) {
 		List<StoredSpec> stored = read(specs, options.metadata(), mapping(options.childMapping()));
@@ -117,7 +115,7 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Return whether there are hooks that alter what is to start.
+	 * Return whether any hook is registered that modifies specs before a start.
 	 */
 	boolean areAltered() {
 		return this.hooks.isHooked(HookKey.CHILD_DATA_ALTER);
@@ -217,7 +215,8 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Return an argument as nodes can read it, too, that do not store the process.
+	 * Serialize an argument so that nodes on which the type is not stored can read it
+	 * too. Falls back to the JSON if the cluster codec rejects the argument.
 	 */
 	private byte[] shared(ProcessSpec spec, Object argument, byte[] json) {
 		try {
@@ -229,7 +228,8 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Return the metadata of a process: its own, and what it shares with others.
+	 * Merge the common metadata of a request with the metadata of a spec, which takes
+	 * precedence.
 	 */
 	static Map<String, String> merged(ProcessSpec spec, Map<String, String> metadata) {
 		if (metadata.isEmpty()) {
@@ -257,15 +257,15 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Refuse processes that are to be there all the time, but would fall asleep.
-	 * @param specs the processes
+	 * Reject declared processes, which must always be running, if their type would
+	 * passivate them when they are idle.
 	 */
 	public void checkStayAwake(Collection<StoredSpec> specs) {
 		for (StoredSpec spec : specs) {
 			ProcessType type = this.context.types().get(spec.type());
 			if (type != null && type.idle(spec.id()) != null) {
 				throw invalid(spec.id(),
-						("Process '%s' cannot be declared: it falls asleep when it is idle. Let its first message start it, "
+						("Process '%s' cannot be declared: it is passivated when it is idle. Let its first message start it, "
 								+ "or give its type no 'idle' time for such ids")
 							.formatted(spec.id()));
 			}
@@ -273,11 +273,9 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Return whether two specs of a process differ in their metadata at most. Equal
-	 * arguments may have been serialized differently.
-	 * @param one a spec
-	 * @param other another spec
-	 * @return whether a process runs alike with both
+	 * Return whether two specs of a process are equal apart from their metadata, so that
+	 * the process needs no restart. Arguments whose bytes differ are compared after
+	 * deserialization, because equal values can be serialized differently.
 	 */
 	public boolean runsAlike(StoredSpec one, StoredSpec other) {
 		return one.type().equals(other.type()) && one.restart() == other.restart()

@@ -42,10 +42,8 @@ public final class StartErrors {
 	}
 
 	/**
-	 * Return the outcomes of processes that could not be started.
-	 * @param reason the kind of failure
-	 * @param why the text for the caller
-	 * @return the outcome of each process
+	 * Return the same failure as the outcome of each of the given processes.
+	 * @param why the error message for the caller
 	 */
 	Map<String, StartOutcome> fail(Collection<StoredSpec> specs, Reason reason, String why) {
 		Map<String, StartOutcome> outcomes = new HashMap<>();
@@ -84,13 +82,13 @@ public final class StartErrors {
 
 	ProcessError unlabelled(StoredSpec spec, Cluster cluster) {
 		return new ProcessError(spec.id(), null, Reason.NODE_ABSENT,
-				"Process '%s' of hub '%s' needs %s, and there is none that takes it. Set 'processhub.cluster.labels' on a node"
+				"Process '%s' of hub '%s' needs %s, but no such node accepts it. Set 'processhub.cluster.labels' on a node"
 					.formatted(spec.id(), this.context.hubId(), Labels.describe(cluster.labels(spec))));
 	}
 
 	/**
-	 * Return the error of a process that exists already.
-	 * @param current what is there
+	 * Return the error for a process that already exists.
+	 * @param current the record of the existing process
 	 */
 	ProcessError exists(ProcessRecord current) {
 		String node = this.nodes.node(current.node()).name();

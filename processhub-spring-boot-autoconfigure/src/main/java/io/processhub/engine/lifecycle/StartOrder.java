@@ -16,14 +16,14 @@ import io.processhub.wire.WireWriter;
 /**
  * A request to start processes.
  *
- * @param token identifies the request, so that it can be repeated
- * @param hops how often it was forwarded
- * @param checkExisting whether an id that exists already is an error
+ * @param token identifies the request, so that a retry is recognized
+ * @param hops how often the request was forwarded
+ * @param checkExisting whether an id that already exists is an error
  * @param specs the processes to start
- * @param forGood whether a process whose start fails is restarted as after a crash,
- * rather than given up at once
- * @param waking whether the processes sleep: one that was stopped meanwhile does not
- * start
+ * @param forGood whether a process that fails to start is restarted as if it had crashed,
+ * instead of being reported as failed
+ * @param waking whether the request activates passivated processes, in which case a
+ * process that was stopped in the meantime is not started
  * @since 0.1.0
  */
 public record StartOrder(long token, int hops, boolean checkExisting, List<StoredSpec> specs, boolean forGood,
@@ -52,7 +52,7 @@ public record StartOrder(long token, int hops, boolean checkExisting, List<Store
 				reader.readAll(StoredSpec::readFrom), reader.remaining() > 0 && reader.readBoolean(),
 				reader.remaining() > 0 && reader.readBoolean());
 		if (order.specs.stream().anyMatch((spec) -> ReplicaId.isFurther(spec.id()))) {
-			throw new WireException("A replica is not started by itself");
+			throw new WireException("A start request must not contain the id of a replica");
 		}
 		return order;
 	}

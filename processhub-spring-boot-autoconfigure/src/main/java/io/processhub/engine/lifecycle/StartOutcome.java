@@ -23,13 +23,14 @@ import io.processhub.wire.WireWriter;
 public sealed interface StartOutcome {
 
 	/**
-	 * It runs.
+	 * The process is running.
 	 *
 	 * @param node the id of the node that it runs on
 	 * @param epoch the epoch of the assignment
 	 * @param revision the revision of the record
-	 * @param existing whether it was there before, and may be another than was ordered
-	 * @param others its further replicas, if it is new
+	 * @param existing whether the process already existed, in which case its spec may
+	 * differ from the requested one
+	 * @param others the additional replicas of a new process
 	 */
 	record Started(String node, long epoch, long revision, boolean existing,
 			List<Other> others) implements StartOutcome {
@@ -56,9 +57,9 @@ public sealed interface StartOutcome {
 	}
 
 	/**
-	 * A further replica.
+	 * An additional replica of a started process.
 	 *
-	 * @param number its number
+	 * @param number the replica number
 	 * @param node the id of the node that it runs on
 	 * @param epoch the epoch of its assignment
 	 * @param revision the revision of its record
@@ -83,9 +84,7 @@ public sealed interface StartOutcome {
 	}
 
 	/**
-	 * It was not started.
-	 *
-	 * @param error why
+	 * The process could not be started.
 	 */
 	record Failed(ProcessError error) implements StartOutcome {
 

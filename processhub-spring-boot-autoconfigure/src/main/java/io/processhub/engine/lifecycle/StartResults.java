@@ -30,7 +30,8 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 
 /**
- * Makes the results of starts for callers, and records in the registry what has started.
+ * Builds the {@link StartResult} for the caller of a start, and adds the started
+ * processes to the registry.
  *
  * @since 0.1.0
  */
@@ -53,10 +54,11 @@ public final class StartResults {
 
 	/**
 	 * Return the result of a start.
-	 * @param stored what was to start
-	 * @param outcomes what has come of it, by process id
-	 * @param token the request
-	 * @param current whether the outcomes still say where the processes are
+	 * @param stored the requested processes
+	 * @param outcomes the outcomes by process id
+	 * @param token the token of the request
+	 * @param current whether the locations in the outcomes are still valid and may be
+	 * added to the registry
 	 */
 	StartResult of(List<StoredSpec> stored, Map<String, StartOutcome> outcomes, long token, boolean current) {
 		Map<String, Map<HubNode, ProcessReference>> started = new LinkedHashMap<>(stored.size() * 2);

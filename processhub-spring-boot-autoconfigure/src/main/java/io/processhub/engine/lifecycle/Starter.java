@@ -35,8 +35,8 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.wire.WireReader;
 
 /**
- * Starts processes on the nodes where they belong: sends each node its part of the
- * request, and retries what failed because a node was lost.
+ * Starts processes on the nodes that the distribution strategy chooses. Sends each node
+ * its part of the request, and retries the parts that failed because a node was lost.
  *
  * @since 0.1.0
  */
@@ -49,7 +49,8 @@ public final class Starter {
 	private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
 	/**
-	 * How long before its timeout a start says which labels it has waited for.
+	 * How long before its deadline a start stops waiting for a node with the required
+	 * labels, so that it can report the missing labels instead of a timeout.
 	 */
 	private static final Duration LAST_ATTEMPT = Duration.ofMillis(200);
 
@@ -82,10 +83,9 @@ public final class Starter {
 	}
 
 	/**
-	 * Start processes wherever they belong.
-	 * @param order what to start
-	 * @param deadline the reading of the clock at which to give up
-	 * @return the outcome of each process, by id
+	 * Start processes on their target nodes.
+	 * @param deadline the deadline on the monotonic clock
+	 * @return the outcomes by process id
 	 */
 	CompletionStage<Map<String, StartOutcome>> start(StartOrder order, long deadline) {
 		Map<HubNode, List<StoredSpec>> byTarget = new LinkedHashMap<>();
@@ -129,9 +129,10 @@ public final class Starter {
 	}
 
 	/**
-	 * Return whether a start waits for a node with its labels. What is to run for good is
-	 * tried again anyway, and must not hold up the start of the application. Nor must a
-	 * process that sleeps hold up the reminders of others.
+	 * Return whether a start may wait for a node with the required labels to join.
+	 * Processes that are started with retries do not wait, because they are retried
+	 * anyway and must not delay application startup. Passivated processes do not wait
+	 * either, because they would delay the reminders of other processes.
 	 */
 	private boolean mayWait(StartOrder order, long deadline) {
 		return !order.forGood() && !order.waking()
@@ -139,8 +140,9 @@ public final class Starter {
 	}
 
 	/**
-	 * Retry processes that failed because a node was lost or did not answer. The
-	 * directory recognizes those that are claimed already by the token.
+	 * Retry the processes that failed because a node was lost or did not reply. The
+	 * directory uses the token to recognize the processes that this request has already
+	 * claimed.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> retryUnavailable(StartOrder order,
 			Map<String, StartOutcome> outcomes, long deadline) {
@@ -196,9 +198,9 @@ public final class Starter {
 	}
 
 	/**
-	 * Start processes once this node's view is current. If it has joined another side of
-	 * the cluster meanwhile, that side does not know yet which processes were stopped
-	 * here.
+	 * Start processes once this node's view of the cluster is current. If this node has
+	 * just merged with another side of a network partition, that side does not know yet
+	 * which processes were stopped here.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> startWhenCertain(StartOrder order, long deadline) {
 		return this.clearance.whenCertain(TimeLimit.left(this.context, deadline))
@@ -209,9 +211,9 @@ public final class Starter {
 	}
 
 	/**
-	 * Start processes on this node, or forward the request if they belong elsewhere.
-	 * @param request the order as another node sent it
-	 * @return the outcome of each process
+	 * Handle a start request from another node: start the processes here, or forward the
+	 * request if they belong on other nodes.
+	 * @return the outcomes by process id
 	 */
 	public CompletionStage<Map<String, StartOutcome>> requested(WireReader request) {
 		long deadline = this.context.now() + Frame.readPatience(request).toNanos();

@@ -94,9 +94,8 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop processes wherever they run.
-	 * @param deadline the reading of the clock at which to give up waiting
-	 * @return the result
+	 * Stop processes on whichever node they run.
+	 * @param deadline the deadline on the monotonic clock
 	 */
 	CompletionStage<StopResult> stop(Collection<String> ids, long deadline) {
 		return this.nodes.cluster().quorum()
@@ -110,7 +109,8 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop processes that sleep, and are not in the directory for that reason.
+	 * Stop the processes that were not found in the directory because they are
+	 * passivated.
 	 */
 	private CompletionStage<StopResult> stopAsleep(StopResult result, long deadline) {
 		List<String> missing = notFound(result);
@@ -119,7 +119,7 @@ public final class Stopper {
 		}
 		return TimeLimit.answered(this.context, this.sleeping.remove(missing), deadline).thenCompose((removed) -> {
 			List<String> left = missing.stream().filter((id) -> !removed.contains(id)).toList();
-			// Somebody may have woken them meanwhile
+			// The remaining processes may have been activated in the meantime
 			CompletionStage<StopResult> woken = left.isEmpty()
 					? CompletableFuture.completedStage(new StopResult(result.hub(), Set.of(), List.of()))
 					: stopAwake(left, deadline);
@@ -132,15 +132,16 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop the processes that the directory lacks although another node or the store
-	 * knows them.
+	 * Stop the processes that are missing from the directory although another node or the
+	 * store knows them.
 	 */
 	private CompletionStage<StopResult> stopUnrecorded(StopResult result, long deadline) {
 		List<String> missing = notFound(result);
 		if (missing.isEmpty()) {
 			return CompletableFuture.completedStage(result);
 		}
-		// Slow instances of other processes may have used up the time
+		// Allow a minimum time for the check, because slow instances of other processes
+		// may have used up the timeout
 		long until = this.context.now() + Math.max(deadline - this.context.now(), MIN_CHECK_NANOS);
 		return this.absence.awaitAbsent(missing, until).thenCompose((absent) -> {
 			List<String> found = missing.stream().filter((id) -> !absent.contains(id)).toList();
@@ -175,11 +176,9 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop the processes that a request has started, and those only.
-	 * @param ids the process ids of the request
-	 * @param token the request
-	 * @param deadline the reading of the clock at which to give up waiting
-	 * @return the result
+	 * Stop processes, but only those that the given start request has created.
+	 * @param token the token of the start request
+	 * @param deadline the deadline on the monotonic clock
 	 */
 	CompletionStage<StopResult> withdraw(Collection<String> ids, long token, long deadline) {
 		return stop(ids, (id) -> new SlotOperation.Withdraw(id, token), (record) -> record.incarnation() == token,
@@ -187,10 +186,10 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop processes, but not others that have their ids by now.
+	 * Stop specific incarnations of processes. A newer process that reuses one of the ids
+	 * is not affected.
 	 * @param incarnations the incarnations by process id
-	 * @param deadline the reading of the clock at which to give up waiting
-	 * @return completes with the outcome
+	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StopResult> withdraw(Map<String, Long> incarnations, long deadline) {
 		return stop(incarnations.keySet(), (id) -> new SlotOperation.Withdraw(id, incarnations.getOrDefault(id, 0L)),
@@ -198,12 +197,12 @@ public final class Stopper {
 	}
 
 	/**
-	 * Remove the processes that a request may have started. The result does not wait for
+	 * Remove the processes that a start request may have created, without waiting for
 	 * their instances to stop.
-	 * @param ids the process ids of the request
-	 * @param token the request
-	 * @param deadline the reading of the clock at which to give up waiting for instances
-	 * @return completes when this node knows what the directory says of each
+	 * @param token the token of the start request
+	 * @param deadline the deadline for stopping the instances, on the monotonic clock
+	 * @return a stage that completes when the directory has responded and the registry is
+	 * updated
 	 */
 	CompletionStage<Void> takeBack(Collection<String> ids, long token, long deadline) {
 		return remove(ids, (id) -> new SlotOperation.Withdraw(id, token), (record) -> record.incarnation() == token)
@@ -223,10 +222,9 @@ public final class Stopper {
 	}
 
 	/**
-	 * Remove the entries of processes, here and in the directory.
-	 * @param removal makes the operation that removes an entry
-	 * @param meant tells which processes it would remove
-	 * @return what was removed
+	 * Remove the records of processes from the directory and the registry.
+	 * @param removal creates the directory operation for a process id
+	 * @param meant tests whether that operation applies to a record
 	 */
 	private CompletionStage<Removed> remove(Collection<String> ids, Function<String, SlotOperation> removal,
 			Predicate<ProcessRecord> meant) {
@@ -267,9 +265,10 @@ public final class Stopper {
 	}
 
 	/**
-	 * Return the process that a removal has ended. One that was carried out twice,
-	 * because a member died, finds nothing: but what was known to be there, and is not
-	 * lost, has been removed.
+	 * Return the record that a removal has removed, or {@code null} if there was none. A
+	 * removal that is executed twice because a member died finds no record the second
+	 * time. A record that this node knew therefore counts as removed, unless the
+	 * directory has lost it.
 	 */
 	private static @Nullable ProcessRecord removed(DirectoryClient.Answer answer, @Nullable ProcessRecord known) {
 		ProcessRecord current = answer.outcome().present();
@@ -280,7 +279,7 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop the instances of processes whose entries are gone.
+	 * Stop the instances of processes whose records have been removed.
 	 */
 	private CompletionStage<StopResult> end(Removed removed, long deadline) {
 		List<CompletableFuture<?>> parts = new ArrayList<>();
@@ -294,8 +293,8 @@ public final class Stopper {
 	}
 
 	/**
-	 * Remove the entries of processes. One that this node knows and the directory does
-	 * not may have been lost there.
+	 * Remove records from the directory. If the directory has lost a record that this
+	 * node knows, the record is resolved first and the removal is retried.
 	 */
 	private CompletionStage<Map<String, DirectoryClient.Answer>> removeEntries(Collection<String> ids,
 			Function<String, SlotOperation> removal) {
@@ -342,7 +341,8 @@ public final class Stopper {
 			return CompletableFuture.completedStage(null);
 		}
 		if (this.nodes.cluster().isForeign(node)) {
-			// Its reconciler finds out
+			// The node uses another protocol version. Its reconciler will notice the
+			// removal and stop the instances
 			return CompletableFuture.failedStage(this.errors.notUnderstood(instances.get(0).id(), node));
 		}
 		return this.requests
@@ -352,9 +352,9 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop instances on this node whose directory entry is gone.
-	 * @param request the ids as another node sent them
-	 * @return completes when they have stopped
+	 * Handle a request from another node to stop local instances whose directory records
+	 * have been removed.
+	 * @return a stage that completes when the instances have stopped
 	 */
 	public CompletionStage<Void> requested(WireReader request) {
 		Map<String, Long> epochs = new HashMap<>();
@@ -364,13 +364,14 @@ public final class Stopper {
 			epochs.put(removal.id(), WireFields.readEpoch(reader));
 			return removal;
 		});
-		// Only now, for what follows something garbled must not count either
+		// Apply the removals only after the whole request has been read, so that a
+		// malformed request has no effect
 		removals.forEach(this.registry::apply);
 		return this.supervisor.stop(epochs, StopReason.STOPPED);
 	}
 
 	/**
-	 * An instance of a process whose entry is gone.
+	 * An instance of a process whose record has been removed.
 	 *
 	 * @param removal the removal of the process
 	 * @param epoch the epoch of the instance
@@ -389,12 +390,12 @@ public final class Stopper {
 	}
 
 	/**
-	 * Processes whose entries are gone, and the errors of the others.
+	 * The result of removing directory records.
 	 *
-	 * @param byNode the instances by the id of the node that has them
-	 * @param ids the ids of the processes, in the order of the request
-	 * @param errors the errors
-	 * @param records the processes
+	 * @param byNode the instances to stop, by node id
+	 * @param ids the ids of the removed processes, in the order of the request
+	 * @param errors the errors of the other processes
+	 * @param records the removed records
 	 */
 	private record Removed(Map<String, List<Instance>> byNode, Set<String> ids, List<ProcessError> errors,
 			List<ProcessRecord> records) {

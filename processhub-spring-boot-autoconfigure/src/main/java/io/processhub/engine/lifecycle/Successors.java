@@ -18,8 +18,9 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
 
 /**
- * Lets processes continue on other nodes without a move: replicas as the first instances
- * when those were given up, and processes that now ask for labels which this node lacks.
+ * Runs processes that the directory has reassigned without a move. These are replicas
+ * that are promoted because their first instance has failed permanently, and processes
+ * whose new spec requires labels that this node lacks.
  *
  * @since 0.1.0
  */
@@ -50,20 +51,21 @@ public final class Successors {
 	}
 
 	/**
-	 * Let replicas on a node continue as the first instances of their processes. The
-	 * other nodes are told of the changed replica numbers only afterwards, so that they
-	 * do not take the replicas for removed ones.
+	 * Promote replicas on a node to be the first instances of their processes. The
+	 * changed replica numbers are announced only afterwards, so that other nodes do not
+	 * mistake the replicas for removed ones.
 	 */
 	public void continueOn(String node, List<ProcessRecord> successors) {
-		logger.info("%d processes of hub '%s' that were given up continue on %s".formatted(successors.size(),
-				this.context.hubId(), this.nodes.node(node)));
+		logger.info("%d permanently failed processes of hub '%s' continue with their replicas on %s"
+			.formatted(successors.size(), this.context.hubId(), this.nodes.node(node)));
 		runOn(node, successors);
 	}
 
 	/**
-	 * Have a node run processes that the directory has assigned to it, and tell the
-	 * others. If it is not there, they wait to be taken over.
-	 * @return completes when the others are being told
+	 * Ask a node to run processes that the directory has assigned to it, and then
+	 * announce them to the other nodes. If that node has left, the processes wait for a
+	 * failover.
+	 * @return a stage that completes when the announcement has been initiated
 	 */
 	public CompletionStage<Void> runOn(String node, List<ProcessRecord> successors) {
 		String member = this.nodes.cluster().member(node);
