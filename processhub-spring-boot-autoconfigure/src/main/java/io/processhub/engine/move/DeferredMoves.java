@@ -20,19 +20,20 @@ import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * Asks processes before they move, and remembers which of them did not want to, and which
- * could not be moved.
+ * Asks processes for their consent before they are moved, and remembers which processes
+ * declined and which moves were aborted, so that both are retried after a backoff.
  */
 final class DeferredMoves {
 
 	/**
-	 * When a process is asked again that did not want to move, or moved again whose move
-	 * was given up.
+	 * The delay before a process that declined a move is asked again, or an aborted move
+	 * is retried.
 	 */
 	static final Duration BACKOFF = Duration.ofSeconds(8);
 
 	/**
-	 * How long a process may take to answer, because it is busy.
+	 * How long to wait for a busy process to respond. A process that takes longer is
+	 * treated as having declined.
 	 */
 	private static final Duration LIMIT = Duration.ofMillis(500);
 
@@ -47,7 +48,7 @@ final class DeferredMoves {
 	private final Map<String, Refusals> unwilling = new ConcurrentHashMap<>();
 
 	/**
-	 * Whether this node is drained, and the time for that is over.
+	 * Whether this node is being drained and the deadline of the drain has passed.
 	 */
 	private volatile boolean overdue;
 
@@ -62,8 +63,8 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Ask processes whether they may move now.
-	 * @return completes with those that may not
+	 * Ask processes whether they may be moved now.
+	 * @return the ids of the processes that declined
 	 */
 	CompletionStage<Set<String>> ask(List<String> ids) {
 		List<String> asked = ids.stream().filter((id) -> !isOverdue(id)).toList();
@@ -90,7 +91,7 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Say whether all processes have to move without being asked.
+	 * Set whether all processes are moved without being asked.
 	 */
 	void overdue(boolean overdue) {
 		this.overdue = overdue;
@@ -103,8 +104,8 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Return the refusals of a process, unless they were those of a move that is not
-	 * wanted any more: then it has not been asked for a while.
+	 * Return the recent refusals of a process. If the process has not been asked for a
+	 * while, its refusals belong to a move that is no longer planned, and are ignored.
 	 */
 	private @Nullable Refusals recentRefusals(String id) {
 		Refusals refusals = this.unwilling.isEmpty() ? null : this.unwilling.get(id);
@@ -112,7 +113,7 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Note that the moves of processes were given up.
+	 * Record that the moves of processes were aborted.
 	 */
 	void giveUp(Collection<String> ids) {
 		long now = this.context.now();
@@ -120,7 +121,7 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Return whether a process did not want to move a moment ago, and may still stay.
+	 * Return whether a process has recently declined a move and is still allowed to stay.
 	 */
 	boolean isUnwilling(String id) {
 		Refusals refusals = recentRefusals(id);
@@ -128,14 +129,15 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Return whether any process did not want to move a moment ago.
+	 * Return whether any process has recently declined a move and is still allowed to
+	 * stay.
 	 */
 	boolean isAnyUnwilling() {
 		return this.unwilling.keySet().stream().anyMatch(this::isUnwilling);
 	}
 
 	/**
-	 * Return whether the move of a process was given up a moment ago.
+	 * Return whether the move of a process was aborted within the backoff period.
 	 */
 	boolean isTriedAlready(String id) {
 		Long time = this.givenUp.isEmpty() ? null : this.givenUp.get(id);
@@ -143,7 +145,7 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Return whether the last move of a process was given up, whenever that was.
+	 * Return whether a move of the process from this node was aborted, however long ago.
 	 */
 	boolean wasGivenUp(String id) {
 		return this.givenUp.containsKey(id);
@@ -162,10 +164,7 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * When a process refused one move.
-	 *
-	 * @param first the first time
-	 * @param last the last time
+	 * The times at which a process first and last declined the same move.
 	 */
 	private record Refusals(long first, long last) {
 

@@ -18,23 +18,23 @@ import io.processhub.wire.WireWriter;
 
 /**
  * A request to run processes that the directory has assigned to the receiver, while the
- * sender still keeps their old instances.
+ * sender keeps their old instances as a fallback.
  *
- * @param from the id of the node that they come from
- * @param trial how long the sender can continue the old instances if the new ones fail
- * @param confirm whether an instance that is not up by then is given back, however long
- * its start would take
- * @param retention how long the directory keeps the state for another instance, in case
- * the new one is lost
- * @param records the processes
- * @param trace the trace to continue there
+ * @param from the id of the sending node
+ * @param trial how long the sender can resume the old instances if the new ones fail
+ * @param confirm whether an instance that is still starting at the end of the trial is
+ * returned too
+ * @param retention how long the directory keeps the handover state in case the new
+ * instance is lost
+ * @param records the records of the processes
+ * @param trace the trace context to propagate
  */
 record HandoverOrder(String from, Duration trial, boolean confirm, Duration retention, List<ProcessRecord> records,
 		Map<String, String> trace) {
 
 	/**
-	 * Return the token of the assignment that gives a process back.
-	 * @param token the token of the assignment that it was handed over with
+	 * Derive the token of the assignment that returns a process to its previous node.
+	 * @param token the token of the assignment with which the process was handed over
 	 */
 	static long back(long token) {
 		return token ^ 2;

@@ -36,8 +36,9 @@ import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 
 /**
- * Runs the processes that other nodes move to this one, for good or while the sender
- * still keeps their old instances. Those that cannot continue here are given back.
+ * Runs the processes that other nodes move to this node, either unconditionally or on
+ * trial while the sender keeps their old instances. Processes that cannot run here are
+ * returned to the sender.
  *
  * @since 0.1.0
  */
@@ -79,9 +80,9 @@ public final class IncomingProcesses {
 	}
 
 	/**
-	 * Create instances for processes that are about to move here.
-	 * @param request the order
-	 * @return why it failed, by process id
+	 * Create instances for processes that are about to move to this node.
+	 * @param request the serialized {@link PrepareOrder}
+	 * @return the failure reasons by process id
 	 */
 	public CompletionStage<Map<String, String>> prepare(WireReader request) {
 		PrepareOrder order = PrepareOrder.readFrom(request);
@@ -103,10 +104,10 @@ public final class IncomingProcesses {
 	}
 
 	/**
-	 * Run processes that were handed over.
-	 * @param member the member that they come from
-	 * @param request the order
-	 * @return those that did not come up and were given back
+	 * Run processes on trial that another node has handed over.
+	 * @param member the sending member
+	 * @param request the serialized {@link HandoverOrder}
+	 * @return the processes that failed to start and were returned
 	 */
 	public CompletionStage<ReturnedProcesses> take(String member, WireReader request) {
 		HandoverOrder order = HandoverOrder.readFrom(request);
@@ -116,7 +117,7 @@ public final class IncomingProcesses {
 		HubObservation taking = this.observer.handover(order.records(), order.trace());
 		return assigned(order.records()).thenCompose((records) -> {
 			List<String> ids = records.stream().map(ProcessRecord::id).toList();
-			// What goes back is not to be run here meanwhile
+			// Keep the reconciler from starting a process here while it is being returned
 			this.busy.mark(ids);
 			return this.activator.activateOnTrial(records, order.trial(), order.confirm(), order.retention())
 				.thenCompose((failures) -> this.returner.giveBack(order.from(), records, failures))
@@ -127,20 +128,19 @@ public final class IncomingProcesses {
 	}
 
 	/**
-	 * Run processes that another node has assigned to this one. Records that name another
-	 * node are ignored. A process that is not in the registry is looked up in the
-	 * directory, because it may have been stopped long ago.
-	 * @param member the member of that node
-	 * @param request the message
-	 * @return completes when the processes run here, with those that were given back
-	 * because this node cannot read their state
+	 * Run processes that another node has assigned to this node. Records that name a
+	 * different node are ignored. A process that is not in the registry is looked up in
+	 * the directory, because it may have been stopped long ago.
+	 * @param member the sending member
+	 * @return a stage that completes when the processes run here, with the processes that
+	 * were returned because this node cannot read their state
 	 */
 	public CompletionStage<ReturnedProcesses> requested(String member, WireReader request) {
 		List<ProcessRecord> ordered = request.readAll(ProcessRecord::readFrom);
 		HubObservation taking = this.observer.handover(ordered, TraceFields.read(request));
 		return assigned(ordered).thenCompose((records) -> {
 			List<String> ids = records.stream().map(ProcessRecord::id).toList();
-			// What goes back is not to be run here meanwhile
+			// Keep the reconciler from starting a process here while it is being returned
 			this.busy.mark(ids);
 			return this.activator.activateMoved(records)
 				.whenComplete((failures, failure) -> Observer.end(taking, ordered.size(), failures, failure))
@@ -161,9 +161,8 @@ public final class IncomingProcesses {
 	}
 
 	/**
-	 * Return the processes that are really assigned to this node, of those that another
-	 * node has sent.
-	 * @return those to run here
+	 * Filter the records that another node has sent down to those that are really
+	 * assigned to this node.
 	 */
 	CompletionStage<List<ProcessRecord>> assigned(Collection<ProcessRecord> records) {
 		List<ProcessRecord> known = new ArrayList<>();

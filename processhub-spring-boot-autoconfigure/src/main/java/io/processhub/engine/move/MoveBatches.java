@@ -42,12 +42,13 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Suspended;
 
 /**
- * Moves batches of processes from this node to others, in the steps that the migration
- * strategy chooses.
+ * Moves batches of processes from this node to other nodes, using the steps that the
+ * migration strategy chooses.
  * <p>
- * The directory decides where a process is: one step there transfers both its assignment
- * and its state. After a failure before that step the process stays here. After a later
- * one it belongs to the other node, or to the node that takes over from it.
+ * The directory decides where a process is: a single atomic operation transfers both the
+ * assignment and the state. After a failure before that operation, the process stays
+ * here. After a later failure, it belongs to the target node, or to the node that takes
+ * over from the target.
  *
  * @since 0.1.0
  */
@@ -95,7 +96,7 @@ public final class MoveBatches {
 	}
 
 	/**
-	 * One batch.
+	 * The move of one batch of processes to one target node.
 	 */
 	final class MoveBatch implements MigrationStrategy.Move {
 
@@ -117,7 +118,7 @@ public final class MoveBatches {
 		private final Map<String, ProcessRecord> transferred = new LinkedHashMap<>();
 
 		/**
-		 * The processes that do not move now, with the reasons.
+		 * The processes whose move was aborted, with the reasons.
 		 */
 		private final Map<String, String> givenUp = new LinkedHashMap<>();
 
@@ -135,11 +136,11 @@ public final class MoveBatches {
 
 		/**
 		 * Create a batch.
-		 * @param target where the processes go
-		 * @param records the records of their instances on this node, by process id,
-		 * which are there when the move begins
-		 * @param urgent whether they move without preparation
-		 * @param canWait whether processes stay rather than move without their state
+		 * @param records the records of the local instances by process id; the caller
+		 * fills this map before the move begins
+		 * @param urgent whether the processes move without preparing instances on the
+		 * target
+		 * @param canWait whether a process stays here instead of moving without its state
 		 */
 		MoveBatch(HubNode target, Map<String, ProcessRecord> records, boolean urgent, boolean canWait) {
 			this.canWait = canWait;
@@ -173,7 +174,7 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Return the processes that do not move now, with the reasons.
+		 * Return the processes whose move was aborted, with the reasons.
 		 */
 		Map<String, String> givenUp() {
 			return this.givenUp;
@@ -270,7 +271,8 @@ public final class MoveBatches {
 			List<SlotOperation> assignments = new ArrayList<>();
 			this.suspended.forEach((id, process) -> {
 				if (withState && process.state() == null) {
-					// What still waits there is older than nothing
+					// The process has no state now, so discard any older handover state
+					// that the directory still holds
 					assignments.add(new SlotOperation.Settle(recordId(id), process.epoch()));
 				}
 				assignments.add(assignment(id, process.epoch(),
@@ -280,9 +282,9 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Return the assignment to the target. If the target has another instance of the
-		 * process, the first one takes its place. Without a state to hand over, that
-		 * instance continues instead.
+		 * Return the operation that assigns an instance to the target. If the target has
+		 * a replica of the process, the first instance replaces that replica. If there is
+		 * no state to hand over, the replica continues as the first instance instead.
 		 */
 		private SlotOperation assignment(String id, long epoch, byte @Nullable [] state) {
 			String record = recordId(id);
@@ -321,7 +323,8 @@ public final class MoveBatches {
 				}
 			});
 			MoveBatches.this.synchronizer.announce(dropped);
-			// They need not wait for the others
+			// Resolve the processes whose assignment was rejected now, so that they do
+			// not wait for the rest of the batch
 			this.suspended.keySet().removeAll(refused.keySet());
 			this.resumed = this.back.goOn(refused, answers);
 		}
@@ -344,8 +347,9 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Check regularly whether the other node has told all nodes that the processes
-		 * run there. Its answer may be lost, and messages are kept until it arrives.
+		 * Poll the registry for the target's announcement that the processes run there.
+		 * The reply of the target may be lost, and messages stay buffered until this step
+		 * completes.
 		 */
 		private void lookLater(CompletableFuture<ReturnedProcesses> running) {
 			MoveBatches.this.context.later(LOOK, () -> {
@@ -362,15 +366,15 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Return the processes that were given back to this node although the answer with
-		 * the reasons was lost.
+		 * Return the processes that the registry shows as returned to this node. Used
+		 * when the reply with the reasons was lost.
 		 */
 		private Map<String, String> backHere() {
 			Map<String, String> back = new HashMap<>();
 			this.transferred.forEach((id, record) -> {
 				ProcessRecord known = MoveBatches.this.registry.get(record.id());
 				if (known != null && known.node().equals(MoveBatches.this.context.node().id())) {
-					back.put(id, "it was given back");
+					back.put(id, "its new node returned it");
 				}
 			});
 			return back;
@@ -422,10 +426,11 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * End the move. Processes that are still suspended here continue where the
-		 * directory says.
-		 * @param failure what went wrong, or {@code null}
-		 * @return completes when nothing is suspended here any more
+		 * End the move. Processes that are still suspended here resume on the node that
+		 * the directory names.
+		 * @param failure the failure of the move, or {@code null}
+		 * @return a stage that completes when no process of this batch is suspended here
+		 * any more
 		 */
 		CompletionStage<Void> end(@Nullable Throwable failure) {
 			this.observation.end((failure != null) ? ObservationOutcome.FAILURE
@@ -436,7 +441,7 @@ public final class MoveBatches {
 						FailureCode.unwrap(failure)));
 			}
 			if (!this.givenUp.isEmpty()) {
-				logger.warn("Move of %d of %d processes of hub '%s' to %s was given up, and they stay here: %s"
+				logger.warn("Move of %d of %d processes of hub '%s' to %s was aborted, and they stay here: %s"
 					.formatted(this.givenUp.size(), size(), hub, this.target,
 							this.givenUp.entrySet().stream().limit(SHOWN).map(Object::toString).toList()));
 			}

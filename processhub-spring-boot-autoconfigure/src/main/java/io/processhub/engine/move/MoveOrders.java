@@ -28,7 +28,7 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Asks other nodes to take the processes that move there, and remembers whose states they
+ * Sends the requests of a move to the target node, and records which states that node
  * cannot read.
  *
  * @since 0.1.0
@@ -36,7 +36,7 @@ import io.processhub.wire.WireWriter;
 public final class MoveOrders {
 
 	/**
-	 * How long to wait for the answer beyond the time that the other node has.
+	 * How long to wait for a reply after the target's own time limit has passed.
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(1);
 
@@ -59,10 +59,9 @@ public final class MoveOrders {
 	}
 
 	/**
-	 * Have a node create instances for processes that are about to move there.
-	 * @param timeout how long that may take
+	 * Ask a node to create instances for processes that are about to move there.
 	 * @param types the names of the process types, by process id
-	 * @return completes with the reasons of those that do not move now, by process id
+	 * @return the reasons for the processes that could not be prepared, by process id
 	 */
 	CompletionStage<Map<String, String>> prepare(HubNode target, Duration timeout, Map<String, String> types) {
 		PrepareOrder order = new PrepareOrder(timeout.multipliedBy(3).dividedBy(4), timeout, types);
@@ -76,9 +75,10 @@ public final class MoveOrders {
 	}
 
 	/**
-	 * Have a node run processes that the directory has assigned to it.
-	 * @param trace the trace to continue there
-	 * @return completes when they run there, with those that were given back
+	 * Ask a node to run processes that the directory has assigned to it.
+	 * @param trace the trace context to propagate
+	 * @return a stage that completes when the processes run there, with the processes
+	 * that the node has returned
 	 */
 	CompletionStage<ReturnedProcesses> run(HubNode target, Collection<ProcessRecord> records,
 			Map<String, String> trace) {
@@ -88,9 +88,9 @@ public final class MoveOrders {
 	}
 
 	/**
-	 * Have a node run processes while this one still keeps their old instances.
-	 * @param order the processes, and how long they can come back
-	 * @return completes when they run there, with those that were given back
+	 * Ask a node to run processes on trial while this node keeps their old instances.
+	 * @return a stage that completes when the processes run there, with the processes
+	 * that the node has returned
 	 */
 	CompletionStage<ReturnedProcesses> handOver(HubNode target, HandoverOrder order) {
 		Duration limit = order.confirm() ? order.trial().plus(GRACE) : order.trial();
@@ -106,7 +106,7 @@ public final class MoveOrders {
 	}
 
 	/**
-	 * Remember which processes the node cannot read the states of.
+	 * Record the processes whose state the target cannot read.
 	 */
 	private ReturnedProcesses note(HubNode target, ReturnedProcesses back) {
 		Map<String, String> unopened = new HashMap<>(back.reasons());

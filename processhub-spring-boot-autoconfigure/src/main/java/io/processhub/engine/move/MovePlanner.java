@@ -36,7 +36,8 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
 
 /**
- * Decides which processes of this node move now, where to, and which of them together.
+ * Decides which processes of this node move now, selects their target nodes, and groups
+ * them into batches.
  *
  * @since 0.1.0
  */
@@ -92,10 +93,9 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Return whether this node, which is leaving, still runs processes that belong
-	 * elsewhere.
-	 * @return whether there are any; those that no other node can run do not count, nor
-	 * do those whose state blocks a drain
+	 * Return whether this leaving node still runs processes that belong on other nodes.
+	 * Processes that no other node can run are ignored, and during a drain so are
+	 * processes whose state cannot be serialized.
 	 */
 	boolean hasMisplaced() {
 		Collection<String> ids = this.supervisor.ids();
@@ -114,14 +114,14 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Plan the moves of the processes that belong elsewhere.
-	 * @param rebalancing whether processes that may stay move, too
-	 * @return the plan
+	 * Plan the moves of the processes that belong on other nodes.
+	 * @param rebalancing whether to also move processes that would be allowed to stay
 	 */
 	Plan plan(boolean rebalancing) {
 		this.blocked.forgetResolved();
 		Cluster cluster = this.nodes.cluster();
-		// Processes are asked first, unless there is little time
+		// Processes are asked for their consent, unless this node is shutting down and
+		// has little time
 		Plan plan = new Plan(new HashMap<>(), new ArrayList<>(), rebalancing ? Reason.BALANCE : Reason.PLACE,
 				!cluster.takesHere(), cluster.takesHere() || this.nodes.isDrained());
 		boolean single = this.replicas.areNone(cluster);
@@ -140,8 +140,8 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Return whether this node has the labels of all its processes. A node of a release
-	 * without labels hands them to any other.
+	 * Return whether this node has the labels that all of its processes require. A node
+	 * of an older release that does not support labels may hand a process to any node.
 	 */
 	private boolean allFit(Cluster cluster) {
 		String local = this.context.node().id();
@@ -152,9 +152,8 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Plan the move of a process that a user wants.
-	 * @param target the new node, which may have it
-	 * @return the plan
+	 * Plan a move that a user has requested.
+	 * @param target the new node, which the caller has checked to be eligible
 	 */
 	Plan plan(String id, HubNode target) {
 		return new Plan(Map.of(target, new ArrayList<>(List.of(id))), List.of(), Reason.USER, false, false);
@@ -187,7 +186,8 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Plan which processes to give away; any will do.
+	 * Plan to move the given number of processes to each node. Any movable processes are
+	 * chosen.
 	 */
 	private void give(Map<HubNode, Integer> shares, Plan plan) {
 		Cluster cluster = this.nodes.cluster();
@@ -212,8 +212,9 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Return whether another node could take a process from the store now. Here it can go
-	 * on without.
+	 * Return whether another node could load the process now. A stored process should
+	 * stay while the store is unavailable, because it can keep running here without the
+	 * store.
 	 */
 	boolean canBeTaken(String id) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
@@ -225,17 +226,18 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Divide the processes of a plan into those that move together.
-	 * @param size how many may move together
-	 * @return the parts
+	 * Divide the processes of a plan into batches.
+	 * @param size the maximum size of a batch
 	 */
 	List<Part> divide(Plan plan, int size) {
 		List<Part> parts = new ArrayList<>();
 		plan.moves().forEach((target, ids) -> {
-			// Each slot is asked once then, rather than once for each part
+			// Sort by directory slot, so that a slot is updated by one batch instead of
+			// by every batch
 			ids.sort(Comparator.comparingInt(Slots::of));
-			// Loops and handlers take their time to end, and so does the store: the
-			// others need not wait
+			// Batch slow processes separately, so that they do not delay the others:
+			// background loops and running handlers are slow to stop, and stored
+			// processes wait for the store
 			ids.stream()
 				.collect(Collectors.groupingBy((id) -> group(id, plan.leaving()), LinkedHashMap::new,
 						Collectors.toList()))
@@ -250,9 +252,11 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Return what a process moves with. It is cold, and moves without preparation, if
-	 * this node has little time left, the target may have an instance that continues, or
-	 * no two instances may save states.
+	 * Return the key by which processes are batched. A process is cold, which means that
+	 * it moves without a prepared instance on the target, in three cases: its state is
+	 * written through, so that two instances must not coexist; this node is leaving and
+	 * an earlier move was aborted; or it has replicas, one of which may continue on the
+	 * target.
 	 */
 	private Group group(String id, boolean leaving) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
@@ -264,10 +268,9 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Mark the processes of a part as busy, unless things have changed since it was
-	 * planned.
-	 * @param reason why they move
-	 * @param records receives the records of those that are to move
+	 * Mark the processes of a batch as busy, skipping those whose move is no longer valid
+	 * since it was planned.
+	 * @param records receives the records of the processes that are to move
 	 */
 	void begin(Part part, Reason reason, Map<String, ProcessRecord> records) {
 		Cluster cluster = this.nodes.cluster();
@@ -285,52 +288,52 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Note that the processes of a part do not move any more.
+	 * Clear the busy marks of a batch whose move has ended.
 	 */
 	void end(Collection<String> ids) {
 		this.busy.unmark(ids);
 		if (!this.replicas.areNone(this.nodes.cluster())) {
-			// Other replicas may have come meanwhile
+			// Replicas may have been assigned to this node while the processes were busy
 			this.trigger.sweep();
 		}
 	}
 
 	/**
-	 * Why processes move.
+	 * The reason for a move.
 	 */
 	enum Reason {
 
 		/**
-		 * They belong elsewhere.
+		 * The processes belong on another node.
 		 */
 		PLACE,
 
 		/**
-		 * The hub is rebalanced.
+		 * The hub is being rebalanced.
 		 */
 		BALANCE,
 
 		/**
-		 * A user has chosen their node.
+		 * A user has chosen the target node.
 		 */
 		USER
 
 	}
 
 	/**
-	 * What is to move.
+	 * The moves of one round.
 	 *
-	 * @param moves the process ids by new node
-	 * @param surplus the replicas of this node that are not needed any more
+	 * @param moves the process ids by target node
+	 * @param surplus the replicas on this node that are no longer needed
 	 * @param reason why the processes move
-	 * @param leaving whether this node takes no processes any more
-	 * @param patient whether processes are asked first
+	 * @param leaving whether this node no longer accepts processes
+	 * @param patient whether processes are asked for their consent first
 	 */
 	record Plan(Map<HubNode, List<String>> moves, List<ProcessRecord> surplus, Reason reason, boolean leaving,
 			boolean patient) {
 
 		/**
-		 * Return whether a process stays rather than move without its state.
+		 * Return whether a process stays here instead of moving without its state.
 		 */
 		boolean canWait() {
 			return this.patient || this.reason == Reason.USER;
@@ -343,18 +346,18 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * What processes have in common that move together.
+	 * The properties that all processes of a batch share.
 	 */
 	private record Group(boolean slow, boolean stored, boolean cold) {
 
 	}
 
 	/**
-	 * Processes that move together.
+	 * A batch of processes that move together.
 	 *
-	 * @param target their new node
+	 * @param target the target node
 	 * @param ids the process ids
-	 * @param urgent whether they move without preparation
+	 * @param urgent whether the processes move without preparing instances on the target
 	 */
 	record Part(HubNode target, List<String> ids, boolean urgent) {
 

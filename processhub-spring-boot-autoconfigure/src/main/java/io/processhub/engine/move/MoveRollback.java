@@ -39,8 +39,9 @@ import io.processhub.supervisor.Suspended;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Resolves what becomes of processes that were suspended on this node but have not moved:
- * they continue where the directory says.
+ * Resolves processes that were suspended on this node but have not moved. Each process
+ * resumes here if the directory still assigns it to this node; otherwise its messages are
+ * rerouted.
  *
  * @since 0.1.0
  */
@@ -84,22 +85,22 @@ public final class MoveRollback {
 	}
 
 	/**
-	 * Let processes continue that were suspended on this node without a move.
-	 * @param waiting the processes
-	 * @return completes when the directory has answered
+	 * Resume processes that were suspended on this node for a reason other than a move.
+	 * @return a stage that completes when none of them is suspended here any more
 	 */
 	public CompletionStage<Void> continueHere(Map<String, Suspended> waiting) {
 		return new Suspension(this.context.node(), this.context.token(), (id) -> id).settle(waiting);
 	}
 
 	/**
-	 * Take processes from the store. What another side of the cluster has taken meanwhile
-	 * is no longer suspended here, so that it starts like any other process that this
-	 * node is to run.
+	 * Acquire stored processes in the store again. A process that another side of a
+	 * network partition has acquired in the meantime is evicted, so that it starts like
+	 * any other process that is assigned to this node.
 	 */
 	private CompletionStage<List<Activation>> take(Map<String, Activation> waiting) {
 		return this.stored.take(waiting.values()).thenApply((taken) -> {
-			// They were up before
+			// These processes were running before, so they are not waiting for a first
+			// start
 			this.stored.started(waiting.keySet());
 			taken.failures().keySet().forEach(this.router::reroute);
 			return taken.activations();
@@ -107,10 +108,10 @@ public final class MoveRollback {
 	}
 
 	/**
-	 * Run processes. Those whose register the target of the move may have acquired get it
-	 * back first. So do those whose epoch a merge has renewed, because they may have run
-	 * on the other side.
-	 * @return completes when all have started or failed
+	 * Run processes. A process with replicated state first reacquires its register if the
+	 * target of the move may have acquired it. The same applies if a merge has renewed
+	 * its epoch, because it may have run on the other side of the partition.
+	 * @return a stage that completes when all processes have started or failed
 	 */
 	private CompletionStage<?> run(List<Activation> activations,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
@@ -139,7 +140,7 @@ public final class MoveRollback {
 		private final UnaryOperator<String> recordIds;
 
 		/**
-		 * The tokens of assignments under which a kept instance continues.
+		 * The tokens of the assignments under which a suspended instance may resume.
 		 */
 		private final Set<Long> ours = new HashSet<>();
 
@@ -147,10 +148,10 @@ public final class MoveRollback {
 
 		/**
 		 * Create a suspension.
-		 * @param target where the processes are to go
+		 * @param target the target node of the move
 		 * @param token the token of the move
-		 * @param recordIds returns the record id of the instance that was on this node,
-		 * by process id
+		 * @param recordIds maps a process id to the record id of the instance that was on
+		 * this node
 		 */
 		Suspension(HubNode target, long token, UnaryOperator<String> recordIds) {
 			this.target = target;
@@ -159,7 +160,8 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Note that a process was assigned with a token, and may be given back.
+		 * Record that a process was assigned with the given token, so that its return to
+		 * this node is recognized.
 		 */
 		void mayComeBack(long token) {
 			this.ours.add(HandoverOrder.back(token));
@@ -174,18 +176,18 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Reclaim processes from a target that left before it confirmed that they run.
-		 * @param records the processes as they were assigned
+		 * Mark processes to be reclaimed from a target that left before it confirmed that
+		 * they run.
+		 * @param records the records that assigned the processes to the target
 		 */
 		void reclaim(Map<String, ProcessRecord> records) {
 			this.lost.putAll(records);
 		}
 
 		/**
-		 * Ask the directory where processes are, until it answers, and let them continue
-		 * there.
-		 * @param waiting the processes that are suspended
-		 * @return completes when none is suspended here any more
+		 * Look up suspended processes in the directory, retrying until it responds, and
+		 * resume or evict each process accordingly.
+		 * @return a stage that completes when none of them is suspended here any more
 		 */
 		CompletionStage<Void> settle(Map<String, Suspended> waiting) {
 			if (waiting.isEmpty()) {
@@ -198,8 +200,8 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Assign processes of a lost target to this node again, unless another node was
-		 * faster.
+		 * Assign the processes of a lost target back to this node, unless another node
+		 * has already taken them over.
 		 */
 		private CompletionStage<?> takeBack(Map<String, Suspended> waiting) {
 			if (this.lost.isEmpty() || !isTargetGone() || !MoveRollback.this.nodes.cluster().quorum()) {
@@ -219,10 +221,10 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Let processes continue where the directory says.
-		 * @param waiting the processes that are suspended
-		 * @param answers what the directory says
-		 * @return completes when those that belong here run
+		 * Resume the suspended processes that the directory assigns to this node, and
+		 * reroute the messages of the others.
+		 * @param answers the directory's responses by record id
+		 * @return a stage that completes when the processes that belong here are running
 		 */
 		CompletionStage<Void> goOn(Map<String, Suspended> waiting, Map<String, DirectoryClient.Answer> answers) {
 			Map<String, Activation> here = new HashMap<>();
@@ -241,8 +243,9 @@ public final class MoveRollback {
 				}
 				Assignment own = MoveRollback.this.supervisor.assignment(id);
 				if (own != null && InstanceCheck.of(own, current, context.node().id()) == InstanceCheck.AHEAD) {
-					// A merge has brought back an earlier assignment to this node. The
-					// next sweep corrects the directory
+					// A merge has restored an earlier assignment to this node. Resume
+					// under the newer local assignment; the next sweep corrects the
+					// directory
 					ProcessRecord ahead = current.withAssignment(own.epoch(), own.token());
 					here.put(id, MoveRollback.this.replicas.activation(ahead, type, process.state()));
 					stageOversized(id, process, own.token());
@@ -281,7 +284,8 @@ public final class MoveRollback {
 			ProcessSupervisor supervisor = MoveRollback.this.supervisor;
 			return run(here, supervisor::resume).thenAccept((failures) -> here.forEach((activation) -> {
 				String id = activation.spec().id();
-				// Its state may wait in the directory for an instance that never was
+				// The directory may still hold the handover state for an instance that
+				// never started on the target
 				if (this.ours.contains(activation.token()) && supervisor.isUp(id, activation.epoch())) {
 					MoveRollback.this.reports.settled(id, activation.epoch());
 				}
@@ -289,9 +293,9 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Return whether a process has run nowhere else since it was suspended: it was
-		 * given or taken back, or two sides of the cluster have merged, and the
-		 * assignment continues under a higher epoch.
+		 * Return whether a process has not run anywhere else since it was suspended. This
+		 * holds if it was returned or reclaimed, or if a network partition has healed and
+		 * the same assignment continues under a higher epoch.
 		 */
 		private boolean isContinued(ProcessRecord current) {
 			return this.ours.contains(current.token())

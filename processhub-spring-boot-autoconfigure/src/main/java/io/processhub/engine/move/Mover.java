@@ -80,33 +80,28 @@ public final class Mover {
 		this.maxMoves = maxMoves;
 	}
 
-	/**
-	 * Return whether processes are moving.
-	 * @return whether any is
-	 */
 	public boolean isMoving() {
 		return this.moving.get() > 0;
 	}
 
 	/**
-	 * Return whether this node, which is leaving, still runs processes that belong
-	 * elsewhere.
-	 * @return whether there are any; those that no other node can run do not count
+	 * Return whether this leaving node still runs processes that belong on other nodes.
+	 * Processes that no other node can run are ignored.
 	 */
 	public boolean hasMisplaced() {
 		return this.planner.hasMisplaced();
 	}
 
 	/**
-	 * Return whether processes have not moved because they did not want to.
+	 * Return whether any move is deferred because its process declined.
 	 */
 	public boolean hasPutOff() {
 		return this.planner.deferred().isAnyUnwilling();
 	}
 
 	/**
-	 * Say whether processes are still asked before they move.
-	 * @param overdue whether the time for that is over
+	 * Set whether the deadline of a drain has passed, after which processes are moved
+	 * without being asked.
 	 */
 	public void overdue(boolean overdue) {
 		this.planner.deferred().overdue(overdue);
@@ -121,7 +116,8 @@ public final class Mover {
 	}
 
 	/**
-	 * Let the next round retry the moves that a state has blocked.
+	 * Reset the backoff of moves that were blocked by an unserializable state, so that
+	 * the next round retries them.
 	 */
 	public void retryBlocked() {
 		this.planner.blocked().clear();
@@ -135,17 +131,18 @@ public final class Mover {
 	}
 
 	/**
-	 * Return how many moves of a process from this node were given up.
+	 * Return how many moves of a process from this node were aborted.
 	 */
 	public long givenUp() {
 		return this.givenUpEver.sum();
 	}
 
 	/**
-	 * Move the processes that belong elsewhere.
-	 * @param rebalancing whether processes that may stay move, too
-	 * @return completes when each has moved or could not be moved now, with whether none
-	 * is left to move
+	 * Move the processes that belong on other nodes.
+	 * @param rebalancing whether to also move processes that would be allowed to stay
+	 * @return a stage that completes when the round has ended, with {@code true} if every
+	 * planned process has moved, declined or had its move aborted, and {@code false} if
+	 * any was skipped
 	 */
 	public CompletionStage<Boolean> moveMisplaced(boolean rebalancing) {
 		Plan plan = this.planner.plan(rebalancing);
@@ -154,16 +151,15 @@ public final class Mover {
 	}
 
 	/**
-	 * Move a process because a user wants it.
-	 * @param id the process id
-	 * @param target the new node, which may have it
-	 * @return completes with the reason why it has not moved; empty if it has, or if that
-	 * was not possible at this moment
+	 * Move a process at the request of a user.
+	 * @param target the new node, which the caller has checked to be eligible
+	 * @return the reason why the move failed; empty if the process has moved, or if the
+	 * move was skipped and can be retried
 	 */
 	public CompletionStage<Optional<String>> move(String id, HubNode target) {
 		if (!this.planner.canBeTaken(id)) {
-			return CompletableFuture
-				.completedStage(Optional.of("The process store does not answer, and the new node needs it"));
+			return CompletableFuture.completedStage(
+					Optional.of("The process store is unavailable, so the new node could not load the process"));
 		}
 		Run run = new Run(this.planner.plan(id, target));
 		run.next();
@@ -203,7 +199,7 @@ public final class Mover {
 		private final AtomicInteger putOff = new AtomicInteger();
 
 		/**
-		 * Why processes have not moved, by process id.
+		 * The reasons of the aborted moves, by process id.
 		 */
 		private final Map<String, String> reasons = new ConcurrentHashMap<>();
 

@@ -35,10 +35,10 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Suspended;
 
 /**
- * Saves the states of processes in the directory when this node leaves and no other node
- * can run them: they may run here only, no other node can read their state, or no other
- * node takes processes, because all are starting or leaving. They continue when this node
- * is back, or another one joins that can run them.
+ * Saves the state of processes in the directory when this node leaves and no other node
+ * can run them. This happens if a process may only run on this node, if no other node can
+ * read its state, or if all other nodes are starting or leaving. The processes resume
+ * when this node returns or another suitable node joins.
  *
  * @since 0.1.0
  */
@@ -84,9 +84,8 @@ public final class Parking {
 	}
 
 	/**
-	 * Stop the processes that still run here, and save their states in the directory.
-	 * @param patience how long that may take
-	 * @return completes when the directory has the states, or the time is over
+	 * Stop the processes that still run here, and save their state in the directory.
+	 * @return a stage that completes when the state is saved or the timeout has elapsed
 	 */
 	public CompletionStage<Void> park(Duration patience) {
 		Cluster cluster = this.nodes.cluster();
@@ -94,7 +93,8 @@ public final class Parking {
 		if (unbound && !cluster.view().targets().stream().allMatch(cluster::isHere)) {
 			return CompletableFuture.completedStage(null);
 		}
-		// The cluster may outlive the hub, but need not
+		// Report a shutdown if it is uncertain that the processes will resume: the
+		// cluster that holds the directory may or may not outlive the hub
 		StopReason reason = (unbound || cluster.others().isEmpty()) ? StopReason.SHUTDOWN : StopReason.MIGRATED;
 		List<String> ids = new ArrayList<>(this.supervisor.ids());
 		warnOfUnopened(ids);

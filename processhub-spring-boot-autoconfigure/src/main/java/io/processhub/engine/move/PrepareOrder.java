@@ -15,8 +15,8 @@ import io.processhub.wire.WireWriter;
 /**
  * A request to create instances for processes that are about to move to the receiver.
  *
- * @param limit how long that may take
- * @param retention how long an instance waits for its process
+ * @param limit the timeout for creating the instances
+ * @param retention how long a prepared instance is kept until its process arrives
  * @param types the names of the process types, by process id
  */
 record PrepareOrder(Duration limit, Duration retention, Map<String, String> types) {

@@ -24,7 +24,7 @@ import io.processhub.registry.RegistryChange;
 import io.processhub.state.UnopenedStateException;
 
 /**
- * Gives processes that this node cannot run back to the node that they came from.
+ * Returns processes that this node cannot run to the node that they came from.
  *
  * @since 0.1.0
  */
@@ -40,11 +40,11 @@ public final class ProcessReturner {
 	}
 
 	/**
-	 * Give processes back.
-	 * @param node the id of the node that they come from
-	 * @param records the processes as they are assigned to this node
-	 * @param failures why they did not come up, by process id
-	 * @return completes when the directory has answered, with those that were given back
+	 * Assign the processes that failed to start back to their previous node.
+	 * @param node the id of the previous node
+	 * @param records the records that assign the processes to this node
+	 * @param failures the start failures by process id
+	 * @return the processes that the directory has reassigned
 	 */
 	CompletionStage<ReturnedProcesses> giveBack(String node, Collection<ProcessRecord> records,
 			Map<String, Throwable> failures) {

@@ -36,15 +36,15 @@ import io.processhub.supervisor.Suspended;
 import io.processhub.wire.WireReader;
 
 /**
- * Restarts processes of this node with other specs. They keep their states, and the
- * messages that arrive meanwhile.
+ * Restarts processes of this node with new specs. The processes keep their state and the
+ * messages that arrive during the restart.
  *
  * @since 0.1.0
  */
 public final class SpecReplacer {
 
 	/**
-	 * The node of processes for which no node has the labels.
+	 * The placeholder node id for processes whose required labels no node has.
 	 */
 	private static final String NOWHERE = "nowhere";
 
@@ -92,9 +92,8 @@ public final class SpecReplacer {
 
 	/**
 	 * Replace the specs of processes.
-	 * @param specs the new specs
-	 * @return the ids of the processes that run with them; the others are moving, are not
-	 * here any more, or would lose their state
+	 * @return the ids of the processes whose spec was replaced; the others are moving,
+	 * are no longer on this node, or would lose their state
 	 */
 	public CompletionStage<List<String>> replace(List<StoredSpec> specs) {
 		String local = this.context.node().id();
@@ -127,7 +126,8 @@ public final class SpecReplacer {
 			long epoch = (process != null) ? process.epoch() : epochs.getOrDefault(id, 0L);
 			byte[] state = (process != null) ? process.state() : null;
 			if (process != null && state == null) {
-				// What still waits there is older than nothing
+				// The process has no state now, so discard any older handover state that
+				// the directory still holds
 				operations.add(new SlotOperation.Settle(id, epoch));
 			}
 			operations.add(new SlotOperation.Replace(spec, epoch, node(spec), token, this.copies.handover(id, state)));
@@ -140,8 +140,8 @@ public final class SpecReplacer {
 	}
 
 	/**
-	 * Return where a process runs with its new spec: here, unless it asks for labels that
-	 * this node lacks.
+	 * Return the node for a process with its new spec, which is this node unless the spec
+	 * requires labels that this node lacks.
 	 */
 	private String node(StoredSpec spec) {
 		Cluster cluster = this.nodes.cluster();
@@ -150,8 +150,8 @@ public final class SpecReplacer {
 	}
 
 	/**
-	 * Run the processes whose specs the directory has replaced. The others continue where
-	 * it says.
+	 * Run the processes whose specs the directory has replaced, and roll back the
+	 * suspension of the others.
 	 */
 	private CompletionStage<List<String>> continueHere(Map<String, Suspended> suspended,
 			Map<String, DirectoryClient.Answer> answers, MoveRollback.Suspension back) {

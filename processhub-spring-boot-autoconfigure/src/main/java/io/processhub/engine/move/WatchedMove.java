@@ -19,9 +19,9 @@ import io.processhub.strategy.MigrationStrategy;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Watches the steps of a move, and stops waiting if the migration strategy takes no next
- * step, or the directory does not answer, for too long. Steps that are sure to end by
- * themselves have no limit.
+ * A watchdog around the steps of a move. It stops waiting if the migration strategy does
+ * not invoke its next step in time, or if the directory does not respond in time. Steps
+ * that are certain to complete are not limited.
  */
 final class WatchedMove implements MigrationStrategy.Move {
 
@@ -34,14 +34,15 @@ final class WatchedMove implements MigrationStrategy.Move {
 	private final MoveBatch batch;
 
 	/**
-	 * How long to wait for a step.
+	 * How long the move may make no progress.
 	 */
 	private final Duration limit;
 
 	private final CompletableFuture<Void> migrated = new CompletableFuture<>();
 
 	/**
-	 * The steps under way, and those of them that come to an end by themselves.
+	 * The number of steps in progress. {@link #bounded} counts those that are certain to
+	 * complete.
 	 */
 	private int underWay;
 
@@ -60,8 +61,9 @@ final class WatchedMove implements MigrationStrategy.Move {
 	}
 
 	/**
-	 * Let the strategy move the processes.
-	 * @return completes when it has, or when the wait is given up
+	 * Run the migration strategy.
+	 * @return a stage that completes when the strategy has finished, or fails when it has
+	 * stalled
 	 */
 	CompletionStage<Void> migrate() {
 		this.strategy.migrate(this).whenComplete((nothing, failure) -> {
@@ -77,9 +79,10 @@ final class WatchedMove implements MigrationStrategy.Move {
 	}
 
 	/**
-	 * Watch over a move until its end.
-	 * @param ended completes when it has ended
-	 * @return completes when it has ended, or exceptionally when the wait is given up
+	 * Watch a move until it has ended.
+	 * @param ended completes when the move has ended
+	 * @return a stage that completes when the move has ended, or fails if the watchdog
+	 * stops waiting for the directory
 	 */
 	CompletionStage<Void> untilTheEnd(CompletionStage<Void> ended) {
 		CompletableFuture<Void> result = new CompletableFuture<>();
@@ -123,7 +126,8 @@ final class WatchedMove implements MigrationStrategy.Move {
 			logger.warn(("Hub '%s' goes on without waiting for the move of %d processes to %s: the directory has not "
 					+ "answered for %s")
 				.formatted(this.context.hubId(), this.batch.size(), this.batch.target(), this.limit));
-			result.completeExceptionally(new IllegalStateException("not waited for any more"));
+			result
+				.completeExceptionally(new IllegalStateException("Timed out waiting for the directory during a move"));
 		}
 	}
 
@@ -139,7 +143,7 @@ final class WatchedMove implements MigrationStrategy.Move {
 		synchronized (this) {
 			if (this.givenUp) {
 				return CompletableFuture.failedStage(new IllegalStateException(
-						"The move was given up because its strategy took no step for " + this.limit));
+						"The move was aborted because its strategy took no step for " + this.limit));
 			}
 			this.underWay++;
 			this.bounded += comesToAnEnd ? 1 : 0;
