@@ -47,9 +47,9 @@ import io.processhub.registry.Registry;
 import io.processhub.wire.WireReader;
 
 /**
- * Makes the processes with a tag those that a caller declares: starts what is missing,
- * stops what is not declared, and restarts what has changed, with its state. Several
- * nodes may do so at the same time.
+ * Reconciles the processes that have a tag with the specs that a caller declares: starts
+ * the missing processes, stops the undeclared ones, and restarts the changed ones with
+ * their state. Several nodes may reconcile the same tag concurrently.
  *
  * @since 0.1.0
  */
@@ -58,7 +58,7 @@ public final class DeclaredSets {
 	private static final Log logger = LogFactory.getLog(DeclaredSets.class);
 
 	/**
-	 * How long to wait before a process that is moving is restarted.
+	 * The delay before retrying the restart of a process that is moving.
 	 */
 	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
@@ -98,11 +98,8 @@ public final class DeclaredSets {
 	}
 
 	/**
-	 * Make the processes with a tag those that are declared.
-	 * @param tag the tag
-	 * @param declared the processes
-	 * @param options the timeout, metadata for all of them, and their nodes
-	 * @return completes with what was done
+	 * Reconcile the processes that have the given tag with the declared specs.
+	 * @param options supplies the timeout, the common metadata and the node mapping
 	 */
 	public CompletionStage<EnsureResult> ensure(String tag, Collection<ProcessSpec> declared, StartOptions options) {
 		List<ProcessSpec> tagged = declared.stream().map((spec) -> tagged(spec, tag)).toList();
@@ -131,7 +128,7 @@ public final class DeclaredSets {
 		if (options.disableLogging() || (!result.hasChanged() && result.errors().isEmpty())) {
 			return;
 		}
-		String text = "Hub '%s' has the processes with the tag '%s' as declared: %d started, %d restarted, %d stopped in %d ms"
+		String text = "Hub '%s' reconciled the processes with the tag '%s': %d started, %d restarted, %d stopped in %d ms"
 			.formatted(result.hub(), result.tag(), result.started().size(), result.restarted().size(),
 					result.stopped().size(), (this.context.now() - from) / 1_000_000);
 		if (result.errors().isEmpty()) {
@@ -144,7 +141,7 @@ public final class DeclaredSets {
 	}
 
 	/**
-	 * One attempt to bring a set in line.
+	 * One reconciliation of the processes that have a tag.
 	 */
 	private final class Run {
 
@@ -177,8 +174,9 @@ public final class DeclaredSets {
 		}
 
 		/**
-		 * Return the processes that others have started at the same time, with other
-		 * arguments.
+		 * Return the declared specs of processes that another caller has started
+		 * concurrently with a different spec. A process that turns out to have another
+		 * tag is reported as an error instead.
 		 */
 		private List<StoredSpec> startedByOthers() {
 			List<StoredSpec> different = new ArrayList<>();
@@ -197,7 +195,7 @@ public final class DeclaredSets {
 		}
 
 		/**
-		 * Read what the directory says: the registry may be a moment behind.
+		 * Refresh the registry from the directory, because the registry may lag behind.
 		 */
 		private CompletionStage<?> learn(Collection<String> ids) {
 			return TimeLimit.answered(DeclaredSets.this.context, DeclaredSets.this.synchronizer.learn(ids),
@@ -260,7 +258,7 @@ public final class DeclaredSets {
 			}
 			return DeclaredSets.this.stopper.withdraw(surplus, this.deadline).thenAccept((result) -> {
 				this.stopped.addAll(result.stopped());
-				// What another node has stopped meanwhile is as it should be
+				// A process that another node has stopped in the meantime is not an error
 				add(result.errors().stream().filter((error) -> error.reason() != Reason.NOT_FOUND).toList());
 			});
 		}
@@ -276,8 +274,8 @@ public final class DeclaredSets {
 		}
 
 		/**
-		 * Restart processes with their new specs, each on the node that it is on. One
-		 * that moves is tried again.
+		 * Restart processes with their new specs, each on its current node. A process
+		 * that is moving is retried until the deadline.
 		 */
 		private CompletionStage<Void> restart(List<StoredSpec> changed) {
 			if (changed.isEmpty()) {
@@ -296,7 +294,8 @@ public final class DeclaredSets {
 					byNode.computeIfAbsent(current.node(), (node) -> new ArrayList<>()).add(spec);
 				}
 				else {
-					// Another type cannot read the state, and its node may not have it
+					// The type has changed. The new type cannot read the old state, and
+					// the current node may not have that type
 					others.add(spec);
 				}
 			}
@@ -342,8 +341,8 @@ public final class DeclaredSets {
 		}
 
 		/**
-		 * Stop and start processes, because they have another type, or their nodes have
-		 * not replaced the specs. Their states are lost.
+		 * Stop processes whose type has changed and start them again, which discards
+		 * their state.
 		 */
 		private CompletionStage<Void> startAnew(List<StoredSpec> changed) {
 			if (changed.isEmpty()) {

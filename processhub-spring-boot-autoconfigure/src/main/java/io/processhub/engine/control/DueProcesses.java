@@ -21,7 +21,7 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 
 /**
- * Wakes sleeping processes whose reminders are due.
+ * Activates passivated processes whose reminders are due.
  *
  * @since 0.1.0
  */
@@ -51,7 +51,7 @@ public final class DueProcesses {
 	}
 
 	/**
-	 * Begin to look for processes that are to be woken, until the hub stops.
+	 * Start polling the store for due reminders, until the hub stops.
 	 */
 	public void start() {
 		if (this.sleeping.areAny()) {
@@ -68,9 +68,9 @@ public final class DueProcesses {
 	}
 
 	/**
-	 * Wake the processes whose reminders are due. One node does so for all that have the
-	 * same types.
-	 * @return completes with whether there are more
+	 * Activate one batch of processes whose reminders are due. Among the nodes that have
+	 * the same process types, only the first does this.
+	 * @return whether more processes may be due
 	 */
 	private CompletionStage<Boolean> wake() {
 		if (!this.clearance.mayAct() || !isFirst(this.nodes.cluster())) {

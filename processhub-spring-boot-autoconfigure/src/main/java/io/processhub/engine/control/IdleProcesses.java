@@ -43,9 +43,9 @@ import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.Suspended;
 
 /**
- * Puts processes of this node to sleep that nobody has called for a while. What sleeps is
- * in the store alone: the next message finds that there is no such process, and starts it
- * again.
+ * Passivates the processes of this node that have been idle for too long. A passivated
+ * process has no directory record and exists at most in the store. The next message finds
+ * the process missing and starts it again.
  *
  * @since 0.1.0
  */
@@ -122,7 +122,7 @@ public final class IdleProcesses {
 	}
 
 	/**
-	 * Begin to look for processes that are to sleep, until the hub stops.
+	 * Start checking periodically for idle processes, until the hub stops.
 	 */
 	public void start() {
 		if (this.any) {
@@ -165,16 +165,16 @@ public final class IdleProcesses {
 			.whenComplete((done, failure) -> {
 				this.busy.unmark(records.keySet());
 				if (failure != null) {
-					logger.warn("Hub '%s' could not put processes to sleep".formatted(this.context.hubId()), failure);
+					logger.warn("Hub '%s' could not passivate idle processes".formatted(this.context.hubId()), failure);
 				}
 			})
 			.thenCompose((done) -> sleep(ids, to));
 	}
 
 	/**
-	 * Return whether every node could call the processes of a type if they slept: nodes
-	 * that do not wake them could not, and those without the store would not find their
-	 * states.
+	 * Return whether every node could activate a passivated process of this type. A node
+	 * that does not start the type on demand could not, and a node without the store
+	 * would not find its state.
 	 */
 	private boolean maySleep(Cluster cluster, String type) {
 		ProcessType known = this.context.types().get(type);
@@ -188,7 +188,7 @@ public final class IdleProcesses {
 		suspended.forEach((id, process) -> {
 			ProcessRecord record = records.get(id);
 			if (record == null || this.supervisor.isKeeping(id, 0)) {
-				// Somebody needs it just now
+				// A message arrived during the suspension, so the process stays active
 				awake.put(id, process);
 			}
 			else if (this.stored.isStored(record.spec().type())) {
@@ -215,8 +215,8 @@ public final class IdleProcesses {
 	}
 
 	/**
-	 * Remove processes that sleep from the directory. That of some slots may take long,
-	 * when a node does not answer, which must not hold up the others.
+	 * Remove passivated processes from the directory. Each slot is updated separately, so
+	 * that a slot on an unresponsive node does not delay the others.
 	 */
 	private CompletionStage<Void> leave(Collection<ProcessRecord> records) {
 		return CompletableFuture.allOf(records.stream()
@@ -228,7 +228,8 @@ public final class IdleProcesses {
 	}
 
 	/**
-	 * Remove processes of one slot, and give the messages back that have come meanwhile.
+	 * Remove the processes of one slot, retrying until it succeeds, and reroute the
+	 * messages that have arrived in the meantime.
 	 */
 	private CompletionStage<Void> leaveSlot(Collection<ProcessRecord> records) {
 		return this.removal.abandon(records).handle((gone, failure) -> {

@@ -38,8 +38,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Moves single processes to nodes that a user has chosen. The new node learns first that
- * the process is to stay there, then the present one moves it.
+ * Moves individual processes to nodes that a user has chosen. The process is first pinned
+ * on the target node, so that it stays there, and is then moved by its current node.
  *
  * @since 0.1.0
  */
@@ -87,9 +87,9 @@ public final class ManualMoves {
 
 	/**
 	 * Move a process.
-	 * @param id the process id
-	 * @param node the id or the name of the new node
-	 * @return completes when the process is there; fails if it is not moved
+	 * @param node the id or the name of the target node
+	 * @return a stage that completes when the process is on the target node, and fails if
+	 * it could not be moved
 	 */
 	public CompletionStage<Void> move(String id, String node) {
 		long deadline = this.context.now() + this.timeout.toNanos();
@@ -120,7 +120,7 @@ public final class ManualMoves {
 					"There is no process '%s' in hub '%s'".formatted(id, this.context.hubId()));
 		}
 		if (process.state() == ProcessState.FAILED) {
-			throw refusal(id, "It is FAILED, and runs nowhere. Start it again");
+			throw refusal(id, "It is FAILED and is not running on any node. Start it again");
 		}
 		if (cluster.target(process.spec(), target::equals) == null) {
 			throw refusal(id,
@@ -136,7 +136,7 @@ public final class ManualMoves {
 				? CompletableFuture.completedStage(Answer.MOVED) : order(cluster, process, target, deadline))
 			.thenCompose((answer) -> {
 				if (answer.reason() != null) {
-					throw refusal(id, "The move was given up: " + answer.reason());
+					throw refusal(id, "The move was aborted: " + answer.reason());
 				}
 				return answer.moved() ? CompletableFuture.completedStage(null) : again(id, target, deadline);
 			});
@@ -144,7 +144,8 @@ public final class ManualMoves {
 
 	private CompletionStage<Void> again(String id, HubNode target, long deadline) {
 		if (this.context.now() + RETRY_DELAY.toNanos() > deadline) {
-			throw refusal(id, "It was being moved, started or taken over all the time");
+			throw refusal(id, "It was busy (starting, moving or being taken over) until the timeout of %d ms"
+				.formatted(this.timeout.toMillis()));
 		}
 		return this.context.after(RETRY_DELAY, () -> move(id, target, deadline));
 	}
@@ -162,7 +163,7 @@ public final class ManualMoves {
 			return moveFromHere(process.id(), target);
 		}
 		if (cluster.member(process.node()) == null) {
-			// It is about to be taken over
+			// The node of the process has left, so retry after the failover
 			return CompletableFuture.completedStage(Answer.LATER);
 		}
 		return ask(cluster, process.node(), MessageKind.MOVE, deadline,
@@ -182,17 +183,15 @@ public final class ManualMoves {
 	}
 
 	/**
-	 * Let a process stay here that is about to come.
-	 * @param request the process as another node sent it
+	 * Handle a request to pin a process that is about to move to this node.
 	 */
 	public void pinned(WireReader request) {
 		this.pins.pin(WireFields.readProcess(request));
 	}
 
 	/**
-	 * Move a process from this node.
-	 * @param request the process and its new node as another node sent them
-	 * @return writes what has come of it
+	 * Handle a request from another node to move a process away from this node.
+	 * @return a callback that writes the outcome to the reply
 	 */
 	public CompletionStage<Consumer<WireWriter>> requested(WireReader request) {
 		String id = WireFields.readProcess(request);
@@ -219,10 +218,11 @@ public final class ManualMoves {
 	}
 
 	/**
-	 * What has come of a move.
+	 * The outcome of a move attempt.
 	 *
-	 * @param moved whether the process is on its new node
-	 * @param reason why it is not, or {@code null} if the move can be tried again
+	 * @param moved whether the process is on the target node
+	 * @param reason why the move was aborted, or {@code null} if it succeeded or can be
+	 * retried
 	 */
 	private record Answer(boolean moved, @Nullable String reason) {
 

@@ -38,8 +38,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Has nodes do what a user wants of them, this one or others: take no processes, take
- * them again, or move them to where they belong.
+ * Executes the drain, undrain and rebalance commands of a user, on this node or on other
+ * nodes.
  *
  * @since 0.1.0
  */
@@ -48,14 +48,14 @@ public final class NodeCommands {
 	private static final Duration INTERVAL = Duration.ofMillis(200);
 
 	/**
-	 * When a node is asked again that is still rebalancing.
+	 * The delay before a rebalance request that failed or timed out is sent again.
 	 */
 	private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	/**
-	 * After how long a node says that it is not ready yet.
+	 * How long a draining node waits for its reconciler before it reports its progress.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -80,8 +80,8 @@ public final class NodeCommands {
 	private final Duration rebalanceTimeout;
 
 	/**
-	 * How often this node has begun to take processes: a deadline holds until the next
-	 * time.
+	 * Incremented whenever this node accepts processes again, which invalidates the
+	 * deadline of the previous drain.
 	 */
 	private int drains;
 
@@ -101,30 +101,31 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Move all processes from a node, and let it take none.
-	 * @param node the id or the name of the node, or {@code null} for this one
-	 * @param deadline after how long processes move although they want to stay, or
-	 * {@code null} for never
-	 * @return completes when none is left there; fails if the node takes processes again
-	 * before, or keeps processes because of their state
+	 * Move all processes away from a node, and stop it from accepting new ones.
+	 * @param node the id or the name of the node, or {@code null} for this node
+	 * @param deadline the time after which processes are moved even if they decline, or
+	 * {@code null} to wait indefinitely
+	 * @return a stage that completes when the node is empty; fails if the node accepts
+	 * processes again before that, or keeps processes whose state cannot be handed over
 	 */
 	public CompletionStage<Void> drain(@Nullable String node, @Nullable Duration deadline) {
 		return ask(find(node), Wish.DRAIN, deadline);
 	}
 
 	/**
-	 * Let a node take processes again.
-	 * @param node the id or the name of the node, or {@code null} for this one
-	 * @return completes when all other nodes know it
+	 * Let a drained node accept processes again.
+	 * @param node the id or the name of the node, or {@code null} for this node
+	 * @return a stage that completes when all other nodes have been notified
 	 */
 	public CompletionStage<Void> undrain(@Nullable String node) {
 		return ask(find(node), Wish.UNDRAIN, null);
 	}
 
 	/**
-	 * Move the processes on all nodes to where they belong.
-	 * @return completes when every node has done so, or has left; fails then if processes
-	 * have stayed because of their state
+	 * Move the processes of all nodes to the nodes that the distribution strategy
+	 * chooses.
+	 * @return a stage that completes when every node has finished or left; fails at that
+	 * point if processes have stayed because their state cannot be handed over
 	 */
 	public CompletionStage<Void> rebalance() {
 		List<CompletableFuture<Optional<String>>> rounds = new ArrayList<>();
@@ -140,8 +141,9 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Move the processes of this node because another node asks for it.
-	 * @return writes why processes have stayed, which an older node ignores
+	 * Handle a request from another node to rebalance the processes of this node.
+	 * @return a callback that writes to the reply why processes have stayed; an older
+	 * node ignores that text
 	 */
 	public CompletionStage<Consumer<WireWriter>> rebalanceRequested() {
 		return rebalanceHere().thenApply((blocked) -> (writer) -> blocked.ifPresent(writer::writeString));
@@ -155,7 +157,7 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Start the processes again whose state no node could read.
+	 * Retry the start of processes whose state no node could read.
 	 */
 	private CompletionStage<Void> retryWaiting() {
 		Set<String> waiting = this.diagnosis.waiting();
@@ -169,7 +171,7 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Ask a node to move its processes, again and again for as long as that takes.
+	 * Ask a node to rebalance its processes, and retry until it replies or leaves.
 	 */
 	private CompletableFuture<Optional<String>> rebalance(HubNode node) {
 		String member = this.nodes.cluster().member(node.id());
@@ -248,9 +250,8 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Do what another node asks for.
-	 * @param request the wish as it was sent
-	 * @return writes how far it is
+	 * Handle a drain or undrain request from another node.
+	 * @return a callback that writes the progress to the reply
 	 */
 	public CompletionStage<Consumer<WireWriter>> requested(WireReader request) {
 		Wish wish = request.readEnum(Wish.values());
@@ -292,7 +293,7 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Forget the deadline of a drain when this node takes processes again.
+	 * Cancel the deadline of a drain when this node accepts processes again.
 	 */
 	public synchronized void clusterChanged(Cluster before, Cluster after) {
 		if (after.takesHere() && !before.takesHere()) {
@@ -302,7 +303,7 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Move what can be moved now.
+	 * Trigger the moves that are possible now, and report the progress of the drain.
 	 */
 	private CompletionStage<Report> continueHere() {
 		return TimeLimit.bound(this.context, this.trigger.wake(), PATIENCE, () -> null)
@@ -328,7 +329,7 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * What is asked of a node.
+	 * The command in a drain request: begin a drain, poll its progress, or undrain.
 	 */
 	private enum Wish {
 
@@ -339,9 +340,9 @@ public final class NodeCommands {
 	/**
 	 * The reply of a node to a command.
 	 *
-	 * @param progress how far the node is
+	 * @param progress the progress of the command
 	 * @param blocked why the node keeps processes, or {@code null}. An older node ignores
-	 * it, and fails the drain without a reason
+	 * this text, and fails the drain without a reason
 	 */
 	private record Report(Progress progress, @Nullable String blocked) {
 
@@ -355,7 +356,7 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * How far a node is.
+	 * The progress of a drain or undrain.
 	 */
 	private enum Progress {
 

@@ -43,9 +43,9 @@ public final class ProcessPresence {
 
 	/**
 	 * Return whether a process exists.
-	 * @param id the process id
-	 * @return completes at once if the registry has the process; fails with a
-	 * {@link ProcessUnavailableException} if the store or the directory is unavailable
+	 * @return a stage that is already complete if the process is in the registry; fails
+	 * with a {@link ProcessUnavailableException} if the store or the directory is
+	 * unavailable
 	 */
 	public CompletionStage<Boolean> isPresent(String id) {
 		if (this.registry.get(id) != null) {

@@ -22,7 +22,8 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 
 /**
- * Starts processes anew whose states make them fail again and again.
+ * Restarts a process with an empty state, to recover from a state that makes it fail
+ * repeatedly.
  *
  * @since 0.1.0
  */
@@ -44,9 +45,10 @@ public final class ProcessReset {
 	}
 
 	/**
-	 * Stop a process, and start it as it was, but without its state and reminders.
-	 * @param id the process id
-	 * @return completes when it runs; fails if there is none
+	 * Stop a process and start it again with the same spec, but without its state and
+	 * reminders.
+	 * @return a stage that completes when the process is running, and fails if it does
+	 * not exist
 	 */
 	public CompletionStage<Void> reset(String id) {
 		Duration patience = StartOptions.defaults().timeout();
@@ -58,9 +60,9 @@ public final class ProcessReset {
 	}
 
 	/**
-	 * Start a process anew.
-	 * @param record what the directory has, or {@code null} if the process sleeps: then
-	 * the next message starts it
+	 * Stop a process and start it again.
+	 * @param record the directory record, or {@code null} if the process is passivated,
+	 * in which case it is only stopped and the next message starts it
 	 */
 	private CompletionStage<Void> reset(String id, @Nullable ProcessRecord record) {
 		return this.commands.stop(List.of(id), StopOptions.defaults()).thenCompose((stopped) -> {

@@ -4,8 +4,9 @@
  */
 
 /**
- * Carries out what users ask of a hub besides starts and stops: sets of processes as
- * declared, and moves by hand.
+ * Implements the hub operations beyond plain starts and stops: reconciling declared sets
+ * of processes, manual moves, draining and rebalancing nodes, resetting processes, and
+ * the passivation and reactivation of idle processes.
  */
 @NullMarked
 package io.processhub.engine.control;
