@@ -19,15 +19,16 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.logging.SafeLog;
 
 /**
- * Gives a subscriber on this node its items as it asks for them, one signal at a time and
- * on threads that may run user code.
+ * The {@link Flow.Subscription} of a subscriber on this node. It delivers queued items as
+ * the subscriber requests them, one signal at a time and on threads that may run user
+ * code.
  */
 final class Delivery implements Flow.Subscription {
 
 	private static final Log logger = LogFactory.getLog(Delivery.class);
 
 	/**
-	 * How many items a subscriber gets before others have their turn.
+	 * The maximum number of items that one task delivers before it yields its thread.
 	 */
 	private static final int SLICE = 64;
 
@@ -37,20 +38,20 @@ final class Delivery implements Flow.Subscription {
 
 	private final Executor executor;
 
-	// Guarded by the monitor
+	// The following fields are guarded by this object's monitor
 
 	private final Queue<byte[]> queue = new ArrayDeque<>();
 
 	private long requested;
 
 	/**
-	 * Makes the error that comes after the queue, or {@code null} for a normal end.
+	 * Supplies the error to signal after the queued items, or {@code null} for normal
+	 * completion. The field itself is {@code null} until the stream ends.
 	 */
 	private @Nullable Supplier<@Nullable Throwable> end;
 
 	/**
-	 * Whether a thread is signalling, or the subscriber has not been told of its
-	 * subscription yet.
+	 * Whether a thread is signalling, or {@code onSubscribe} has not returned yet.
 	 */
 	private boolean signalling = true;
 
@@ -63,7 +64,7 @@ final class Delivery implements Flow.Subscription {
 	}
 
 	/**
-	 * Tell the subscriber of its subscription, on the calling thread.
+	 * Signal {@code onSubscribe} on the calling thread.
 	 */
 	void begin() {
 		this.subscriber.onSubscribe(this);
@@ -75,7 +76,8 @@ final class Delivery implements Flow.Subscription {
 	}
 
 	/**
-	 * Put items in. To be followed by {@link #signalSoon()}, without a lock.
+	 * Queue items. The caller must then call {@link #signalSoon()} without holding a
+	 * lock.
 	 */
 	synchronized void add(List<byte[]> items) {
 		if (!this.over && this.end == null) {
@@ -84,8 +86,8 @@ final class Delivery implements Flow.Subscription {
 	}
 
 	/**
-	 * End the stream after the items that wait.
-	 * @param error makes the error, or {@code null} for a normal end
+	 * End the stream after the queued items have been delivered.
+	 * @param error supplies the error, or {@code null} for normal completion
 	 */
 	void end(Supplier<@Nullable Throwable> error) {
 		synchronized (this) {
@@ -95,7 +97,7 @@ final class Delivery implements Flow.Subscription {
 	}
 
 	/**
-	 * End the stream without the items that wait.
+	 * Fail the stream immediately, discarding the queued items.
 	 */
 	void abort(Throwable error) {
 		synchronized (this) {
@@ -160,8 +162,8 @@ final class Delivery implements Flow.Subscription {
 	}
 
 	/**
-	 * Give the subscriber an item or the end, if one is due.
-	 * @return whether it was an item
+	 * Signal the next item or the end of the stream, if either is due.
+	 * @return whether an item was delivered
 	 */
 	private boolean signalNext() {
 		byte[] bytes;
@@ -202,7 +204,7 @@ final class Delivery implements Flow.Subscription {
 	}
 
 	/**
-	 * Where the items come from. Called without a lock.
+	 * The upstream source of the items. Its methods are called without holding a lock.
 	 */
 	interface Source {
 
@@ -212,12 +214,12 @@ final class Delivery implements Flow.Subscription {
 		Object read(byte[] item);
 
 		/**
-		 * The subscriber has taken an item.
+		 * Called after the subscriber has consumed an item.
 		 */
 		void taken();
 
 		/**
-		 * No more items are wanted.
+		 * Called when the subscriber wants no more items.
 		 */
 		void close();
 

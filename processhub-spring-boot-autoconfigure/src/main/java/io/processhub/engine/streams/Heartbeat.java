@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.processhub.engine.support.HubContext;
 
 /**
- * Runs a task at the interval of heartbeats, for as long as there are subscriptions.
+ * Runs a task at the heartbeat interval, for as long as there are subscriptions.
  */
 final class Heartbeat {
 
@@ -30,7 +30,8 @@ final class Heartbeat {
 	}
 
 	/**
-	 * Note that there may be a subscription.
+	 * Schedule the next heartbeat, unless it is already scheduled or there are no
+	 * subscriptions.
 	 */
 	void start() {
 		if (!this.subscriptions.isEmpty() && this.running.compareAndSet(false, true)) {

@@ -22,9 +22,10 @@ import io.processhub.engine.routing.StreamRequest;
 import io.processhub.supervisor.MethodCall;
 
 /**
- * The end of a subscription on the node of the subscriber: calls the method, asks for as
- * many items as there is room for, and calls it again whenever the stream breaks off.
- * Each call has a number of its own, so that nothing counts that comes late.
+ * The subscriber's end of a subscription. It calls the streaming method, requests as many
+ * items as fit into its window, and calls the method again whenever the stream is
+ * interrupted. Each call gets a new subscription number, so that late messages of an
+ * earlier call are ignored.
  */
 final class Inlet implements Delivery.Source {
 
@@ -41,18 +42,19 @@ final class Inlet implements Delivery.Source {
 	private final Delivery delivery;
 
 	/**
-	 * The method with its arguments as they were at the first call.
+	 * The serialized invocation, which preserves the arguments of the first call.
 	 */
 	private volatile @Nullable MethodCall method;
 
-	// Guarded by the monitor
+	// The following fields are guarded by this object's monitor
 
 	private Stage stage = Stage.BROKEN;
 
 	private long number;
 
 	/**
-	 * The last answer of the method, or {@code null} if there has been none.
+	 * The reply to the last successful call, or {@code null} if no call has succeeded
+	 * yet.
 	 */
 	private @Nullable Offer offer;
 
@@ -77,7 +79,8 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * Call the method, unless a stream is open, or the subscriber has still much to take.
+	 * Call the streaming method if the subscription is disconnected, unless more than a
+	 * window of items is still queued for the subscriber.
 	 */
 	void connect() {
 		long call;
@@ -170,9 +173,9 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * Tell the node of the process how many items there is room for.
-	 * @param asking whether to do so even if that has hardly changed, and to hear how
-	 * many were sent
+	 * Grant credit to the node of the process for the free part of the window.
+	 * @param asking whether to send the credit even if it has barely changed, and to
+	 * request the number of items sent so far
 	 */
 	void demand(boolean asking) {
 		String member;
@@ -194,8 +197,8 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * Take in items.
-	 * @return whether they are expected
+	 * Queue received items for the subscriber, or resubscribe if earlier items were lost.
+	 * @return whether the items belong to the currently open stream
 	 */
 	boolean receive(String member, long call, Items items) {
 		boolean complete;
@@ -225,7 +228,7 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * Subscribe again if the items come from a member that the hub has left.
+	 * Resubscribe if the items come from a member that no longer runs the hub.
 	 */
 	void left(Predicate<String> isGone) {
 		long call;
@@ -239,8 +242,9 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * Give up a stream, and call the method again.
-	 * @param unexpected whether messages were lost, which may happen again at once
+	 * Abandon the current stream, and call the method again.
+	 * @param unexpected whether messages were lost, in which case the call is made after
+	 * a backoff because the loss may recur
 	 */
 	private void breakOff(long call, boolean unexpected) {
 		String member;
@@ -278,8 +282,9 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * Want no more items.
-	 * @param telling whether the node of the process does not know that
+	 * Close the subscription.
+	 * @param telling whether to notify the node of the process, which is unnecessary if
+	 * that node has ended the stream
 	 */
 	private void close(boolean telling) {
 		Offer open;
@@ -296,7 +301,7 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * End the stream with an error after the items that have come, unless it has ended.
+	 * Fail the stream after the items already received, unless it has ended.
 	 */
 	void fail(Throwable error) {
 		close();
@@ -309,23 +314,23 @@ final class Inlet implements Delivery.Source {
 	}
 
 	/**
-	 * How far a subscription is.
+	 * The connection state of a subscription.
 	 */
 	private enum Stage {
 
-		/** The method is to be called. */
+		/** No stream is open, and the method has to be called. */
 		BROKEN,
 
-		/** It is to be called after a while. */
+		/** The method will be called after a backoff. */
 		PAUSED,
 
-		/** Its answer is awaited. */
+		/** The call of the method is in flight. */
 		CALLING,
 
-		/** Items come. */
+		/** The stream is open and receives items. */
 		OPEN,
 
-		/** No more items come. */
+		/** The subscription has ended. */
 		CLOSED
 
 	}

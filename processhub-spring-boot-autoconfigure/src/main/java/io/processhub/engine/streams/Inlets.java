@@ -29,15 +29,15 @@ import io.processhub.supervisor.MethodCall;
 import io.processhub.supervisor.StreamCall;
 
 /**
- * The subscriptions of subscribers on this node.
+ * Manages the subscriptions whose subscribers are on this node.
  *
  * @since 0.1.0
  */
 public final class Inlets {
 
 	/**
-	 * How long a stream may go on while the application ends. One without an end would
-	 * hold up the graceful shutdown of a web server.
+	 * How long a stream may continue once the application is shutting down. An infinite
+	 * stream would otherwise block the graceful shutdown of a web server.
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(2);
 
@@ -64,13 +64,14 @@ public final class Inlets {
 		this.registry = registry;
 		this.calls = calls;
 		this.continuations = continuations;
-		// Items for a hub that ran on this member before must not fit
+		// Start at the current time, so that late items for a hub that previously ran on
+		// this member do not match new subscriptions
 		this.numbers = new AtomicLong(line.context().now());
 		this.heartbeat = new Heartbeat(line.context(), this.inlets.values(), this::beat);
 	}
 
 	/**
-	 * Call a method that streams, and give its items to a subscriber.
+	 * Call a streaming method, and deliver its items to a subscriber.
 	 */
 	public void subscribe(StreamRequest request, Flow.Subscriber<Object> subscriber) {
 		Inlet inlet = new Inlet(this, this.line, request, subscriber, this.continuations);
@@ -87,8 +88,7 @@ public final class Inlets {
 	}
 
 	/**
-	 * Tell a subscriber that there is no stream.
-	 * @param why the reason
+	 * Reject a subscriber by signalling {@code onSubscribe} followed by {@code onError}.
 	 */
 	public static void refuse(Flow.Subscriber<?> subscriber, Throwable why) {
 		subscriber.onSubscribe(new Flow.Subscription() {
@@ -106,8 +106,8 @@ public final class Inlets {
 	}
 
 	/**
-	 * Give a subscription the number of its next call.
-	 * @param before the number that it has had
+	 * Register a subscription under a new number for its next call.
+	 * @param before the previous number, which is unregistered
 	 */
 	long renumber(Inlet inlet, long before) {
 		long number = this.numbers.incrementAndGet();
@@ -133,7 +133,8 @@ public final class Inlets {
 	}
 
 	/**
-	 * Return whether a later call may succeed, because the process is only out of reach.
+	 * Return whether a failure is transient because the process is only temporarily
+	 * unreachable, so that a retry may succeed.
 	 */
 	boolean mayPass(StreamRequest request, Throwable failure) {
 		boolean unreachable = failure instanceof CallTimeoutException || failure instanceof MailboxFullException
@@ -147,7 +148,8 @@ public final class Inlets {
 	}
 
 	/**
-	 * Take in items. If nobody wants them, their sender is told so.
+	 * Handle received items. If their subscription is no longer open, the sender is asked
+	 * to unsubscribe.
 	 */
 	public void received(String member, Frame frame) {
 		Items items = Items.read(frame.body());
@@ -167,14 +169,15 @@ public final class Inlets {
 	}
 
 	/**
-	 * Subscribe again to what came from members that the hub has left.
+	 * Resubscribe the streams that came from members that no longer run the hub.
 	 */
 	public void left(Set<String> members) {
 		this.inlets.values().forEach((inlet) -> inlet.left(members::contains));
 	}
 
 	/**
-	 * End all streams soon, those to come included, because the application ends.
+	 * Fail all current and future streams after a grace period, because the application
+	 * is shutting down.
 	 */
 	public void leave() {
 		this.leaving = true;
@@ -186,7 +189,7 @@ public final class Inlets {
 	}
 
 	/**
-	 * End all streams, because the hub has stopped.
+	 * Fail all streams because the hub has stopped.
 	 */
 	public void close() {
 		this.closed = true;

@@ -11,14 +11,16 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items that wait for one subscriber on the node of the process, and the end of the
- * stream behind them. Items that rest on a state which is not safe yet are held apart.
- * Not thread-safe.
+ * Buffers the items for one subscriber on the node of the process, followed by the end of
+ * the stream. Items that depend on a state that has not been persisted yet are
+ * <em>held</em> in a separate queue until they are released and become <em>ready</em> to
+ * send. Not thread-safe.
  */
 final class ItemBuffer {
 
 	/**
-	 * How many more items may wait for a slow save, which is not the subscriber's fault.
+	 * How many items may be held beyond the capacity, because a slow save should not fail
+	 * a subscriber that keeps up.
 	 */
 	private static final int MAX_UNSAVED = 10_000;
 
@@ -33,7 +35,7 @@ final class ItemBuffer {
 	private final Deque<Object> ready = new ArrayDeque<>();
 
 	/**
-	 * How many items were held so far, with the end.
+	 * The total number of items that have been held, including the end marker.
 	 */
 	private long heldEver;
 
@@ -42,25 +44,24 @@ final class ItemBuffer {
 	private long dropped;
 
 	/**
-	 * How many items may be ready beyond the capacity, because they have waited for a
-	 * save.
+	 * How many items may be ready beyond the capacity, because a save has released them
+	 * all at once.
 	 */
 	private int burst;
 
 	/**
-	 * Whether the end is among the items that are held or ready, or was taken.
+	 * Whether the end marker has been added, be it held, ready or already removed.
 	 */
 	private boolean ended;
 
 	/**
-	 * Whether the end is ready, or was taken.
+	 * Whether the end marker is ready or has already been removed.
 	 */
 	private boolean sealed;
 
 	/**
 	 * Create a buffer.
-	 * @param latest whether items are dropped when it is full, rather than the stream
-	 * ending
+	 * @param latest whether a full buffer drops items instead of failing the stream
 	 * @param holding whether items are held until they are released
 	 */
 	ItemBuffer(int capacity, boolean latest, boolean holding) {
@@ -83,7 +84,8 @@ final class ItemBuffer {
 		boolean full = this.held.size() - (this.latest ? 0 : MAX_UNSAVED) >= this.capacity
 				&& !(item instanceof StreamEnd);
 		if (full && this.latest && this.heldEver > this.marked) {
-			// Not the oldest: if states are saved slowly, none would live to be released
+			// Drop the newest held item. If the oldest were dropped and saves were slow,
+			// no item would survive until its release
 			this.held.removeLast();
 			this.heldEver--;
 			this.dropped++;
@@ -115,7 +117,7 @@ final class ItemBuffer {
 	}
 
 	/**
-	 * Return what {@link #release} takes to let go what is held now.
+	 * Return a mark with which {@link #release} releases the items that are held now.
 	 */
 	long mark() {
 		this.marked = this.heldEver;
@@ -132,8 +134,9 @@ final class ItemBuffer {
 	}
 
 	/**
-	 * End the stream after what is ready, unless it ends there anyway.
-	 * @param safe whether what is held goes before the end, rather than being dropped
+	 * End the stream after the ready items, unless an end marker is already among them.
+	 * @param safe whether the held items are released before the end instead of being
+	 * dropped
 	 */
 	void cut(StreamEnd end, boolean safe) {
 		if (safe) {
@@ -144,14 +147,14 @@ final class ItemBuffer {
 	}
 
 	/**
-	 * Return whether no more items are taken in.
+	 * Return whether the stream has ended, so that further items are ignored.
 	 */
 	boolean hasEnded() {
 		return this.ended;
 	}
 
 	/**
-	 * Return what is ready next: an item, the end, or {@code null} for nothing.
+	 * Return the next ready item or end marker, or {@code null} if none is ready.
 	 */
 	@Nullable Object peek() {
 		return this.ready.peek();
@@ -162,7 +165,7 @@ final class ItemBuffer {
 	}
 
 	/**
-	 * Return how many items were dropped since this was asked last.
+	 * Return the number of dropped items, and reset that count.
 	 */
 	long takeDropped() {
 		long count = this.dropped;

@@ -15,12 +15,13 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The message that brings items of a stream. One without any tells how many were sent, so
- * that the subscriber notices a loss.
+ * The message that carries items of a stream. A message without items reports how many
+ * items have been sent, so that the subscriber can detect a loss.
  *
- * @param first how many items were sent before these
+ * @param first the number of items that were sent before these, or -1 if the sender does
+ * not know the subscription
  * @param items the serialized items
- * @param end how the stream ends after them, or {@code null} if it goes on
+ * @param end how the stream ends after these items, or {@code null} if it continues
  */
 record Items(long first, List<byte[]> items, @Nullable StreamEnd end) {
 

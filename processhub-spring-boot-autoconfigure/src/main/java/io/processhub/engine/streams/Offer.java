@@ -12,10 +12,11 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The answer to the call of a method that streams.
+ * The reply to the call of a streaming method.
  *
- * @param member the member that the items come from
- * @param window how many items may be on their way to the subscriber, or wait on its node
+ * @param member the member that sends the items
+ * @param window the maximum number of items that may be in flight or queued on the
+ * subscriber's node
  */
 record Offer(String member, int window) {
 
@@ -27,7 +28,8 @@ record Offer(String member, int window) {
 
 	static Offer of(@Nullable Object answer) {
 		if (!(answer instanceof byte[] bytes)) {
-			throw new WireException("The answer does not say where the items come from");
+			throw new WireException(
+					"The reply of a streaming method does not identify the member that sends the items");
 		}
 		WireReader reader = new WireReader(bytes);
 		return new Offer(reader.readString(), Math.max(1, Math.min(reader.readInt(), MAX_WINDOW)));

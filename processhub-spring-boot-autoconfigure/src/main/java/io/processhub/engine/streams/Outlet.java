@@ -25,16 +25,17 @@ import io.processhub.supervisor.InstanceStreams;
 import io.processhub.supervisor.StreamSource;
 
 /**
- * The end of a subscription on the node of the process: subscribes to what the method has
- * returned, and sends the items as far as the subscriber has asked for them. The thread
- * that emits an item serializes it into a buffer, so that later changes do not reach it.
+ * The process's end of a subscription. It subscribes to the publisher that the streaming
+ * method has returned, and sends items within the credit that the subscriber has granted.
+ * The thread that emits an item serializes it into a buffer, so that later modifications
+ * of the item are not visible to the subscriber.
  */
 final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
 	private static final Log logger = LogFactory.getLog(Outlet.class);
 
 	/**
-	 * After how many bytes of items a message is sent.
+	 * The number of bytes above which items are split across several messages.
 	 */
 	private static final int MESSAGE_SIZE = 256 * 1024;
 
@@ -51,7 +52,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	private final boolean savedFirst;
 
 	/**
-	 * Whether the source is asked for no more than fits into the buffer.
+	 * Whether backpressure is applied to the source by requesting only as many items as
+	 * fit into the buffer.
 	 */
 	private final boolean paced;
 
@@ -63,24 +65,27 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
 	private volatile long heardAt;
 
-	// Guarded by the monitor
+	// The following fields are guarded by this object's monitor
 
 	private final ItemBuffer buffer;
 
 	/**
-	 * How many items the subscriber can take in all, or -1 until it has said so.
+	 * The total number of items that the subscriber has granted, or -1 before its first
+	 * grant.
 	 */
 	private long limit = -1;
 
 	private long sent;
 
 	/**
-	 * How many items were sent for which the source has not been asked for others.
+	 * The number of sent items for which no replacement has been requested from the
+	 * source yet.
 	 */
 	private int unrequested;
 
 	/**
-	 * Whether the instance is gone, so that nothing waits for the subscriber any more.
+	 * Whether the instance is gone, in which case the remaining items are sent without
+	 * waiting for credit.
 	 */
 	private boolean rushing;
 
@@ -109,7 +114,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		return Math.min(this.capacity, Offer.MAX_WINDOW);
 	}
 
-	// What the source does
+	// Signals from the source publisher
 
 	@Override
 	public void onSubscribe(Flow.Subscription subscription) {
@@ -128,7 +133,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	public void onNext(Object item) {
 		Objects.requireNonNull(item, "'item' must not be null");
 		if (!this.cancelled && add(serialize(item))) {
-			// At once, for a source without an end may not return before
+			// Cancel on this thread, because an infinite synchronous source does not
+			// return until it is cancelled
 			cancel();
 		}
 	}
@@ -156,15 +162,16 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	private void sourceEnds(StreamEnd end) {
-		// A loop that tidies up does not know whether the process goes on elsewhere
+		// Ignore the end that a background loop signals while it is being stopped,
+		// because the loop cannot know whether the process continues on another node
 		if (!this.instance.isLoopEnding()) {
 			add(end);
 		}
 	}
 
 	/**
-	 * Put an item or the end into the buffer.
-	 * @return whether the stream has ended with it
+	 * Add an item or the end marker to the buffer.
+	 * @return whether this call has ended the stream
 	 */
 	private boolean add(Object item) {
 		boolean ended;
@@ -210,7 +217,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		}
 	}
 
-	// What the instance does
+	// Callbacks from the process instance
 
 	@Override
 	public synchronized Runnable mark() {
@@ -245,11 +252,11 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		flushSoon();
 	}
 
-	// What the subscriber does
+	// Messages from the subscriber
 
 	/**
-	 * Note how many items the subscriber can take in all.
-	 * @param asking whether it wants to hear how many were sent
+	 * Update the total number of items that the subscriber has granted.
+	 * @param asking whether the subscriber requests the number of items sent so far
 	 */
 	void demand(long limit, boolean asking) {
 		this.heardAt = this.line.context().now();
@@ -261,8 +268,9 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	/**
-	 * End the subscription if its subscriber or its instance has gone without a word.
-	 * @param lease how long the subscriber may be silent
+	 * End the subscription if its subscriber or its instance has disappeared without
+	 * notice.
+	 * @param lease how long the subscriber may go without sending a heartbeat
 	 */
 	void check(Duration lease) {
 		countDropped();
@@ -275,7 +283,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	/**
-	 * End the subscription, and cancel the source between two messages.
+	 * End the subscription. The source is cancelled by the instance, between two of its
+	 * messages.
 	 */
 	void close() {
 		synchronized (this) {
@@ -286,7 +295,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		}
 		countDropped();
 		this.outlets.remove(this.key, this);
-		// It stays with the instance until then, which cancels it if it ends before
+		// The stream stays registered until this task runs, so that the instance still
+		// cancels it if the instance ends first
 		this.instance.execute(() -> {
 			cancel();
 			this.instance.remove(this);

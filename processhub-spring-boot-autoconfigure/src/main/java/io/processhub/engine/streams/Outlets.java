@@ -18,14 +18,14 @@ import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
 
 /**
- * The subscriptions to the processes of this node.
+ * Manages the subscriptions to the processes of this node.
  *
  * @since 0.1.0
  */
 public final class Outlets {
 
 	/**
-	 * How long a subscriber may be silent before it counts as gone.
+	 * How long a subscriber may go without a heartbeat before it is considered lost.
 	 */
 	private static final Duration LEASE = StreamLine.HEARTBEAT.multipliedBy(6);
 
@@ -48,9 +48,10 @@ public final class Outlets {
 	}
 
 	/**
-	 * Subscribe to what a method has returned. Nothing is sent until the subscriber has
-	 * the answer and asks for items, so a call that was repeated does no harm.
-	 * @return the answer to the call
+	 * Subscribe to the publisher that a streaming method has returned. No items are sent
+	 * until the subscriber has received the reply and granted credit, so a redelivered
+	 * call is harmless.
+	 * @return the reply to the call, a serialized {@link Offer}
 	 */
 	public Object open(StreamCall call, StreamSource source) {
 		Key key = new Key(call.member(), call.subscription());
@@ -72,8 +73,8 @@ public final class Outlets {
 	}
 
 	/**
-	 * Take in how many items a subscriber can take. If it is not known here, it is to
-	 * subscribe again.
+	 * Handle a credit grant. If the subscription is unknown here and the subscriber
+	 * expects a response, the response makes it resubscribe.
 	 */
 	public void demanded(String member, Frame frame) {
 		long limit = frame.body().readLong();
@@ -95,7 +96,7 @@ public final class Outlets {
 	}
 
 	/**
-	 * End the subscriptions of members that the hub has left.
+	 * Close the subscriptions of members that no longer run the hub.
 	 */
 	public void left(Set<String> members) {
 		this.outlets.forEach((key, outlet) -> {
@@ -124,10 +125,10 @@ public final class Outlets {
 	}
 
 	/**
-	 * What a subscription is known by.
+	 * Identifies a subscription.
 	 *
 	 * @param member the member of the subscriber
-	 * @param subscription its number there
+	 * @param subscription the subscription number on that member
 	 */
 	record Key(String member, long subscription) {
 

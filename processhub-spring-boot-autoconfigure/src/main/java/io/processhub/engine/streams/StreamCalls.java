@@ -21,9 +21,9 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.StreamCall;
 
 /**
- * Calls methods that stream. The first call of a subscription starts a process as any
- * other call does. A later one wakes a process that sleeps, but must not bring back one
- * that was stopped.
+ * Calls streaming methods. The first call of a subscription starts a missing process like
+ * any other call. A later call activates a passivated process, but must not recreate a
+ * process that was stopped.
  *
  * @since 0.1.0
  */
@@ -53,15 +53,16 @@ public final class StreamCalls {
 	}
 
 	/**
-	 * Call the method again.
-	 * @return fails with an exception that {@link #isGone} knows if the process was
-	 * stopped
+	 * Call the method again to reopen an interrupted stream.
+	 * @return a stage that fails with an exception that matches {@link #isGone} if the
+	 * process was stopped
 	 */
 	CompletionStage<Offer> again(StreamRequest request, StreamCall call) {
 		if (this.context.onDemand(request.processId()) == null) {
 			return ifRunning(request, call);
 		}
-		// By a stale registry it would go to the last node, which would start the process
+		// Refresh the registry first. With a stale record, the call would go to the
+		// previous node of the process, which would start it on demand
 		return isAwake(request).thenComposeAsync((awake) -> ifRunning(request, call), this.executor)
 			.exceptionallyCompose((failure) -> isGone(request, FailureCode.unwrap(failure))
 					? ifAsleep(request, call, failure) : CompletableFuture.failedStage(failure));
@@ -73,20 +74,20 @@ public final class StreamCalls {
 
 	private CompletionStage<Offer> ifAsleep(StreamRequest request, StreamCall call, Throwable missing) {
 		return this.sleeping.find(List.of(request.processId()))
-			// Somebody else may have woken it just now
+			// Another caller may have activated the process just now
 			.thenCompose((asleep) -> asleep.isEmpty() ? isAwake(request) : CompletableFuture.completedStage(true))
 			.thenComposeAsync((there) -> there ? first(request, call) : CompletableFuture.failedStage(missing),
 					this.executor);
 	}
 
 	/**
-	 * Ask the directory, and bring the registry up to date.
+	 * Look the process up in the directory, which also updates the registry.
 	 */
 	private CompletionStage<Boolean> isAwake(StreamRequest request) {
 		return this.synchronizer.learn(List.of(request.processId())).handle((records, failure) -> {
 			if (failure != null) {
 				throw new ProcessUnavailableException(this.context.hubId(), request.processId(),
-						"The directory of hub '%s' does not answer".formatted(this.context.hubId()));
+						"The directory of hub '%s' is unavailable".formatted(this.context.hubId()));
 			}
 			return !records.isEmpty();
 		});

@@ -16,10 +16,10 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * How a stream from one instance ends.
+ * The marker that ends the stream from one instance.
  *
- * @param kind what has happened
- * @param failure the failure as it is sent, if there is one
+ * @param kind the reason for the end
+ * @param failure the serialized failure, which is empty unless the source has failed
  */
 record StreamEnd(Kind kind, byte[] failure) {
 
@@ -30,7 +30,8 @@ record StreamEnd(Kind kind, byte[] failure) {
 	static final StreamEnd OVERFLOW = new StreamEnd(Kind.OVERFLOW, new byte[0]);
 
 	/**
-	 * Return the end of a stream whose source has failed. May run code of the exception.
+	 * Return the end marker for a source that has failed. May run user code, because the
+	 * exception is serialized.
 	 */
 	static StreamEnd failed(StreamLine line, String processId, Throwable error) {
 		ProcessHubException failure = FailureCode.typed(line.hub(), processId, error);
@@ -41,8 +42,9 @@ record StreamEnd(Kind kind, byte[] failure) {
 	}
 
 	/**
-	 * Return what the subscriber is told. May run code of the exception.
-	 * @return the error, or {@code null} if the stream is complete
+	 * Return the error to signal to the subscriber. May run user code, because the
+	 * exception is deserialized.
+	 * @return the error, or {@code null} if the stream has completed normally
 	 */
 	@Nullable Throwable error(StreamLine line, String processId) {
 		if (this.kind == Kind.OVERFLOW) {
@@ -61,14 +63,14 @@ record StreamEnd(Kind kind, byte[] failure) {
 	}
 
 	/**
-	 * What can happen.
+	 * The reason why a stream ends.
 	 */
 	enum Kind {
 
 		/** There are no more items. */
 		COMPLETE,
 
-		/** The instance is gone, and the next one goes on. */
+		/** The instance is gone, and the stream is to be reopened on its successor. */
 		BROKEN,
 
 		/** The subscriber was too slow. */

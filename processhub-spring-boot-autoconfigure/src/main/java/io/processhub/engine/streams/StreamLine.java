@@ -24,22 +24,22 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.wire.WireWriter;
 
 /**
- * Carries the messages of streams between members, in their order for each subscription.
- * Within a node they go the same way, so that streams behave alike on one node and on
- * two. A message can get lost, which the subscriber notices.
+ * Transports the messages of streams between members, in order for each subscription.
+ * Messages within a node use the same format, so that local and remote streams behave
+ * alike. A message can be lost, which the subscriber detects.
  *
  * @param context the context of the hub
  * @param payloads serializes items
- * @param membership the members
- * @param messaging reaches other members
- * @param here receives what goes to this member
+ * @param membership the cluster membership
+ * @param messaging sends messages to other members
+ * @param here receives the messages that are addressed to this member
  * @since 0.1.0
  */
 public record StreamLine(HubContext context, PayloadSerializer payloads, Membership membership, Messaging messaging,
 		BiConsumer<String, Frame> here) {
 
 	/**
-	 * How often a subscriber says that it is still there.
+	 * The interval at which a subscriber sends heartbeats.
 	 */
 	static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
@@ -54,7 +54,7 @@ public record StreamLine(HubContext context, PayloadSerializer payloads, Members
 	}
 
 	/**
-	 * Send a message. To be called without a lock.
+	 * Send a message. Must be called without holding a lock.
 	 */
 	void send(String member, long subscription, WireWriter message) {
 		if (member.equals(this.membership.local())) {
@@ -74,8 +74,8 @@ public record StreamLine(HubContext context, PayloadSerializer payloads, Members
 	}
 
 	/**
-	 * Run a task on an executor, or at once if that has stopped: a subscriber must hear
-	 * of the end all the same.
+	 * Run a task on an executor, or on the calling thread if the executor has shut down,
+	 * because a subscriber must still receive its terminal signal.
 	 */
 	static void execute(Executor executor, Runnable task) {
 		try {

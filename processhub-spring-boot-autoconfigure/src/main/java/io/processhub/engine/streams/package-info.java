@@ -4,9 +4,9 @@
  */
 
 /**
- * Streams of items from processes to subscribers on any node. The subscriber
- * ({@code Inlet}) grants credit to the process ({@code Outlet}), and subscribes again
- * after a gap.
+ * Streams items from processes to subscribers on any node, with credit-based
+ * backpressure. The subscriber's end ({@code Inlet}) grants credit to the process's end
+ * ({@code Outlet}), and resubscribes when items were lost or the instance is gone.
  */
 @NullMarked
 package io.processhub.engine.streams;
