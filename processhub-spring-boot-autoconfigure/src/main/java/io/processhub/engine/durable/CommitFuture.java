@@ -18,13 +18,14 @@ import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Completes when a durable message is committed. If the commit comes after the code that
- * has sent the message, that code would wait for ever, and is told so.
+ * A future that completes when a durable message is committed. If the commit happens only
+ * after the sending transaction or handler has ended, blocking on this future there would
+ * deadlock, so the future fails instead.
  */
 final class CommitFuture extends CallFuture<Void> {
 
 	private static final String ADVICE = "A durable message is committed when the transaction or the handler that "
-			+ "sends it has ended, so that cannot wait for it: ignore the result of 'send' there";
+			+ "sends it has ended, so that transaction or handler cannot wait for it: ignore the result of 'send' there";
 
 	private final BooleanSupplier waitsForCaller;
 
@@ -32,7 +33,8 @@ final class CommitFuture extends CallFuture<Void> {
 
 	/**
 	 * Create a future.
-	 * @param waitsForCaller whether the commit comes after the code on the calling thread
+	 * @param waitsForCaller returns whether the commit happens only after the code on the
+	 * calling thread has finished
 	 */
 	CommitFuture(CallContext calls, BooleanSupplier waitsForCaller) {
 		super(calls);
@@ -51,11 +53,13 @@ final class CommitFuture extends CallFuture<Void> {
 	}
 
 	/**
-	 * Fail if something depends on this while the sender stands still. That is the only
-	 * sign of a sender that waits by way of {@link CompletableFuture#allOf} and the like,
-	 * which call no method of this class.
-	 * @param patience for how long the sender may stand still
-	 * @param obstacle returns what the sender waits for, or {@code null} if it goes on
+	 * Fail this future if it has dependent stages while the sender stays blocked on the
+	 * same object. This is the only way to detect a sender that waits through
+	 * {@link CompletableFuture#allOf} or similar, because those call no method of this
+	 * class.
+	 * @param patience the interval between two checks
+	 * @param obstacle returns the object that the sender is blocked on, or {@code null}
+	 * if the sender is not blocked
 	 */
 	void watch(HubScheduler scheduler, Duration patience, Supplier<@Nullable Object> obstacle) {
 		lookLater(scheduler, patience, obstacle, null);
@@ -69,7 +73,7 @@ final class CommitFuture extends CallFuture<Void> {
 		this.nextLook = scheduler.schedule(patience, () -> {
 			Object now = (getNumberOfDependents() > 0) ? obstacle.get() : null;
 			if (now != null && now == before) {
-				end(new IllegalStateException(ADVICE + ". The message is still sent if that commits"));
+				end(new IllegalStateException(ADVICE + ". The message is still sent if the commit succeeds"));
 			}
 			else {
 				lookLater(scheduler, patience, obstacle, now);

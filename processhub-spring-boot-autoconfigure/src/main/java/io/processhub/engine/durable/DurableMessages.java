@@ -8,17 +8,17 @@ package io.processhub.engine.durable;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The parts of a hub on this node that deal with durable messages, from its start to its
- * stop.
+ * The components that handle the durable messages of a hub on this node, from the start
+ * of the hub to its stop.
  *
- * @param table the messages in the store
- * @param sender sends them
- * @param writer commits those that are part of nothing else
- * @param reader hands them to the processes of this node
- * @param results records what has become of them
- * @param poller finds those that nobody has given notice of
- * @param backlog shows them
- * @param groups counts them
+ * @param table gives asynchronous access to the messages in the store
+ * @param sender sends messages
+ * @param writer commits the messages that belong to neither a transaction nor a state
+ * @param reader delivers messages to the processes of this node
+ * @param results records the outcomes of deliveries
+ * @param poller finds the messages for which no notification has arrived
+ * @param backlog lists, redrives and drops unhandled messages
+ * @param groups counts unhandled messages by status and error
  * @since 0.1.0
  */
 public record DurableMessages(MessageTable table, DurableSender sender, MessageWriter writer, MessageReader reader,
@@ -29,8 +29,8 @@ public record DurableMessages(MessageTable table, DurableSender sender, MessageW
 	}
 
 	/**
-	 * Wait until the store knows what this node has sent and handled.
-	 * @return completes then, or when that was given up
+	 * Flush the messages that this node has sent and handled to the store.
+	 * @return a stage that completes when the writes have succeeded or failed permanently
 	 */
 	public CompletionStage<Void> flush() {
 		return this.writer.flush().thenCompose((stored) -> this.results.flush());

@@ -36,8 +36,9 @@ import io.processhub.time.HubScheduler;
 import io.processhub.work.Worker;
 
 /**
- * Sends durable messages: in the transaction of their sender, with its state, or in a
- * commit of their own.
+ * Sends durable messages. A message is committed in the sender's transaction if there is
+ * one, together with the state of a sending stored process, or else in a commit of its
+ * own.
  *
  * @since 0.1.0
  */
@@ -82,12 +83,10 @@ public final class DurableSender {
 	}
 
 	/**
-	 * Send the invocation of a method.
-	 * @param id the process id
-	 * @param type the interface
-	 * @param invocation the invocation
-	 * @param options the options
-	 * @return as much of the commit as the calling thread can wait for
+	 * Send a method invocation as a durable message.
+	 * @param type the interface through which the method was invoked
+	 * @return a future of the commit, or a completed future if the commit happens only
+	 * after the calling code has finished
 	 */
 	public CompletableFuture<Void> send(String id, Class<?> type, MethodInvocation invocation, SendOptions options) {
 		CommitFuture commit = store(id, type, invocation, options);
@@ -140,19 +139,22 @@ public final class DurableSender {
 		}
 		if (process != null) {
 			return follow(message, process.include(message),
-					"is only sent if the last state of its sender was saved, which has ended before it knew",
+					"may not have been sent: its sender ended before the save of its last state was confirmed",
 					() -> callers.isAt(process.id()), process.obstacle());
 		}
 		return follow(message, this.writer.add(message),
-				"was not sent: the process store has refused it or does not answer, as the log says", () -> false,
+				"was not sent: the process store rejected it or is unavailable. See the log for details", () -> false,
 				null);
 	}
 
 	/**
-	 * Follow a commit.
-	 * @param committed fails if it is not known whether there was one
-	 * @param otherwise what to say if there was none
-	 * @param obstacle returns what the sender waits for, if the commit comes after it
+	 * Return a future that reports the outcome of a commit, and notify the recipient once
+	 * an undelayed message is committed.
+	 * @param committed completes with whether the message was committed; fails if the
+	 * outcome is unknown
+	 * @param otherwise the end of the error message if the message was not committed
+	 * @param obstacle returns the object that the sender is blocked on; {@code null} if
+	 * the commit does not wait for the sender
 	 */
 	private CommitFuture follow(NewMessage message, CompletionStage<Boolean> committed, String otherwise,
 			BooleanSupplier waitsForCaller, @Nullable Supplier<@Nullable Object> obstacle) {

@@ -19,15 +19,15 @@ import io.processhub.StoredPage;
 import io.processhub.store.MessageStore;
 
 /**
- * Lists, repeats and drops the durable messages that have not been handled.
+ * Lists, redrives and drops the durable messages that have not been handled.
  *
  * @since 0.1.0
  */
 public final class MessageBacklog {
 
 	/**
-	 * Whether a message is stuck is in no column, so rows are read in parts and filtered
-	 * here.
+	 * The maximum number of chunks that are read for one page. No column marks a message
+	 * as stuck, so rows are read in chunks and filtered in memory.
 	 */
 	private static final int MAX_PARTS = 50;
 
@@ -66,7 +66,8 @@ public final class MessageBacklog {
 					found.add(new MessageInfo(row.id(), row.processId(), row.name(), row.key(), query.status(),
 							row.sentAt(), row.dueAt(), row.attempts(), row.error()));
 				}
-				// Nor are the other messages of its process wanted
+				// If a row is filtered out, skip the remaining messages of its process,
+				// because they have the same status
 				at = new Position(row.processId(), wanted ? row.id() : AFTER_ALL);
 			}
 			if (rows.size() < limit) {
@@ -93,7 +94,8 @@ public final class MessageBacklog {
 	}
 
 	/**
-	 * The message after which a list goes on.
+	 * The cursor of a listing, which identifies the message after which the next page
+	 * begins.
 	 */
 	private record Position(String processId, long id) {
 

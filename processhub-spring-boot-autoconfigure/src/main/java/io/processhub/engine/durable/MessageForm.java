@@ -30,8 +30,8 @@ import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Turns durable messages into JSON for the store, and back. Only classes that the process
- * handles are read.
+ * Serializes durable messages to JSON for the store, and deserializes them. Only classes
+ * that the receiving process handles are deserialized.
  */
 final class MessageForm {
 
@@ -53,9 +53,8 @@ final class MessageForm {
 	}
 
 	/**
-	 * Write a message, and make sure that it can be read.
-	 * @param through the interface, if the message is the invocation of one of its
-	 * methods
+	 * Serialize a message, and verify that it can be read back.
+	 * @param through the interface, if the message is an invocation of one of its methods
 	 */
 	byte[] write(Content content, @Nullable Class<?> through) {
 		Json json;
@@ -157,14 +156,15 @@ final class MessageForm {
 	}
 
 	/**
-	 * A message as it is stored.
+	 * The persistence format of a message.
 	 *
-	 * @param type its class, or the interface
-	 * @param method the method of the interface, or {@code null} for a class
-	 * @param parameters the classes of the parameters of the method
+	 * @param type the class of the message, or the interface of an invocation
+	 * @param method the invoked method, or {@code null} if the message is not an
+	 * invocation
+	 * @param parameters the parameter classes of the method
 	 * @param values the message or the arguments, each as JSON
-	 * @param context the named values of the sender's thread
-	 * @param trace what lets the trace go on
+	 * @param context the named values that are propagated from the sender's thread
+	 * @param trace the trace context to propagate
 	 */
 	record Json(String type, @Nullable String method, List<String> parameters, List<String> values,
 			Map<String, String> context, Map<String, String> trace) {

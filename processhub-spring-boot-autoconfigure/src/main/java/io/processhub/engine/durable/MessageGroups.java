@@ -43,7 +43,7 @@ public final class MessageGroups {
 	private static final int MAX_PAGES = 20;
 
 	/**
-	 * A retry takes a commit for each message.
+	 * The page size for retries, which is smaller because each message takes a commit.
 	 */
 	private static final int RETRY_PAGE = 100;
 
@@ -69,7 +69,7 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Return the result of the last count that has ended.
+	 * Return the result of the last completed count.
 	 */
 	public Backlog last() {
 		return this.last;

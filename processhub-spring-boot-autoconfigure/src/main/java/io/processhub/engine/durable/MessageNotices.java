@@ -36,8 +36,9 @@ import io.processhub.registry.Registry;
 import io.processhub.wire.WireWriter;
 
 /**
- * Tells the nodes of processes that durable messages wait, and starts processes on demand
- * for them. A notice that is lost costs time: the {@link MessagePoller} gives it again.
+ * Notifies the node of a process that durable messages are waiting for it, and starts
+ * on-demand processes that have waiting messages. A lost notification only causes a
+ * delay, because the {@link MessagePoller} repeats it.
  *
  * @since 0.1.0
  */
@@ -48,7 +49,7 @@ public final class MessageNotices {
 	private static final int MAX_STARTING = 2000;
 
 	/**
-	 * When a process that did not come up is started again.
+	 * The delay before a failed start is retried.
 	 */
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
@@ -87,7 +88,8 @@ public final class MessageNotices {
 	}
 
 	/**
-	 * Give notice of a message in the background, together with the others of its commit.
+	 * Notify the node of a process asynchronously, batched with the notifications for
+	 * other messages of the same commit.
 	 */
 	void give(String processId) {
 		boolean first;
@@ -109,8 +111,9 @@ public final class MessageNotices {
 	}
 
 	/**
-	 * Give notice of messages.
-	 * @return completes when the processes that had to start have done so
+	 * Notify the nodes of processes that have waiting messages, and start the on-demand
+	 * processes that are not running.
+	 * @return a stage that completes when those starts have ended
 	 */
 	CompletionStage<Void> give(List<String> processIds) {
 		Map<String, List<String>> byNode = new LinkedHashMap<>();
@@ -163,8 +166,8 @@ public final class MessageNotices {
 	}
 
 	/**
-	 * Return whether a process neither runs nor starts for its messages, as far as this
-	 * node knows.
+	 * Return whether the messages of a process are undeliverable as far as this node
+	 * knows, because the process is not running and cannot be started on demand.
 	 */
 	boolean isStuck(String id) {
 		ProcessRecord record = this.registry.get(id);

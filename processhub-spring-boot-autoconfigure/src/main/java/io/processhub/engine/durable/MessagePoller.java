@@ -20,10 +20,10 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.store.MessageStore.Slice;
 
 /**
- * Finds the durable messages that no commit has given notice of: delayed ones whose time
- * has come, and those whose notice was lost or whose process was away. The nodes take
- * turns, a second each, so the store is asked as often in a cluster of any size. It does
- * no harm if two look at once.
+ * Polls the store for durable messages that no notification covers: delayed messages that
+ * have become due, and messages whose notification was lost or whose process was
+ * unavailable. The nodes take turns of one second each, so the polling rate does not
+ * depend on the cluster size. Two nodes polling at the same time is harmless.
  *
  * @since 0.1.0
  */
@@ -34,7 +34,7 @@ public final class MessagePoller {
 	private static final int PAGE = 500;
 
 	/**
-	 * Limits the cost of messages that wait for long.
+	 * Limits the cost of one sweep when many messages stay undelivered for long.
 	 */
 	private static final int MAX_SWEPT_PAGES = 20;
 
@@ -43,7 +43,7 @@ public final class MessagePoller {
 	private final Repeater sweeping;
 
 	/**
-	 * The process after which the sweep goes on.
+	 * The id of the process after which the sweep resumes.
 	 */
 	private volatile String swept = "";
 
@@ -69,7 +69,7 @@ public final class MessagePoller {
 	}
 
 	/**
-	 * Look for messages until the hub stops.
+	 * Start polling, until the hub stops.
 	 */
 	void start() {
 		long untilNextTurn = TURN_MILLIS - Math.floorMod(this.context.scheduler().currentTimeMillis(), TURN_MILLIS);
@@ -109,7 +109,9 @@ public final class MessagePoller {
 	}
 
 	/**
-	 * Go no faster than processes wake, but do not wait for one that hangs.
+	 * Notify a page of recipients. If more pages follow, wait for the processes to start
+	 * so that the poller does not outpace them, but only for one turn, because a start
+	 * may hang.
 	 */
 	private CompletionStage<Void> give(Slice<String> processes) {
 		CompletionStage<Void> started = this.notices.give(processes.items());

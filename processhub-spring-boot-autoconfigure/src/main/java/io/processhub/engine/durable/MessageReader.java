@@ -35,9 +35,10 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Recipient;
 
 /**
- * Reads durable messages for the processes of this node. A process has one batch at a
- * time, and the next is read when the store knows what has become of each message in it.
- * So a read needs no position, and skips no message whose commit was late.
+ * Reads durable messages for the processes of this node. Each process has at most one
+ * batch in flight, and the next batch is read when the outcome of every message in the
+ * previous one has been stored. A read therefore needs no cursor, and never skips a
+ * message that was committed late.
  *
  * @since 0.1.0
  */
@@ -54,12 +55,13 @@ public final class MessageReader {
 	private static final int MAX_BYTES = 32 << 20;
 
 	/**
-	 * When to look again at a process that starts, restarts or has a full mailbox.
+	 * The delay before retrying a process that is starting, is restarting or has a full
+	 * mailbox.
 	 */
 	private static final Duration PAUSE = Duration.ofMillis(25);
 
 	/**
-	 * The processes to read for, in turn.
+	 * The processes whose messages are to be read, in FIFO order.
 	 */
 	private final Set<String> wanted = new LinkedHashSet<>();
 
@@ -72,7 +74,7 @@ public final class MessageReader {
 	private long bytes;
 
 	/**
-	 * When the bytes have last changed, or the log has said that they do not.
+	 * The time at which {@link #bytes} last changed, or a stall was last logged.
 	 */
 	private long changedAt;
 
@@ -100,8 +102,8 @@ public final class MessageReader {
 	}
 
 	/**
-	 * Read the messages of those processes that are here.
-	 * @param processIds the processes that messages wait for
+	 * Schedule a read for each of the given processes that runs on this node.
+	 * @param processIds the processes that have waiting messages
 	 */
 	public void read(Collection<String> processIds) {
 		List<Batch> busy = new ArrayList<>();
@@ -117,7 +119,8 @@ public final class MessageReader {
 				}
 			}
 		}
-		// A handler that was given up may never return
+		// Release the deliveries of instances that are gone, because an abandoned handler
+		// may never return
 		busy.stream()
 			.filter((batch) -> batch.recipient.isGone())
 			.forEach((batch) -> batch.deliveries.forEach(DurableDelivery::giveBack));
@@ -131,7 +134,8 @@ public final class MessageReader {
 		}
 		return this.table.ask((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), BATCH))
 			.whenComplete((queues, failure) -> {
-				// After a failure, the poller gives notice again
+				// A failed read is not retried here, because the poller repeats the
+				// notification
 				next.forEach((batch) -> deliver(batch, (failure == null) ? queues.get(batch.id) : null));
 				this.reading.wake();
 			});
@@ -190,7 +194,8 @@ public final class MessageReader {
 					this.results.removal(message));
 			batch.deliveries.add(delivery);
 			settled.add(this.results.record(batch.id, message, delivery.result()).toCompletableFuture());
-			// None overtakes one that was refused
+			// Once a message is rejected, reject the rest of the batch too, to preserve
+			// the order
 			accepted = accepted && batch.recipient.offer(delivery);
 			if (!accepted) {
 				delivery.giveBack();
@@ -204,8 +209,9 @@ public final class MessageReader {
 	}
 
 	/**
-	 * Return the first messages that may be handled together. One that has failed before
-	 * is alone, so that it takes no others with it again.
+	 * Return the leading messages that may be handled as one batch. A message that has
+	 * failed before is delivered alone, so that another failure does not affect other
+	 * messages.
 	 */
 	private static List<StoredMessage> together(List<StoredMessage> messages) {
 		List<StoredMessage> fresh = messages.stream().takeWhile((message) -> message.attempts() == 0).toList();
@@ -236,7 +242,8 @@ public final class MessageReader {
 		private final Queue<DurableDelivery> deliveries = new ConcurrentLinkedQueue<>();
 
 		/**
-		 * Whether others may wait. Guarded by the reader.
+		 * Whether more messages may be waiting in the store. Guarded by the reader's
+		 * monitor.
 		 */
 		private boolean more;
 

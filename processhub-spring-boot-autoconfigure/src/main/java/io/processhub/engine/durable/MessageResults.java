@@ -30,8 +30,8 @@ import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableDelivery.Result;
 
 /**
- * Tells the store what has become of durable messages, where the commit of a state has
- * not.
+ * Records the outcomes of durable messages in the store, except for outcomes that were
+ * already committed together with the state of the process.
  *
  * @since 0.1.0
  */
@@ -70,8 +70,9 @@ public final class MessageResults {
 	}
 
 	/**
-	 * Record the result of an attempt.
-	 * @return completes when the store knows it, with whether the message waits no more
+	 * Record the result of a delivery attempt.
+	 * @return a stage that completes when the result is stored, with {@code false} if the
+	 * message is still waiting
 	 */
 	CompletionStage<Boolean> record(String processId, StoredMessage message, CompletionStage<Result> result) {
 		long losses = this.writer.losses();
@@ -101,8 +102,9 @@ public final class MessageResults {
 	}
 
 	/**
-	 * Remove messages, unless what their handlers have sent may be lost: then they come
-	 * again.
+	 * Remove handled messages. If a durable message that a handler may have sent was
+	 * lost, the handled message is marked as a failed attempt instead, so that it is
+	 * redelivered.
 	 */
 	private CompletionStage<?> remove(List<Removal> batch) {
 		long losses = this.writer.losses();
@@ -122,7 +124,7 @@ public final class MessageResults {
 	}
 
 	/**
-	 * Wait until the messages that were handled until now are removed.
+	 * Return a stage that completes when the messages handled so far have been removed.
 	 */
 	CompletionStage<Void> flush() {
 		return this.removing.isRunning() ? this.removing.wake() : CompletableFuture.completedStage(null);
@@ -133,13 +135,12 @@ public final class MessageResults {
 		Duration delay = this.table.policy().delayAfter(attempts);
 		Instant retryAt = (delay != null) ? this.table.now().plus(delay) : null;
 		this.monitor.durableMessageFailed(delay == null);
-		this.warnings.warn(
-				() -> "Process '%s' of hub '%s' could not handle the durable message %d at attempt %d; %s: %s"
-					.formatted(processId, this.context.hubId(), message.id(), attempts,
-							(delay != null) ? "the next follows in " + delay.toMillis() + " ms"
-									: "it is kept as failed",
-							ErrorText.withRoot(error)),
-				(attempts == 1 || delay == null) ? error : null);
+		this.warnings
+			.warn(() -> "Process '%s' of hub '%s' could not handle the durable message %d at attempt %d; %s: %s"
+				.formatted(processId, this.context.hubId(), message.id(), attempts,
+						(delay != null) ? "retrying in " + delay.toMillis() + " ms" : "it is kept as failed",
+						ErrorText.withRoot(error)),
+					(attempts == 1 || delay == null) ? error : null);
 		String text = ErrorText.withRoot(error).replace('\0', ' ');
 		return this.table.changeSurely((store, hub) -> {
 			try {
@@ -147,16 +148,18 @@ public final class MessageResults {
 						retryAt);
 			}
 			catch (EntryRefusedException ex) {
-				// The text has characters that the database lacks
+				// The error text may contain characters that the database cannot store,
+				// so fall back to the class name
 				store.fail(hub, message.id(), attempts, error.getClass().getName(), retryAt);
 			}
 		});
 	}
 
 	/**
-	 * A message that was handled.
+	 * A handled message that is waiting to be removed.
 	 *
-	 * @param losses those of the writer before that
+	 * @param losses the value of {@link MessageWriter#losses()} before the message was
+	 * handled
 	 */
 	private record Removal(String processId, StoredMessage message, long losses, CompletableFuture<Boolean> done) {
 	}

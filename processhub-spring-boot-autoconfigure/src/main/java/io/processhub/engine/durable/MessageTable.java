@@ -23,7 +23,8 @@ import io.processhub.store.MessageTransaction;
 import io.processhub.value.PeerVersions;
 
 /**
- * The durable messages of one hub in the store, for threads that must not wait for it.
+ * Asynchronous access to the durable messages of one hub in the store, for threads that
+ * must not block.
  *
  * @since 0.1.0
  */
@@ -69,8 +70,8 @@ public final class MessageTable {
 	}
 
 	/**
-	 * Query the store once.
-	 * @param request gets the store and the hub id
+	 * Query the store once, without retrying.
+	 * @param request receives the store and the hub id
 	 */
 	<T> CompletionStage<T> ask(BiFunction<MessageStore, String, T> request) {
 		return ask(RequestKind.READ, request);
@@ -92,7 +93,7 @@ public final class MessageTable {
 	}
 
 	/**
-	 * Repeat a change until it is done, or the hub has stopped.
+	 * Retry a change until it succeeds or the hub has stopped.
 	 */
 	CompletionStage<Boolean> changeSurely(BiConsumer<MessageStore, String> change) {
 		return change(change).exceptionallyCompose((failure) -> this.closed ? CompletableFuture.failedStage(failure)

@@ -30,9 +30,9 @@ import io.processhub.store.StoreRefusedException;
 import io.processhub.store.UncertainCommitException;
 
 /**
- * Commits the durable messages that are part of neither a transaction nor a state. One
- * commit is under way at a time, which keeps them in order, and has what has gathered
- * meanwhile.
+ * Commits the durable messages that belong to neither a transaction nor a state. Only one
+ * commit is in flight at a time, which keeps the messages in order. Each commit contains
+ * the messages that were queued during the previous one.
  *
  * @since 0.1.0
  */
@@ -47,7 +47,7 @@ public final class MessageWriter {
 	private static final int MAX_WAITING_BYTES = 64 << 20;
 
 	/**
-	 * About what a message takes on the heap besides its body.
+	 * The approximate heap size of a message in bytes, excluding its body.
 	 */
 	static final int OVERHEAD = 512;
 
@@ -56,7 +56,7 @@ public final class MessageWriter {
 	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
 	/**
-	 * With those that are being written.
+	 * The uncommitted messages, including those of the commit in flight.
 	 */
 	private final Deque<Pending> waiting = new ArrayDeque<>();
 
@@ -82,8 +82,9 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Store a message.
-	 * @return completes with whether it was committed; fails if that is not known
+	 * Queue a message for the next commit.
+	 * @return a stage that completes with whether the message was committed, and fails if
+	 * the outcome is unknown
 	 */
 	CompletionStage<Boolean> add(NewMessage message) {
 		Pending pending = new Pending(message, this.context.now());
@@ -101,7 +102,8 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Wait until the messages that were sent until now are committed or given up.
+	 * Return a stage that completes when the messages sent so far have been committed or
+	 * have failed permanently.
 	 */
 	CompletionStage<?> flush() {
 		return CompletableFuture
@@ -110,7 +112,7 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Return a number that changes whenever messages are given up.
+	 * Return a counter that increases whenever messages fail permanently.
 	 */
 	long losses() {
 		return this.losses.get();
@@ -153,8 +155,8 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Give up the messages that are not to be written again.
-	 * @return whether to pause before the next commit
+	 * Handle a failed commit by failing the messages that must not be retried.
+	 * @return whether to back off before the next commit
 	 */
 	private boolean failed(List<Pending> batch, Throwable failure) {
 		if (failure instanceof EntryRefusedException && batch.size() > 1) {
@@ -177,7 +179,7 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Tell those who still wait that the hub has stopped.
+	 * Fail the uncommitted messages because the hub has stopped.
 	 */
 	void close() {
 		List<Pending> left = all();
@@ -188,7 +190,7 @@ public final class MessageWriter {
 	private void giveUp(List<Pending> messages, Throwable failure) {
 		this.losses.addAndGet(messages.size());
 		for (Pending pending : take(messages)) {
-			// Its sender may not look at the result
+			// Log the loss, because the sender may ignore the returned future
 			this.warnings
 				.warn(() -> "Hub '%s' %s the durable message %s to process '%s': %s".formatted(this.context.hubId(),
 						pending.uncertain ? "may not have stored" : "could not store", pending.message.name(),
@@ -207,7 +209,8 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Remove messages, which are among the first.
+	 * Remove messages from the queue, and return those that were still in it. The search
+	 * is cheap because they are near the head.
 	 */
 	private synchronized List<Pending> take(List<Pending> messages) {
 		List<Pending> taken = messages.stream().filter(this.waiting::remove).toList();
@@ -220,7 +223,7 @@ public final class MessageWriter {
 		private final CompletableFuture<Boolean> committed = new CompletableFuture<>();
 
 		/**
-		 * Whether it was in a commit that may have succeeded.
+		 * Whether the message was part of a commit whose outcome is unknown.
 		 */
 		private volatile boolean uncertain;
 

@@ -4,23 +4,25 @@
  */
 
 /**
- * Durable messages: into the store, and from there to their processes.
+ * Writes durable messages to the store, and delivers them from there to their processes.
  * <p>
- * A message is a row that is delayed, waits, or has failed. It has no lock and no lease:
- * the epoch of its process is the fence.
+ * A message is a row that is delayed, waiting or failed. Rows have no lock and no lease,
+ * because the epoch of the receiving process serves as the fencing token.
  * <ul>
- * <li>Only the node of a process reads its messages, for one instance
- * ({@code Recipient}), in batches of 64. The next read begins when the store knows the
- * outcome of the last. So it always starts at the first row, and skips no late
- * commit.</li>
- * <li>What an instance has sent and handled goes with each of its states until one is
- * saved ({@code StateCommit}). Each change has the revision of the first such state, so a
- * save that is repeated or overtaken changes no message twice.</li>
- * <li>If an instance ends while its commit may still land, the next one gets a higher
- * epoch ({@code OpenCommits}).</li>
- * <li>After a commit, the sender gives notice to the node of the process. Besides, one
- * node each second releases the delayed messages that are due, and sweeps up to 10,000
- * waiting ones for lost notices ({@code MessagePoller}).</li>
+ * <li>Only the node of a process reads its messages, on behalf of one instance
+ * ({@code Recipient}) and in batches of 64. The next read begins when the outcome of the
+ * previous batch has been stored. A read therefore always starts at the first row, and
+ * never skips a message that was committed late.</li>
+ * <li>The messages that an instance has sent and handled are attached to each of its
+ * snapshots until one snapshot is saved ({@code StateCommit}). Each change carries the
+ * revision of the first such snapshot, so a save that is retried or overtaken never
+ * applies a change twice.</li>
+ * <li>If an instance ends while one of its commits may still succeed, the next instance
+ * gets a higher epoch ({@code OpenCommits}).</li>
+ * <li>After a commit, the sender notifies the node of the receiving process. In addition,
+ * one node per second releases the delayed messages that are due, and sweeps up to 10,000
+ * recipients of waiting messages in case a notification was lost
+ * ({@code MessagePoller}).</li>
  * </ul>
  */
 @NullMarked
