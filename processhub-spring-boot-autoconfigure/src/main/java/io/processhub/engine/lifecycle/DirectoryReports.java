@@ -95,7 +95,7 @@ public final class DirectoryReports {
 	}
 
 	public void failed(String id, long epoch, int restarts) {
-		logger.warn("Process '%s' of hub '%s' failed permanently after %d restarts".formatted(id, this.context.hubId(),
+		logger.warn("Process '%s' of hub '%s' permanently failed after %d restarts".formatted(id, this.context.hubId(),
 				restarts));
 		report(new SlotOperation.Amend(recordId(id, epoch), epoch, ProcessState.FAILED, restarts));
 	}

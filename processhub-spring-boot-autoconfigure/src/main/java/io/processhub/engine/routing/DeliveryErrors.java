@@ -95,7 +95,7 @@ public final class DeliveryErrors {
 
 	ProcessHubException givenUp(ProcessRecord record) {
 		return new ProcessUnavailableException(this.context.hubId(), record.process(),
-				"Process '%s' in hub '%s' failed permanently after %d restarts. Start it again"
+				"Process '%s' in hub '%s' permanently failed after %d restarts. Start it again"
 					.formatted(record.process(), this.context.hubId(), record.restarts()));
 	}
 
