@@ -68,7 +68,7 @@ class HotSwapE2eTests {
 		assertThat(load.failures()).isEmpty();
 		// A JVM that has gone through its shutdown after SIGTERM ends with 128 + 15.
 		assertThat(exitCode).isIn(0, 143);
-		assertThat(leaving.log()).doesNotContain("was given up");
+		assertThat(leaving.log()).doesNotContain("was aborted");
 		cluster.awaitSettled(SIZE, Duration.ofSeconds(10));
 		cluster.assertEachRunsOnce(SampleCluster.ids("swapped", SIZE));
 		load.assertEachCallCounted(staying.get(0));

@@ -47,7 +47,7 @@ class HotSwapLimitsE2eTests {
 		SampleNode added = cluster.addNode();
 		SampleCluster.await(Duration.ofSeconds(40)).until(() -> added.whereAmI().live() > 0);
 		cluster.awaitSettled(SIZE, Duration.ofSeconds(40));
-		assertThat(first.log()).doesNotContain("was given up");
+		assertThat(first.log()).doesNotContain("was aborted");
 		SampleCluster.await(Duration.ofSeconds(20)).during(Duration.ofSeconds(6)).until(added::isReady);
 		added.kill();
 		cluster.awaitSettled(SIZE, Duration.ofSeconds(40));
@@ -59,7 +59,7 @@ class HotSwapLimitsE2eTests {
 		SampleNode first = start(OPTION + "handover-data-wait=1s", OPTION + "child-migration-timeout=3s",
 				OPTION + "retention=1s");
 		cluster.addNode("--sample.device.latency=1h");
-		SampleCluster.await(Duration.ofSeconds(30)).until(() -> first.log().contains("was given up"));
+		SampleCluster.await(Duration.ofSeconds(30)).until(() -> first.log().contains("was aborted"));
 		assertEachHasCounted(first, 2);
 	}
 

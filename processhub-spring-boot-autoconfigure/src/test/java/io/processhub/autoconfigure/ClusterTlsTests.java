@@ -155,7 +155,7 @@ class ClusterTlsTests {
 	@Test
 	void certificateThatWouldBeRefusedFailsTheStart() {
 		assertFails(node(0, this.ca.issue("old", Instant.now().minus(Duration.ofDays(2)))), "NotAfter");
-		assertFails(node(0, this.ca.issueForServer("server")), "would refuse itself");
+		assertFails(node(0, this.ca.issueForServer("server")), "would reject its own certificate");
 		assertFails(node(0, this.identity.withKeyOf(this.ca.issue("other"))), "signature");
 		assertFails(node(0, new Identity(this.identity.certificate(), this.identity.key(), new TestCa().certificate())),
 				"certification path");

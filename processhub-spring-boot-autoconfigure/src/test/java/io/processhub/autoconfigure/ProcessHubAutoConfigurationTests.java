@@ -237,7 +237,7 @@ class ProcessHubAutoConfigurationTests {
 			.withPropertyValues("processhub.hubs.default.redundancy.strategy=replication")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("the states of the types [account] are saved before answers")
+				.hasMessageContaining("the states of the types [account] are saved before replies are sent")
 				.hasMessageContaining("possible with one instance only"));
 	}
 

@@ -207,12 +207,12 @@ class HubProcessScannerTests {
 	@Test
 	void processMustNotForgetAnythingWhenItSleeps() {
 		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> scan("orders", Forgetful.class))
-			.withMessageContaining("would lose its state when it sleeps")
+			.withMessageContaining("would lose its state when it is passivated")
 			.withMessageContaining("Durability.STORE");
 		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> scan("orders", Looping.class))
-			.withMessageContaining("is a loop, which always works");
+			.withMessageContaining("is a HubRunnable, which is never idle");
 		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> scan("orders", Unwoken.class))
-			.withMessageContaining("no message would wake its processes");
+			.withMessageContaining("no message would reactivate its processes");
 		assertThatExceptionOfType(HubConfigurationException.class)
 			.isThrownBy(() -> scan("orders", Sleeper.class, OtherSleeper.class))
 			.withMessageContaining("both start the processes 'sleeper-*'");

@@ -122,10 +122,10 @@ class DeadlockRecoveryTests {
 		this.cluster.kill(second);
 		this.cluster.advance(Duration.ofSeconds(57));
 		assertThat(first.hub.isLocked()).isTrue();
-		assertThat(output).doesNotContain("goes on without waiting");
+		assertThat(output).doesNotContain("without waiting for");
 		this.cluster.advance(Duration.ofSeconds(4));
-		assertThat(output).contains("goes on without waiting for processes to be taken over")
-			.contains("goes on without waiting for orphans");
+		assertThat(output).contains("continues without waiting for processes to be taken over")
+			.contains("continues without waiting for orphans");
 		this.cluster.release();
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(first.hub.localProcesses()).hasSize(20);

@@ -157,7 +157,7 @@ class DeclaredSetsTests {
 		Member here = cluster.join("m1");
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> cluster.await(here.hub.ensure(TAG, feeds(0, 1))))
-			.withMessageContaining("falls asleep");
+			.withMessageContaining("is passivated");
 		assertThat(here.hub.size()).isZero();
 	}
 

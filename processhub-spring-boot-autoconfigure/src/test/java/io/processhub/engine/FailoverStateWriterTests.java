@@ -120,7 +120,7 @@ class FailoverStateWriterTests {
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> this.cluster.await(this.first.hub.move(other, this.first.hub.localNode())))
-			.withMessageContaining("does not answer");
+			.withMessageContaining("process store is unavailable");
 		for (int i = 3; i < 12; i++) {
 			this.cluster.join("m" + i);
 		}

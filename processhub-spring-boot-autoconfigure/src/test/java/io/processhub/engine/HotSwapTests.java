@@ -94,7 +94,7 @@ class HotSwapTests {
 		join();
 		assertStayed();
 		assertThat(this.log).doesNotContain("state of m1", "destroyed on m1");
-		assertThat(output.getOut().lines().filter((line) -> line.contains("was given up"))).hasSize(1);
+		assertThat(output.getOut().lines().filter((line) -> line.contains("was aborted"))).hasSize(1);
 		assertThat(output).contains("Told to fail");
 	}
 

@@ -277,7 +277,7 @@ class SupervisorHostileTests {
 		TestEnvelope next = this.fixture.call("p", "b");
 		this.fixture.clockFailure = new OutOfMemoryError("Told to run out");
 		this.fixture.advance(Duration.ofSeconds(1));
-		assertThat(output).contains("error in its supervision").contains("Told to run out");
+		assertThat(output).contains("recovering from an internal error").contains("Told to run out");
 		assertThat(call.answer).isCompleted();
 		assertThat(next.answer).isCompleted();
 		assertThat(this.fixture.ask("p", "c")).isNotNull();

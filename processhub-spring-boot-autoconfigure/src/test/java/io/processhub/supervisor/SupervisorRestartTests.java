@@ -138,7 +138,7 @@ class SupervisorRestartTests {
 		assertThat(this.made).hasSize(1);
 		assertThat(this.fixture.news).isEmpty();
 		assertThat(output)
-			.contains("Hub 'hub', process 'p': a handler threw an exception, and the process goes on", "in a message",
+			.contains("Hub 'hub', process 'p': a handler threw an exception, and the process continues", "in a message",
 					"of another kind")
 			.doesNotContain("in a timer", "in a call");
 	}

@@ -160,7 +160,7 @@ class WireTests {
 	@Test
 	void impossibleValuesAreWireExceptions() {
 		assertThatExceptionOfType(WireException.class).isThrownBy(() -> reader(2).readBoolean())
-			.withMessage("Not a truth value: 2");
+			.withMessage("Not a boolean: 2");
 		assertThatExceptionOfType(WireException.class).isThrownBy(() -> reader(3).readEnum(Color.values()))
 			.withMessage("No value 3 in Color");
 		assertThatExceptionOfType(WireException.class)

@@ -53,7 +53,7 @@ class BatchFuzzTests {
 			flipped[bit / 8] ^= (byte) (1 << (bit % 8));
 			assertThatExceptionOfType(WireException.class).as("bit %d", bit)
 				.isThrownBy(() -> Batch.fromBytes(flipped))
-				.withMessageContaining("changed on its way");
+				.withMessageContaining("invalid checksum");
 		}
 		assertThat(Batch.fromBytes(BATCH).messages()).hasSize(3);
 	}
