@@ -5,6 +5,9 @@
 
 package io.processhub.sample;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,8 +29,11 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiMethod;
 import japicmp.model.JApiParameter;
+import javassist.CtClass;
 import javassist.CtMethod;
+import javassist.Modifier;
 import javassist.bytecode.AnnotationDefaultAttribute;
+import javassist.bytecode.FieldInfo;
 
 /**
  * Compares what two jars offer to programs.
@@ -40,6 +46,8 @@ final class ApiComparison {
 	 */
 	private static final Pattern MADE_BY_SPRING = Pattern.compile("io\\.processhub\\.(autoconfigure|actuate)\\.");
 
+	private static final String NO_RECORD = "not a record";
+
 	private ApiComparison() {
 	}
 
@@ -51,15 +59,61 @@ final class ApiComparison {
 	 * @return the differences, each with the name of the type or member
 	 */
 	static List<Difference> compare(Path before, Path after, Predicate<String> types) {
+		try {
+			Path inlined = Files.createTempFile("inlined-", ".jar");
+			try {
+				ExtractedInterfaces.inline(before, after, inlined);
+				return classes(before, inlined, types).flatMap(ApiComparison::differences).toList();
+			}
+			finally {
+				Files.delete(inlined);
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/**
+	 * Return the records whose components have changed. Even if the former constructor is
+	 * kept, a new component breaks record patterns.
+	 * @param before the jar that programs were written against
+	 * @param after the other jar
+	 * @param types the names of the types that programs may use
+	 * @return the differences, each with the components before and after
+	 */
+	static List<Difference> compareRecords(Path before, Path after, Predicate<String> types) {
+		return classes(before, after, types)
+			.filter((type) -> !MADE_BY_SPRING.matcher(type.getFullyQualifiedName()).lookingAt())
+			.map((type) -> new Difference("components of " + type.getFullyQualifiedName(),
+					components(type.getOldClass()), components(type.getNewClass())))
+			.filter((difference) -> !difference.before().equals(NO_RECORD)
+					&& !difference.before().equals(difference.after()))
+			.toList();
+	}
+
+	/**
+	 * Return the components of a record, which are its instance fields in their order.
+	 */
+	private static String components(Optional<CtClass> type) {
+		return type.map(CtClass::getClassFile2)
+			.filter((file) -> Record.class.getName().equals(file.getSuperclass()))
+			.map((file) -> file.getFields()
+				.stream()
+				.filter((field) -> !Modifier.isStatic(field.getAccessFlags()))
+				.map(FieldInfo::getName)
+				.collect(Collectors.joining(", ", "(", ")")))
+			.orElse(NO_RECORD);
+	}
+
+	private static Stream<JApiClass> classes(Path before, Path after, Predicate<String> types) {
 		JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
 		options.setAccessModifier(AccessModifier.PROTECTED);
 		options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
 		return new JarArchiveComparator(options)
 			.compare(new JApiCmpArchive(before.toFile(), "released"), new JApiCmpArchive(after.toFile(), "present"))
 			.stream()
-			.filter((type) -> types.test(type.getFullyQualifiedName()))
-			.flatMap(ApiComparison::differences)
-			.toList();
+			.filter((type) -> types.test(type.getFullyQualifiedName()));
 	}
 
 	private static Stream<Difference> differences(JApiClass type) {

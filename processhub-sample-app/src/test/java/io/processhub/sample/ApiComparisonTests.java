@@ -8,6 +8,7 @@ package io.processhub.sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
@@ -63,6 +64,51 @@ class ApiComparisonTests {
 		assertThat(compare(before, after)).extracting(Difference::name).containsExactly(name);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					interface T { void a(); }             | interface T extends U { } & interface U { void a(); }
+					interface T { default void a() { } }  | interface T extends U { } & interface U { default void a() { } }
+					interface T { <R> Class<R> a(R b); }  | interface T extends U { } & interface U { <R> Class<R> a(R b); }
+					interface T { void a(); }             | interface T extends U { } & interface U extends V { } & interface V { void a(); }
+					interface T { }                       | interface T extends U { default void a() { } } & interface U { void a(); }
+					""")
+	void methodMayMoveToANewSuperinterface(String before, String after) throws IOException {
+		assertThat(compare(before, after)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			interface T { void a(); }            | interface U { }                            | T.a()
+			interface T { void a(); }            | interface U { void a(); void b(); }        | T.b()
+			interface T { default void a() { } } | interface U { void a(); }                  | T.a()
+			interface T { static void a() { } }  | interface U { static void a() { } }        | T.a()
+			interface T { void a(); }            | interface U { void a() throws Exception; } | T.a()
+			interface T { Number a(); }          | interface U { Integer a(); }               | T.a()
+			interface T { Class<T> a(); }        | interface U { Class<String> a(); }         | T.a()
+			""")
+	void movedMethodIsStillCompared(String before, String superinterface, String name) throws IOException {
+		assertThat(compare(before, "interface T extends U { } & " + superinterface)).extracting(Difference::name)
+			.containsExactly(name);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			record T(int a) { }        | record T(int a, int b) { public T(int a) { this(a, 0); } }
+			record T() { }             | record T(int a) { public T() { this(0); } }
+			record T(int a, int b) { } | record T(int b, int a) { }
+			record T(int a) { }        | final class T { public T(int a) { } public int a() { return 0; } }
+			""")
+	void changedComponentsAreFound(String before, String after) throws IOException {
+		assertThat(compareRecords(before, after)).extracting(Difference::name).containsExactly("components of T");
+	}
+
+	@Test
+	void recordMayGainMethodsAndConstants() throws IOException {
+		assertThat(compareRecords("record T(int a) { }", "record T(int a) { static int B; public void b() { } }"))
+			.isEmpty();
+	}
+
 	@Test
 	void goneTypeIsFound() throws IOException {
 		assertThat(compare("class T { }", "class U { }")).extracting(Difference::name).containsExactly("T");
@@ -72,11 +118,22 @@ class ApiComparisonTests {
 		return ApiComparison.compare(jar("before", before), jar("after", after), (type) -> true);
 	}
 
-	private Path jar(String name, String type) throws IOException {
+	private List<Difference> compareRecords(String before, String after) throws IOException {
+		return ApiComparison.compareRecords(jar("before", before), jar("after", after), (type) -> true);
+	}
+
+	/**
+	 * Compile public types, which are separated by ampersands.
+	 */
+	private Path jar(String name, String types) throws IOException {
 		Path sources = Files.createDirectories(this.directory.resolve(name));
-		Path source = sources.resolve(type.replaceFirst(".*?(class|interface|enum|record) (\\w+).*", "$2") + ".java");
-		Files.writeString(source, "public " + type);
-		run("javac", "-proc:none", "-d", sources.resolve("classes").toString(), source.toString());
+		List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", sources.resolve("classes").toString()));
+		for (String type : types.split(" & ")) {
+			Path source = sources
+				.resolve(type.replaceFirst(".*?(class|interface|enum|record) (\\w+).*", "$2") + ".java");
+			arguments.add(Files.writeString(source, "public " + type).toString());
+		}
+		run("javac", arguments.toArray(String[]::new));
 		Path jar = this.directory.resolve(name + ".jar");
 		run("jar", "--create", "--file", jar.toString(), "-C", sources.resolve("classes").toString(), ".");
 		return jar;

@@ -33,8 +33,13 @@ final class ApiTypes {
 	private static final Pattern PACKAGES = Pattern
 		.compile("io\\.processhub\\.((annotation|process|strategy|hook|observation|core|test)\\.)?[A-Z].*");
 
+	/**
+	 * The beans that applications may define, and the exceptions that those beans throw.
+	 */
 	private static final List<String> BEANS = List.of("io.processhub.store.ProcessStore",
-			"io.processhub.store.StoreCodec");
+			"io.processhub.store.MessageStore", "io.processhub.store.StoreCodec",
+			"io.processhub.store.EntryRefusedException", "io.processhub.store.StoreRefusedException",
+			"io.processhub.store.UncertainCommitException");
 
 	private static final Pattern SHOWN = Pattern.compile("L(io/processhub/[\\w/]+(?:[$.]\\w+)*)");
 

@@ -25,9 +25,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link io.processhub.ProcessHubOperations} as well, and lambdas of small interfaces.
  * Where only the library can do the work, the default throws an
  * {@link UnsupportedOperationException}. Likewise a new attribute of an annotation needs
- * a default value, and a record with a new component keeps its former constructor. Only
- * the constructors of properties and of the endpoint's answers are free, for no program
- * calls them.
+ * a default value. A method may move to a new superinterface. A record never gains a
+ * component, because that breaks record patterns: use a final class for options that may
+ * grow. Only the records of properties and of the endpoint's responses are exempt,
+ * because no program creates them.
  */
 @Tag("application")
 @Tag("slow")
@@ -46,6 +47,16 @@ class ReleasedApiE2eTests {
 	@Tag("extended")
 	void programsOfTheOldestSupportedReleaseCompileAndRun() {
 		assertCompatibleWith(ReleasedSample.unpacked(ReleasedSample.OLDEST_API_COMMIT).processHub());
+	}
+
+	/**
+	 * Only the last release is compared, because records gained components before it.
+	 */
+	@Test
+	void recordsKeepTheirComponents() {
+		Path released = ReleasedSample.unpacked().processHub();
+		Difference.assertNone(ApiComparison.compareRecords(released, UnpackedSample.present().processHub(),
+				ApiTypes.of(released)::contains));
 	}
 
 	private static void assertCompatibleWith(Path released) {
