@@ -9,8 +9,21 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A handle to a process, wherever in the cluster it runs, now and after it has moved.
- * Thread-safe.
+ * A handle to a process that remains valid when the process moves to another node.
+ * References are immutable and thread-safe.
+ * <p>
+ * {@link #withTimeout}, {@link #withSpec}, {@link #oneWay} and {@link #durable()} each
+ * return a new reference with one more option. The options apply to the messages sent
+ * through that reference and through its {@linkplain #as(Class) clients}:
+ * <pre class="code">
+ * Cart cart = hub.reference("cart-7")
+ *     .withSpec(ProcessSpec.of("cart-7", "cart"))
+ *     .withTimeout(Duration.ofSeconds(30))
+ *     .as(Cart.class);
+ * </pre>
+ * <p>
+ * The options can be combined in any order, except that a durable reference can have
+ * neither a timeout nor a spec.
  *
  * @since 0.1.0
  */
@@ -29,38 +42,126 @@ public interface ProcessReference {
 	String hub();
 
 	/**
-	 * Call the process, with the hub's call timeout.
-	 * @param <R> the type of the answer
+	 * Call the process, using the timeout of this reference or else the call timeout of
+	 * the hub.
+	 * @param <R> the type of the reply
 	 * @param message the message
-	 * @return the answer, as {@link ProcessHubOperations#call(String, Object)} gives it
+	 * @return the reply, as described for
+	 * {@link MessagingOperations#call(String, Object, Class, Duration)}
+	 * @throws UnsupportedOperationException if this reference is durable
 	 */
 	<R> CompletableFuture<R> call(Object message);
 
 	/**
-	 * Call the process.
-	 * @param <R> the type of the answer
+	 * Call the process and expect a reply of the given type, using the timeout of this
+	 * reference or else the call timeout of the hub.
+	 * @param <R> the type of the reply
 	 * @param message the message
-	 * @param answerType the type of the answer
-	 * @param timeout how long to wait for the answer
-	 * @return the answer, as
-	 * {@link ProcessHubOperations#call(String, Object, Class, Duration)} gives it
+	 * @param answerType the expected type of the reply
+	 * @return the reply, as described for
+	 * {@link MessagingOperations#call(String, Object, Class, Duration)}
+	 * @throws UnsupportedOperationException if this reference is durable
+	 */
+	default <R> CompletableFuture<R> call(Object message, Class<R> answerType) {
+		return DefaultMethods.expect(call(message), answerType);
+	}
+
+	/**
+	 * Call the process with the given timeout.
+	 * @param <R> the type of the reply
+	 * @param message the message
+	 * @param answerType the expected type of the reply
+	 * @param timeout the maximum time to wait for the reply, which overrides the timeout
+	 * of this reference
+	 * @return the reply, as described for
+	 * {@link MessagingOperations#call(String, Object, Class, Duration)}
+	 * @throws UnsupportedOperationException if this reference is durable
 	 */
 	<R> CompletableFuture<R> call(Object message, Class<R> answerType, Duration timeout);
 
 	/**
-	 * Send a message to the process and forget it.
+	 * Send a one-way message to the process. The message is delivered at most once,
+	 * unless this reference is {@linkplain #durable(SendOptions) durable}.
 	 * @param message the message
 	 */
 	void send(Object message);
 
 	/**
-	 * Return a client of the process, as {@link ProcessHubOperations#client} does.
+	 * Return a {@linkplain MessagingOperations#client(Class, String) client} for the
+	 * process that has the options of this reference.
 	 * @param <T> the type of the interface
-	 * @param type an interface that the class of the process implements
+	 * @param type an interface that the process class implements
 	 * @return the client
 	 */
 	default <T> T as(Class<T> type) {
-		throw new UnsupportedOperationException("This reference has no clients");
+		throw DefaultMethods.notImplemented(this, "as");
+	}
+
+	/**
+	 * Return a reference whose calls use the given timeout instead of the call timeout of
+	 * the hub. One-way messages are not affected.
+	 * @param timeout the maximum time to wait for each reply, which must be positive
+	 * @return the new reference
+	 * @throws IllegalStateException if this reference is durable
+	 */
+	default ProcessReference withTimeout(Duration timeout) {
+		throw DefaultMethods.notImplemented(this, "withTimeout");
+	}
+
+	/**
+	 * Return a reference whose calls and one-way messages start the process if it does
+	 * not exist, as
+	 * {@link MessagingOperations#call(ProcessSpec, Object, Class, Duration)} does.
+	 * @param spec the process to start
+	 * @return the new reference
+	 * @throws IllegalArgumentException if the spec has a different id than this reference
+	 * @throws IllegalStateException if this reference is durable, or refers to a replica
+	 * other than the active instance
+	 */
+	default ProcessReference withSpec(ProcessSpec spec) {
+		throw DefaultMethods.notImplemented(this, "withSpec");
+	}
+
+	/**
+	 * Return a reference whose clients do not wait for {@code void} methods. Such a
+	 * method is sent like a {@linkplain #send(Object) one-way message}, so the caller
+	 * does not see an exception that it throws, and by default that exception crashes the
+	 * process. Methods that return a value remain calls.
+	 * @return the new reference
+	 */
+	default ProcessReference oneWay() {
+		throw DefaultMethods.notImplemented(this, "oneWay");
+	}
+
+	/**
+	 * Return a {@linkplain #durable(SendOptions) durable} reference whose messages are
+	 * due immediately and have no idempotency key.
+	 * @return the new reference
+	 * @throws IllegalStateException if this reference has a timeout or a spec, or refers
+	 * to a replica other than the active instance
+	 */
+	default ProcessReference durable() {
+		return durable(SendOptions.durable());
+	}
+
+	/**
+	 * Return a reference that sends
+	 * {@linkplain MessagingOperations#send(String, Object, SendOptions) durable
+	 * messages}, both from {@link #send(Object)} and from the {@code void} methods of its
+	 * clients. Sending blocks until the message is committed, unless the message is
+	 * committed later with a transaction or with the state of the sending process.
+	 * <p>
+	 * A durable message has no reply, so calls and client methods that return a value
+	 * throw an {@link UnsupportedOperationException}. A durable reference cannot itself
+	 * be sent to another node.
+	 * @param options the options for every message. With an idempotency key, every
+	 * message after the first is ignored as a duplicate
+	 * @return the new reference
+	 * @throws IllegalStateException if this reference has a timeout or a spec, or refers
+	 * to a replica other than the active instance
+	 */
+	default ProcessReference durable(SendOptions options) {
+		throw DefaultMethods.notImplemented(this, "durable");
 	}
 
 }

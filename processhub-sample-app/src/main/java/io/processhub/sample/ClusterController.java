@@ -47,7 +47,7 @@ class ClusterController {
 			.map((node) -> new NodeView(node.id(), node.name(), counts.getOrDefault(node, 0L)))
 			.toList();
 		return new WhereAmI(this.hub.localNode(), nodes, this.hub.size(), this.live.count(), this.hub.isAlive(),
-				this.hub.isLocked(), this.hub.isPartitioned());
+				this.hub.isRebalancing(), this.hub.isPartitioned());
 	}
 
 	@GetMapping("/local")

@@ -69,7 +69,8 @@ class MissingHubFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchB
 	}
 
 	private static boolean isOfAHub(Class<?> type) {
-		return type != Object.class && (ProcessHubOperations.class.isAssignableFrom(type) || type == ProcessHubs.class);
+		return type != Object.class && (ProcessHubOperations.class.isAssignableFrom(type)
+				|| type.isAssignableFrom(ProcessHubOperations.class) || type == ProcessHubs.class);
 	}
 
 	private static @Nullable String qualifier(Throwable failure) {

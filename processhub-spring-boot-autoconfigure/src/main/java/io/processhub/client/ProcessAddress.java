@@ -23,4 +23,24 @@ import io.processhub.ProcessSpec;
 public record ProcessAddress(String id, @Nullable Integer replica, @Nullable ProcessSpec creation,
 		@Nullable Duration timeout) {
 
+	public static ProcessAddress of(String id) {
+		return new ProcessAddress(id, null, null, null);
+	}
+
+	public ProcessAddress withCreation(ProcessSpec creation) {
+		return new ProcessAddress(this.id, this.replica, creation, this.timeout);
+	}
+
+	public ProcessAddress withTimeout(Duration timeout) {
+		return new ProcessAddress(this.id, this.replica, this.creation, timeout);
+	}
+
+	/**
+	 * Return whether this address selects a replica other than the active instance, whose
+	 * number is 0.
+	 */
+	boolean isSecondaryReplica() {
+		return this.replica != null && this.replica > 0;
+	}
+
 }

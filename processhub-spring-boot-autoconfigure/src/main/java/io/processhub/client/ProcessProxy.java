@@ -74,12 +74,12 @@ public final class ProcessProxy implements InvocationHandler {
 
 	private final Target target;
 
-	private final boolean client;
+	private final Mode mode;
 
-	private ProcessProxy(Class<?> type, Target target, boolean client) {
+	private ProcessProxy(Class<?> type, Target target, Mode mode) {
 		this.type = type;
 		this.target = target;
-		this.client = client;
+		this.mode = mode;
 	}
 
 	/**
@@ -87,19 +87,18 @@ public final class ProcessProxy implements InvocationHandler {
 	 * @param <T> the type of the interface
 	 * @param type the interface
 	 * @param target the process
-	 * @param client whether each method waits for its end, and throws what the process
-	 * has thrown
+	 * @param mode how {@code void} methods and exceptions are treated
 	 * @return the proxy
 	 */
-	public static <T> T create(Class<T> type, Target target, boolean client) {
+	public static <T> T create(Class<T> type, Target target, Mode mode) {
 		Assert.notNull(type, "'type' must not be null");
 		Assert.isTrue(type.isInterface(), () -> "'type' must be an interface, but is " + type.getName());
-		if (client) {
+		if (mode != Mode.PLAIN) {
 			String problem = PROBLEMS.get(type);
 			Assert.isTrue(problem.isEmpty(), problem);
 		}
 		return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type },
-				new ProcessProxy(type, target, client)));
+				new ProcessProxy(type, target, mode)));
 	}
 
 	/**
@@ -120,8 +119,12 @@ public final class ProcessProxy implements InvocationHandler {
 		return this.target;
 	}
 
-	public boolean isClient() {
-		return this.client;
+	public Mode mode() {
+		return this.mode;
+	}
+
+	private boolean isClient() {
+		return this.mode != Mode.PLAIN;
 	}
 
 	private static String problem(Class<?> type) {
@@ -165,15 +168,15 @@ public final class ProcessProxy implements InvocationHandler {
 					ResolvableType.forMethodReturnType(each, this.type), Publishers.isStream(each.getReturnType())));
 		MethodInvocation message = called.invocation().with(arguments);
 		Class<?> returned = method.getReturnType();
-		if (returned == void.class && !this.client) {
+		if (returned == void.class && this.mode != Mode.CLIENT) {
 			this.target.send(message);
 			return null;
 		}
 		if (returned == CompletableFuture.class || returned == CompletionStage.class) {
 			CompletableFuture<@Nullable Object> answer = this.target.call(message, null);
-			return this.client ? asDeclared(answer, called.returned().getGeneric(0)) : answer;
+			return isClient() ? asDeclared(answer, called.returned().getGeneric(0)) : answer;
 		}
-		if (this.client && called.streams()) {
+		if (isClient() && called.streams()) {
 			return Publishers.as(returned,
 					new ClientStream(this.target.stream(message), called.returned().getGeneric(0), this::thrown));
 		}
@@ -228,7 +231,7 @@ public final class ProcessProxy implements InvocationHandler {
 	private Throwable thrown(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
-		if (this.client && cause instanceof ProcessCallException && cause.getCause() instanceof Exception thrown) {
+		if (isClient() && cause instanceof ProcessCallException && cause.getCause() instanceof Exception thrown) {
 			return thrown;
 		}
 		return (cause instanceof ProcessHubException) ? cause : failure;
@@ -276,7 +279,32 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * The process that is called.
+	 * How a proxy treats {@code void} methods and exceptions. The names of the constants
+	 * are sent between nodes.
+	 */
+	public enum Mode {
+
+		/**
+		 * Every method is a call, and rethrows the exception of the process.
+		 */
+		CLIENT,
+
+		/**
+		 * Like {@link #CLIENT}, except that {@code void} methods are one-way messages.
+		 */
+		ONE_WAY,
+
+		/**
+		 * {@code void} methods are one-way messages, exceptions of the process stay
+		 * wrapped, and streams are not supported. Used for durable messages and by the
+		 * deprecated {@code proxy} method.
+		 */
+		PLAIN
+
+	}
+
+	/**
+	 * The process to which a proxy delivers its messages.
 	 */
 	public interface Target {
 
@@ -308,7 +336,7 @@ public final class ProcessProxy implements InvocationHandler {
 		 * @param message the message
 		 * @param answerType the type of the answer, or {@code null} for any
 		 */
-		CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType);
+		CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType);
 
 		/**
 		 * Return the items of a method that streams, which is called for each subscriber.
@@ -320,7 +348,7 @@ public final class ProcessProxy implements InvocationHandler {
 		/**
 		 * Send the process a message.
 		 */
-		void send(MethodInvocation message);
+		void send(Object message);
 
 	}
 

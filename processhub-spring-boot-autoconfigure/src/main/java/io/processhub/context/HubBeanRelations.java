@@ -18,7 +18,6 @@ import java.util.function.Function;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
 
-import io.processhub.ProcessHubOperations;
 import io.processhub.annotation.HubProcess;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
@@ -72,7 +71,7 @@ final class HubBeanRelations {
 
 	private static boolean isHub(ResolvableType type) {
 		Class<?> raw = type.resolve(Object.class);
-		return raw == ProcessHubOperations.class || raw == ProcessHubTemplate.class || raw == ProcessHubs.class;
+		return raw == ProcessHubs.class || (raw != Object.class && raw.isAssignableFrom(ProcessHubTemplate.class));
 	}
 
 	private boolean isMadeBy(String bean, String factory) {

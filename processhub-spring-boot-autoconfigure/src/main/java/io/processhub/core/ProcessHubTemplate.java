@@ -38,7 +38,10 @@ import io.processhub.StopOptions;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.client.DefaultProcessReference;
+import io.processhub.client.ProcessAddress;
 import io.processhub.client.ProcessProxy;
+import io.processhub.client.ProcessProxy.Mode;
 import io.processhub.engine.HubEngine;
 import io.processhub.hook.ChildDataAlterer;
 import io.processhub.hook.HookHandler;
@@ -47,7 +50,9 @@ import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 
 /**
- * The operations of a hub, as an application uses them. Thread-safe.
+ * The implementation of {@link ProcessHubOperations} and {@link HookOperations}.
+ * Auto-configuration provides one bean for each hub, with the hub id as its qualifier.
+ * Thread-safe.
  *
  * @since 0.1.0
  */
@@ -56,8 +61,10 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	private final HubEngine engine;
 
 	/**
-	 * Create a new {@code ProcessHubTemplate}.
+	 * Create a template for an engine, which is an internal type. Applications inject the
+	 * template or get it from {@link ProcessHubs}.
 	 * @param engine the hub
+	 * @hidden
 	 */
 	public ProcessHubTemplate(HubEngine engine) {
 		Assert.notNull(engine, "'engine' must not be null");
@@ -81,10 +88,10 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	/**
-	 * Return how often hook handlers on this node have failed, took too long, or were
-	 * skipped.
-	 * @param key the hook that they handle
-	 * @return the number since the application was started
+	 * Return how often the handlers of a hook have failed, timed out or been skipped on
+	 * this node.
+	 * @param key the hook
+	 * @return the count since the application was started
 	 */
 	public long hookErrors(HookKey key) {
 		Assert.notNull(key, "'key' must not be null");
@@ -127,6 +134,14 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	@SuppressWarnings("unchecked")
+	public <R> CompletableFuture<R> call(String id, Object message, Class<R> answerType) {
+		check(id, message);
+		Assert.notNull(answerType, "'answerType' must not be null");
+		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(id, message, answerType, null);
+	}
+
+	@Override
+	@SuppressWarnings("unchecked")
 	public <R> CompletableFuture<R> call(String id, Object message, Class<R> answerType, Duration timeout) {
 		check(id, message);
 		Assert.notNull(answerType, "'answerType' must not be null");
@@ -151,6 +166,14 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
+	@SuppressWarnings("unchecked")
+	public <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> answerType) {
+		check(spec, message);
+		Assert.notNull(answerType, "'answerType' must not be null");
+		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(spec, message, answerType, null);
+	}
+
+	@Override
 	public void send(String id, Object message) {
 		check(id, message);
 		this.engine.send(id, message);
@@ -171,9 +194,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	public <T> T sender(Class<T> type, String id, SendOptions options) {
-		Assert.notNull(id, "'id' must not be null");
-		Assert.notNull(options, "'options' must not be null");
-		return ProcessProxy.create(type, new DurableTarget(this.engine, type, id, options), false);
+		return reference(id).durable(options).as(type);
 	}
 
 	@Override
@@ -229,7 +250,11 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	@Override
 	public ProcessReference reference(String id) {
 		Assert.notNull(id, "'id' must not be null");
-		return this.engine.reference(id);
+		return new DefaultProcessReference(target(ProcessAddress.of(id)));
+	}
+
+	private ProxiedProcess target(ProcessAddress address) {
+		return new ProxiedProcess(this.engine, address);
 	}
 
 	@Override
@@ -239,28 +264,28 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
+	@Deprecated(since = "0.1.0")
 	public <T> T proxy(Class<T> type, String id) {
 		Assert.notNull(id, "'id' must not be null");
-		return ProcessProxy.create(type, new ProxiedProcess(this.engine, id, null, null), false);
+		return ProcessProxy.create(type, target(ProcessAddress.of(id)), Mode.PLAIN);
 	}
 
 	@Override
 	public <T> T client(Class<T> type, String id) {
-		Assert.notNull(id, "'id' must not be null");
-		return ProcessProxy.create(type, new ProxiedProcess(this.engine, id, null, null), true);
+		return reference(id).as(type);
 	}
 
 	@Override
 	public <T> T client(Class<T> type, String id, Duration timeout) {
 		Assert.notNull(id, "'id' must not be null");
 		Assert.notNull(timeout, "'timeout' must not be null");
-		return ProcessProxy.create(type, new ProxiedProcess(this.engine, id, null, timeout), true);
+		return ProcessProxy.create(type, target(ProcessAddress.of(id).withTimeout(timeout)), Mode.CLIENT);
 	}
 
 	@Override
 	public <T> T client(Class<T> type, ProcessSpec spec) {
 		Assert.notNull(spec, "'spec' must not be null");
-		return ProcessProxy.create(type, new ProxiedProcess(this.engine, spec.id(), spec, null), true);
+		return ProcessProxy.create(type, target(ProcessAddress.of(spec.id()).withCreation(spec)), Mode.CLIENT);
 	}
 
 	@Override
@@ -298,6 +323,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
+	@Deprecated(since = "0.1.0")
 	public Map<String, ProcessInfo> dump() {
 		return this.engine.dump();
 	}
@@ -367,8 +393,14 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
-	public boolean isLocked() {
+	public boolean isRebalancing() {
 		return this.engine.isLocked();
+	}
+
+	@Override
+	@Deprecated(since = "0.1.0")
+	public boolean isLocked() {
+		return isRebalancing();
 	}
 
 	@Override

@@ -5,29 +5,28 @@
 
 package io.processhub.core;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.client.ProcessAddress;
-import io.processhub.client.ProcessProxy;
+import io.processhub.client.ReferenceTarget;
 import io.processhub.engine.HubEngine;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * A process that the application calls through an interface.
+ * The target of the clients and references that a template creates. Every message goes
+ * through the engine, so the target can be created before the hub is running, and remains
+ * valid when the hub is restarted.
  *
  * @param engine the hub
- * @param id the process id
- * @param spec what to start if it is not there, or {@code null} for nothing
- * @param timeout how long to wait for an answer, or {@code null} for the hub's time
+ * @param address the process, without a replica number
  */
-record ProxiedProcess(HubEngine engine, String id, @Nullable ProcessSpec spec,
-		@Nullable Duration timeout) implements ProcessProxy.Target {
+record ProxiedProcess(HubEngine engine, ProcessAddress address) implements ReferenceTarget {
 
 	@Override
 	public String hub() {
@@ -35,29 +34,41 @@ record ProxiedProcess(HubEngine engine, String id, @Nullable ProcessSpec spec,
 	}
 
 	@Override
-	public ProcessAddress address() {
-		return new ProcessAddress(this.id, null, this.spec, this.timeout);
+	public ReferenceTarget withAddress(ProcessAddress address) {
+		return new ProxiedProcess(this.engine, address);
 	}
 
 	@Override
 	public @Nullable ProcessType type() {
-		return this.engine.type(this.id, this.spec);
+		return this.engine.type(id(), this.address.creation());
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType) {
-		return (this.spec != null) ? this.engine.call(this.spec, message, answerType, this.timeout)
-				: this.engine.call(this.id, message, answerType, this.timeout);
+	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType) {
+		ProcessSpec spec = this.address.creation();
+		return (spec != null) ? this.engine.call(spec, message, answerType, this.address.timeout())
+				: this.engine.call(id(), message, answerType, this.address.timeout());
 	}
 
 	@Override
 	public Flow.Publisher<Object> stream(MethodInvocation message) {
-		return this.engine.stream(this.id, this.spec, message, this.timeout);
+		return this.engine.stream(id(), this.address.creation(), message, this.address.timeout());
 	}
 
 	@Override
-	public void send(MethodInvocation message) {
-		this.engine.send(this.id, message);
+	public void send(Object message) {
+		ProcessSpec spec = this.address.creation();
+		if (spec != null) {
+			this.engine.send(spec, message);
+		}
+		else {
+			this.engine.send(id(), message);
+		}
+	}
+
+	@Override
+	public CompletableFuture<Void> sendDurable(@Nullable Class<?> type, Object message, SendOptions options) {
+		return this.engine.send(id(), type, message, options);
 	}
 
 }

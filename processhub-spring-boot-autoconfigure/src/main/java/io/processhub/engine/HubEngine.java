@@ -383,13 +383,14 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Send a method invocation as a durable message.
-	 * @param type the interface that declares the method
+	 * Send a durable message for a caller that blocks on the result.
+	 * @param type the interface if the message is a method invocation, otherwise
+	 * {@code null}
 	 * @return completes when the message has been committed, or immediately if the
 	 * message will be committed later together with the caller's own changes
 	 */
-	public CompletableFuture<Void> send(String id, Class<?> type, MethodInvocation invocation, SendOptions options) {
-		return workingHub().messages().sender().send(id, type, invocation, options);
+	public CompletableFuture<Void> send(String id, @Nullable Class<?> type, Object message, SendOptions options) {
+		return workingHub().messages().sender().send(id, type, message, options);
 	}
 
 	public CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
@@ -417,10 +418,6 @@ public final class HubEngine {
 
 	public void broadcast(String id, Object message) {
 		workingHub().sender.broadcast(id, message);
-	}
-
-	public ProcessReference reference(String id) {
-		return hub().sender.reference(id);
 	}
 
 	public List<ProcessReference> references(String id) {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import io.processhub.HubNode;
 import io.processhub.MessageSerializationException;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.StopReason;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.ProcessRecord;
@@ -384,7 +386,7 @@ final class HubParts {
 				this.replicas, ports.monitor(), this.courier, this.callTable, errors, this.lost, this.absence,
 				this::create, ports.memory());
 		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.courier, observer,
-				ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe);
+				ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe, this::sendDurable);
 		StreamLine line = new StreamLine(this.context, payloads, ports.membership(), ports.messaging(), this::streamed);
 		this.outlets = new Outlets(line, ports.workers(), ports.monitor());
 		this.inlets = new Inlets(line, this.registry,
@@ -583,6 +585,14 @@ final class HubParts {
 
 	private MessageSender sender() {
 		return this.sender;
+	}
+
+	private CompletableFuture<Void> sendDurable(String id, @Nullable Class<?> type, Object message,
+			SendOptions options) {
+		if (!this.nodes.cluster().quorum()) {
+			throw this.context.refusal(id);
+		}
+		return messages().sender().send(id, type, message, options);
 	}
 
 	private ProcessReference reference(String processId) {

@@ -66,7 +66,7 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("processes", this.hub.size())
 			.withDetail("localProcesses", this.hub.size(node))
 			.withDetail("failed", this.hub.failed())
-			.withDetail("locked", this.hub.isLocked())
+			.withDetail("locked", this.hub.isRebalancing())
 			.withDetail("partitioned", partitioned);
 		// State problems do not affect the status. A DOWN status could get the node
 		// restarted, which would lose exactly the state that cannot be handed over.

@@ -138,7 +138,7 @@ public class AheadOfTimeApplication {
 			seen.add("static says " + this.primary.call("static", "x").join());
 			this.other.start(ProcessSpec.of("p", "proxied")).join();
 			seen.add("proxied says " + this.other.call("p", "psst").join());
-			seen.add("through its interface " + this.other.proxy(Whisper.class, "p").whisper("psst"));
+			seen.add("through its interface " + this.other.reference("p").oneWay().as(Whisper.class).whisper("psst"));
 		}
 
 	}

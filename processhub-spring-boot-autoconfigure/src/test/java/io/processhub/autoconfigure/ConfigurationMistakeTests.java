@@ -35,6 +35,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 import io.processhub.ProcessHubOperations;
+import io.processhub.QueryOperations;
 import io.processhub.annotation.HubProcess;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -424,6 +425,12 @@ class ConfigurationMistakeTests {
 						""",
 						"needs the ProcessHubOperations of hub 'devices', but the application has no hub of this id.",
 						"Did you mean 'devcies'? Use one of 'devcies' in the @Qualifier", NeedsDevices.class),
+				new Mistake("another hub than the one of which a role is needed", """
+						processhub:
+						  hubs:
+						    devcies: {}
+						""", "needs the QueryOperations of hub 'devices', but the application has no hub of this id.",
+						"Did you mean 'devcies'?", QueriesDevices.class),
 				new Mistake("another hub than that of a process type", """
 						processhub:
 						  hubs:
@@ -554,6 +561,13 @@ class ConfigurationMistakeTests {
 	static class NeedsDevices {
 
 		NeedsDevices(@Qualifier("devices") ProcessHubOperations hub) {
+		}
+
+	}
+
+	static class QueriesDevices {
+
+		QueriesDevices(@Qualifier("devices") QueryOperations hub) {
 		}
 
 	}

@@ -147,7 +147,7 @@ class ManyHubsTests {
 			there.start("devices");
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(20))
-				.until(() -> !there.get("devices").localProcesses().isEmpty() && !devices.isLocked());
+				.until(() -> !there.get("devices").localProcesses().isEmpty() && !devices.isRebalancing());
 			specs.forEach((spec) -> assertThat(there.get("devices").<Long>call(spec.id(), 0L).join()).isOne());
 		}));
 	}

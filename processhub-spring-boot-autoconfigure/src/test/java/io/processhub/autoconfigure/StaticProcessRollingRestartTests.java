@@ -154,7 +154,7 @@ class StaticProcessRollingRestartTests {
 		for (ConfigurableApplicationContext node : nodes) {
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(20))
-				.until(() -> hub(node).nodes().size() == count && !hub(node).isLocked());
+				.until(() -> hub(node).nodes().size() == count && !hub(node).isRebalancing());
 		}
 	}
 

@@ -53,7 +53,7 @@ class ProcessProxyTests {
 	}
 
 	private static <T> T proxy(Class<T> type, @Nullable ProcessType processType) {
-		return ProcessProxy.create(type, new Target(processType), true);
+		return ProcessProxy.create(type, new Target(processType), ProcessProxy.Mode.CLIENT);
 	}
 
 	private record Target(@Nullable ProcessType type) implements ProcessProxy.Target {
@@ -69,12 +69,12 @@ class ProcessProxyTests {
 		}
 
 		@Override
-		public CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType) {
-			return CompletableFuture.completedFuture("asked for " + message.method());
+		public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType) {
+			return CompletableFuture.completedFuture("asked for " + ((MethodInvocation) message).method());
 		}
 
 		@Override
-		public void send(MethodInvocation message) {
+		public void send(Object message) {
 			throw new IllegalStateException("A client waits");
 		}
 

@@ -36,6 +36,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
+import io.processhub.MessagingOperations;
 import io.processhub.ProcessInfo;
 import io.processhub.annotation.HubProcess;
 import io.processhub.core.ProcessHubTemplate;
@@ -97,6 +98,12 @@ class HubBeanOrderTests {
 	@Test
 	void hubIsThereForABeanThatAsksForItWhenItIsDestroyed() {
 		run(true, LateUser.class);
+		assertThat(this.log.lines).endsWith("processes move", "late user is destroyed", "hub stops");
+	}
+
+	@Test
+	void hubIsThereForABeanThatAsksForOneRoleWhenItIsDestroyed() {
+		run(true, LateRoleUser.class);
 		assertThat(this.log.lines).endsWith("processes move", "late user is destroyed", "hub stops");
 	}
 
@@ -321,6 +328,15 @@ class HubBeanOrderTests {
 	}
 
 	record LateUser(Log log, ObjectProvider<ProcessHubTemplate> hub) implements DisposableBean {
+
+		@Override
+		public void destroy() {
+			this.log.add("late user is destroyed");
+		}
+
+	}
+
+	record LateRoleUser(Log log, ObjectProvider<MessagingOperations> hub) implements DisposableBean {
 
 		@Override
 		public void destroy() {

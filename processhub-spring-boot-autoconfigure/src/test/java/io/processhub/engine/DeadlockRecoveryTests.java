@@ -55,7 +55,7 @@ class DeadlockRecoveryTests {
 			.orElseThrow();
 		CompletableFuture<Object> answer = first.hub.call(moving, "add", Object.class, Duration.ofMinutes(5));
 		this.cluster.advance(Duration.ofSeconds(57));
-		assertThat(first.hub.isLocked()).isTrue();
+		assertThat(first.hub.isRebalancing()).isTrue();
 		assertThat(answer).isNotDone();
 		this.cluster.advance(Duration.ofSeconds(4));
 		assertThat(output).contains("took no step for PT1M");
@@ -63,7 +63,7 @@ class DeadlockRecoveryTests {
 		this.cluster.advance(Duration.ofSeconds(20));
 		assertThat(this.attempts).isEqualTo(2);
 		assertThat(second.parts().supervisor().ids()).contains(moving);
-		assertThat(first.hub.isLocked()).isFalse();
+		assertThat(first.hub.isRebalancing()).isFalse();
 		assertThat(locks).startsWith(true).endsWith(false);
 		assertThat(this.late.transfer().toCompletableFuture()).isCompletedExceptionally();
 		assertThat(this.cluster.<Object>await(first.hub.call(moving, "get"))).isEqualTo(1L);
@@ -88,7 +88,7 @@ class DeadlockRecoveryTests {
 		this.cluster.lost.add(MessageKind.PREPARE);
 		Member second = this.cluster.join("m2");
 		this.cluster.advance(Duration.ofMinutes(4));
-		assertThat(first.hub.isLocked()).isTrue();
+		assertThat(first.hub.isRebalancing()).isTrue();
 		assertThat(second.hub.localProcesses()).isEmpty();
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(output).doesNotContain("took no step").doesNotContain("has not answered");
@@ -104,10 +104,10 @@ class DeadlockRecoveryTests {
 		Member first = startProcesses();
 		Member second = this.cluster.join("m2");
 		this.cluster.advance(Duration.ofSeconds(57));
-		assertThat(first.hub.isLocked()).isTrue();
+		assertThat(first.hub.isRebalancing()).isTrue();
 		this.cluster.advance(Duration.ofSeconds(4));
 		assertThat(output).contains("goes on without waiting for the move of").contains("has not answered for PT1M");
-		assertThat(first.hub.isLocked()).isFalse();
+		assertThat(first.hub.isRebalancing()).isFalse();
 		this.cluster.release();
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertEachRunsOnce(first, second);
@@ -121,7 +121,7 @@ class DeadlockRecoveryTests {
 		this.cluster.heldUp = true;
 		this.cluster.kill(second);
 		this.cluster.advance(Duration.ofSeconds(57));
-		assertThat(first.hub.isLocked()).isTrue();
+		assertThat(first.hub.isRebalancing()).isTrue();
 		assertThat(output).doesNotContain("without waiting for");
 		this.cluster.advance(Duration.ofSeconds(4));
 		assertThat(output).contains("continues without waiting for processes to be taken over")
@@ -129,7 +129,7 @@ class DeadlockRecoveryTests {
 		this.cluster.release();
 		this.cluster.advance(Duration.ofSeconds(30));
 		assertThat(first.hub.localProcesses()).hasSize(20);
-		assertThat(first.hub.isLocked()).isFalse();
+		assertThat(first.hub.isRebalancing()).isFalse();
 	}
 
 	private static void assertEachRunsOnce(Member first, Member second) {

@@ -187,10 +187,10 @@ class HotSwapTests {
 		this.cluster.lost.add(MessageKind.PREPARE);
 		join();
 		all().forEach((id) -> assertThat(get(id)).isEqualTo(1L));
-		assertThat(this.first.hub.isLocked()).isTrue();
+		assertThat(this.first.hub.isRebalancing()).isTrue();
 		this.cluster.advance(this.timeout);
 		assertStayed();
-		assertThat(this.first.hub.isLocked()).isFalse();
+		assertThat(this.first.hub.isRebalancing()).isFalse();
 	}
 
 	@ParameterizedTest

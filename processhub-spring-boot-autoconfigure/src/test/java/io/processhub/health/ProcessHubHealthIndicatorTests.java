@@ -55,7 +55,7 @@ class ProcessHubHealthIndicatorTests {
 
 	@Test
 	void upWhileProcessesMove() {
-		given(this.hub.isLocked()).willReturn(true);
+		given(this.hub.isRebalancing()).willReturn(true);
 		assertThat(health().getStatus()).isEqualTo(Status.UP);
 		assertThat(health().getDetails()).contains(entry("locked", true));
 	}

@@ -181,6 +181,7 @@ class ClientIntegrationTests {
 	}
 
 	@Test
+	@SuppressWarnings("deprecation")
 	void callFailsWithTheExceptionAsItsCause() {
 		String id = startOnTheFirstNode("cause");
 		for (ProcessHubOperations hub : List.of(here, there)) {

@@ -104,7 +104,7 @@ class GuidedIntegrationTests {
 			.atMost(Duration.ofSeconds(60))
 			.until(() -> this.hubs.nodes()
 				.stream()
-				.allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isLocked()));
+				.allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isRebalancing()));
 		awaitAllAtHome(this.first);
 		IDS.forEach((id) -> assertThat(this.second.hub().<Long>call(id, 1L).join()).as(id).isEqualTo(6));
 	}

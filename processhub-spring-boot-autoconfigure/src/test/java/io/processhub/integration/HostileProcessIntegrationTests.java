@@ -95,7 +95,7 @@ class HostileProcessIntegrationTests {
 	void stopAll() {
 		HostileProcess.release.countDown();
 		HostileProcess.release = new CountDownLatch(1);
-		List<String> ids = List.copyOf(here.dump().keySet());
+		List<String> ids = here.processes().stream().map(ProcessInfo::id).toList();
 		if (!ids.isEmpty()) {
 			here.stop(ids, StopOptions.defaults().withTimeout(Duration.ofSeconds(20))).join();
 		}
@@ -278,8 +278,8 @@ class HostileProcessIntegrationTests {
 		try {
 			Awaitility.await()
 				.atMost(TestHubs.PATIENCE)
-				.until(() -> output.getAll().contains("its state could not be exported") && !here.isLocked()
-						&& !there.isLocked());
+				.until(() -> output.getAll().contains("its state could not be exported") && !here.isRebalancing()
+						&& !there.isRebalancing());
 			ids.forEach(this::assertAnswers);
 			assertThat(third.hub().localProcesses()).extracting(ProcessInfo::id).doesNotContainAnyElementsOf(ids);
 		}

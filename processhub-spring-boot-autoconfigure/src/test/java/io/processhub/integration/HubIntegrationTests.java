@@ -90,7 +90,7 @@ class HubIntegrationTests {
 
 	@AfterEach
 	void stopAll() {
-		List<String> ids = List.copyOf(hub().dump().keySet());
+		List<String> ids = hub().processes().stream().map(ProcessInfo::id).toList();
 		if (!ids.isEmpty()) {
 			hub().stop(ids, StopOptions.defaults()).join();
 		}
@@ -128,7 +128,7 @@ class HubIntegrationTests {
 		assertThat(result.references()).extracting(ProcessReference::id).containsExactlyElementsOf(result.ids());
 		onAllNodes((hub) -> {
 			assertThat(hub.size()).isEqualTo(60);
-			assertThat(hub.dump()).containsOnlyKeys(result.ids());
+			assertThat(hub.processes()).extracting(ProcessInfo::id).containsExactlyInAnyOrderElementsOf(result.ids());
 			assertThat(hub.findByTag("odd-1")).hasSize(30);
 			assertThat(hub.findByTag("none")).isEmpty();
 			ProcessInfo info = hub.lookup("p7").orElseThrow();
@@ -271,7 +271,8 @@ class HubIntegrationTests {
 		assertThat(result.ids()).hasSize(9).doesNotContain("bad");
 		assertThat(result.errors()).singleElement()
 			.satisfies((error) -> assertThat(error.message()).contains("told to fail"));
-		onAllNodes((hub) -> assertThat(hub.dump()).containsOnlyKeys(result.ids()));
+		onAllNodes((hub) -> assertThat(hub.processes()).extracting(ProcessInfo::id)
+			.containsExactlyInAnyOrderElementsOf(result.ids()));
 	}
 
 	@Test
@@ -408,6 +409,7 @@ class HubIntegrationTests {
 	}
 
 	@Test
+	@SuppressWarnings("deprecation")
 	void proxyReachesAProcessOnAnotherNode() {
 		String id = startOn(hubs.get(1));
 		for (ProcessHubOperations hub : hubs) {
@@ -431,7 +433,7 @@ class HubIntegrationTests {
 			assertThat(hub.nodes(false)).hasSize(2).doesNotContain(hub.localNode());
 			assertThat(hub.isAlive()).isTrue();
 			assertThat(hub.isPartitioned()).isFalse();
-			await().until(() -> !hub.isLocked());
+			await().until(() -> !hub.isRebalancing());
 		}
 		assertThat(locals).extracting(HubNode::name).containsExactly("node-0", "node-1", "node-2");
 	}
@@ -470,10 +472,10 @@ class HubIntegrationTests {
 	@Test
 	void rebalanceCompletesAndMovesNothingThatIsInPlace() {
 		hub().start(IntStream.range(0, 30).mapToObj((i) -> counter("r" + i)).toList(), StartOptions.defaults()).join();
-		Map<String, ProcessInfo> before = hub().dump();
+		List<ProcessInfo> before = List.copyOf(hub().processes());
 		hubs.get(1).rebalance().orTimeout(20, TimeUnit.SECONDS).join();
-		before.forEach((id, info) -> {
-			ProcessInfo after = hub().lookup(id).orElseThrow();
+		before.forEach((info) -> {
+			ProcessInfo after = hub().lookup(info.id()).orElseThrow();
 			assertThat(after.node()).isEqualTo(info.node());
 			assertThat(after.instance().epoch()).isEqualTo(info.instance().epoch());
 		});

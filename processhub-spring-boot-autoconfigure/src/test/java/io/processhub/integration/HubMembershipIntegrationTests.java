@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.HubNotRunningException;
 import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.integration.TestHubs.Node;
 
@@ -103,7 +104,7 @@ class HubMembershipIntegrationTests {
 		startAll(first);
 		first.updateMetadata("p1", Map.of("k", "v")).join();
 		ProcessHubOperations second = this.hubs.startNode().hub();
-		assertThat(second.dump()).containsOnlyKeys(IDS);
+		assertThat(second.processes()).extracting(ProcessInfo::id).containsExactlyInAnyOrderElementsOf(IDS);
 		assertThat(second.lookup("p1").orElseThrow().metadata()).containsOnly(Map.entry("k", "v"));
 	}
 
@@ -122,9 +123,9 @@ class HubMembershipIntegrationTests {
 		this.hubs.startNode();
 		awaitSpread();
 		this.hubs.nodes()
-			.forEach((node) -> Awaitility.await().atMost(TestHubs.PATIENCE).until(() -> !node.hub().isLocked()));
+			.forEach((node) -> Awaitility.await().atMost(TestHubs.PATIENCE).until(() -> !node.hub().isRebalancing()));
 		first.stop();
-		assertThat(first.hub().isLocked()).isFalse();
+		assertThat(first.hub().isRebalancing()).isFalse();
 	}
 
 	private static void startAll(ProcessHubOperations hub) {

@@ -61,7 +61,7 @@ class QuorumIntegrationTests {
 			.atMost(TestHubs.HEALED)
 			.until(() -> !third.hub().isPartitioned() && this.hubs.nodes()
 				.stream()
-				.allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isLocked()));
+				.allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isRebalancing()));
 		assertThat(third.hub().localNode().id()).as("its identity outlives the merge").isEqualTo(identity);
 		assertAllRunOnce();
 		stayed.forEach((id) -> assertThat(third.hub().<Long>call(id, 1L).join()).as("state of " + id).isEqualTo(2));

@@ -104,7 +104,8 @@ class SynchronizationIntegrationTests {
 		stop(nodes.get(1), "a", 50);
 		Awaitility.await()
 			.atMost(TestHubs.HEALED)
-			.until(() -> nodes.stream().allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isLocked()));
+			.until(() -> nodes.stream()
+				.allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isRebalancing()));
 		// What the cluster library brings of the smaller side comes later
 		Awaitility.await().atMost(REPAIRED.plusSeconds(5)).untilAsserted(() -> assertEqual(nodes, 150));
 	}
@@ -119,7 +120,8 @@ class SynchronizationIntegrationTests {
 		Awaitility.await()
 			.during(Duration.ofSeconds(7))
 			.atMost(TestHubs.HEALED)
-			.until(() -> nodes.stream().allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isLocked()));
+			.until(() -> nodes.stream()
+				.allMatch((node) -> node.hub().nodes().size() == 3 && !node.hub().isRebalancing()));
 		for (Node node : nodes) {
 			start(node, "of-" + node.hub().localNode().name(), 100);
 		}
@@ -164,7 +166,7 @@ class SynchronizationIntegrationTests {
 		Awaitility.await()
 			.pollDelay(Duration.ofSeconds(1))
 			.atMost(TestHubs.PATIENCE)
-			.until(() -> nodes.stream().noneMatch((node) -> node.hub().isLocked()));
+			.until(() -> nodes.stream().noneMatch((node) -> node.hub().isRebalancing()));
 	}
 
 	private static void start(Node node, String prefix, int count) {

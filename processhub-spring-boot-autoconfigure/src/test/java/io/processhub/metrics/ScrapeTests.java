@@ -72,13 +72,13 @@ class ScrapeTests {
 			.toList();
 		hub.start(specs, StartOptions.defaults()).join();
 		ConfigurableApplicationContext other = start(cluster, 1);
-		await(() -> hub.localProcesses().size() < COUNT && !hub.isLocked());
+		await(() -> hub.localProcesses().size() < COUNT && !hub.isRebalancing());
 		specs.forEach((spec) -> assertThat(hub.<Long>call(spec.id(), 1L).join()).isOne());
 		String here = hub.localProcesses().iterator().next().id();
 		hub.send(here, "crash");
 		await(() -> hub.lookup(here).orElseThrow().instance().restarts() == 1);
 		other.getBean(HazelcastInstance.class).getLifecycleService().terminate();
-		await(() -> hub.localProcesses().size() == COUNT && !hub.isLocked());
+		await(() -> hub.localProcesses().size() == COUNT && !hub.isRebalancing());
 		scrape = scrape();
 		other.close();
 	}

@@ -162,7 +162,7 @@ final class QuietCheck {
 		if (member.memory.used() != 0) {
 			return new Violation("I7", "%s has not released %d bytes".formatted(member.name(), member.memory.used()));
 		}
-		return member.hub().isLocked() ? new Violation("I3", member.name() + " is locked") : null;
+		return member.hub().isRebalancing() ? new Violation("I3", member.name() + " is locked") : null;
 	}
 
 	private @Nullable Violation messages() {

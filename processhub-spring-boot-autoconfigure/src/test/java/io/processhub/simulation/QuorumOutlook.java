@@ -121,8 +121,7 @@ final class QuorumOutlook {
 
 	private boolean waitsForNodeThatHasLeft(SimulatedMember member) {
 		return this.leftUnseen && member.hub()
-			.dump()
-			.values()
+			.processes()
 			.stream()
 			.anyMatch((process) -> process.instance().state() == ProcessState.WAITING);
 	}

@@ -57,7 +57,7 @@ final class ScaleCheck {
 		}
 		for (SimulatedMember member : this.cluster.members()) {
 			if (!member.isUp() || member.hub().nodes().size() != this.cluster.members().size()
-					|| member.hub().size() != processes || member.hub().isLocked()) {
+					|| member.hub().size() != processes || member.hub().isRebalancing()) {
 				return new Violation("I3", "%s, up %s, knows %d nodes and %d processes".formatted(member.name(),
 						member.isUp(), member.hub().nodes().size(), member.hub().size()));
 			}

@@ -164,7 +164,7 @@ class ProcessHubTesterTests {
 
 	@RepeatedTest(3)
 	void testsSeeNothingOfEachOther() {
-		assertThat(this.hub.dump().keySet()).isEmpty();
+		assertThat(this.hub.processes()).isEmpty();
 		assertThat(this.hub.isAlive()).isTrue();
 		Other fixed = this.tester.process("two", "fixed", Other.class);
 		assertThat(fixed.told).isEmpty();

@@ -175,7 +175,7 @@ class SerializationChecksTests {
 	void verifiedStateFailsTheTestAfterAMessageWithoutCaller() {
 		this.verifying.run((context) -> {
 			box(context).echo("start");
-			context.getBean(ProcessHubOperations.class).proxy(Box.class, "box").spoil();
+			context.getBean(ProcessHubOperations.class).reference("box").oneWay().as(Box.class).spoil();
 			TestContext test = mock(TestContext.class);
 			given(test.hasApplicationContext()).willReturn(true);
 			given(test.getApplicationContext()).willReturn(context);

@@ -27,7 +27,7 @@ public record HubSummary(boolean alive, @Nullable String node, int nodes, int pr
 
 	static HubSummary of(ProcessHubOperations hub) {
 		return new HubSummary(hub.isAlive(), localNode(hub), hub.nodes().size(), hub.size(), hub.failed(),
-				hub.isLocked(), hub.isPartitioned());
+				hub.isRebalancing(), hub.isPartitioned());
 	}
 
 	private static @Nullable String localNode(ProcessHubOperations hub) {

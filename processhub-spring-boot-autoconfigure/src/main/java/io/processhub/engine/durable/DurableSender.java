@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.HubNotRunningException;
 import io.processhub.MessageSerializationException;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.SendOptions;
@@ -31,7 +32,6 @@ import io.processhub.supervisor.CallingProcesses;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.handler.MessageNames;
-import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.time.HubScheduler;
 import io.processhub.work.Worker;
 
@@ -83,13 +83,19 @@ public final class DurableSender {
 	}
 
 	/**
-	 * Send a method invocation as a durable message.
-	 * @param type the interface through which the method was invoked
-	 * @return a future of the commit, or a completed future if the commit happens only
-	 * after the calling code has finished
+	 * Send a durable message for a caller that blocks on the result.
+	 * @param type the interface if the message is a method invocation, otherwise
+	 * {@code null}
+	 * @return completes when the message has been committed, or immediately if the
+	 * message will be committed later together with the caller's own changes
 	 */
-	public CompletableFuture<Void> send(String id, Class<?> type, MethodInvocation invocation, SendOptions options) {
-		CommitFuture commit = store(id, type, invocation, options);
+	public CompletableFuture<Void> send(String id, @Nullable Class<?> type, Object message, SendOptions options) {
+		if (this.table.isClosed()) {
+			// A reference can outlive the hub that created it
+			throw new HubNotRunningException(this.calls.hubId(), id,
+					"Hub '%s' has stopped on this node".formatted(this.calls.hubId()));
+		}
+		CommitFuture commit = store(id, type, message, options);
 		return commit.waitsForCaller() ? CompletableFuture.completedFuture(null) : commit;
 	}
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
+import io.processhub.client.DefaultProcessReference;
+import io.processhub.client.ProcessAddress;
 import io.processhub.engine.events.Observer;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubActivity;
@@ -56,9 +58,12 @@ public final class MessageSender {
 
 	private final BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions;
 
+	private final DurableMessageSink durable;
+
 	public MessageSender(CallContext calls, Registry registry, ProcessSupervisor supervisor, Router router,
 			Courier courier, Observer observer, Propagation propagation, Duration callTimeout, boolean copiesLocalCalls,
-			BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions) {
+			BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions, DurableMessageSink durable) {
+		this.durable = durable;
 		this.subscriptions = subscriptions;
 		this.calls = calls;
 		this.registry = registry;
@@ -83,6 +88,10 @@ public final class MessageSender {
 		return this.router.type(id, creation);
 	}
 
+	DurableMessageSink durable() {
+		return this.durable;
+	}
+
 	Duration callTimeout() {
 		return this.callTimeout;
 	}
@@ -92,7 +101,8 @@ public final class MessageSender {
 	 * @param replica the number of the instance, or {@link Parcel#ANY_REPLICA}
 	 */
 	public ProcessReference reference(String id, int replica) {
-		return new EngineReference(this, id, replica);
+		ProcessAddress address = new ProcessAddress(id, (replica != Parcel.ANY_REPLICA) ? replica : null, null, null);
+		return new DefaultProcessReference(new RoutedTarget(this, address));
 	}
 
 	/**
@@ -173,7 +183,7 @@ public final class MessageSender {
 		send(spec.id(), Parcel.ANY_REPLICA, spec, message);
 	}
 
-	private void send(String id, int replica, @Nullable ProcessSpec creation, Object message) {
+	void send(String id, int replica, @Nullable ProcessSpec creation, Object message) {
 		byte[] payload = this.courier.payloads().encode(id, "message", message);
 		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);
 		send(id, replica, creation, payload, sending.trace(), context());

@@ -9,23 +9,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
+import io.processhub.client.DefaultProcessReference;
 import io.processhub.client.ProcessAddress;
 import io.processhub.client.ProcessProxy;
+import io.processhub.client.ProcessProxy.Mode;
 import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
 /**
  * Lets the clients and references of a hub be sent between nodes by describing them as
  * the addresses of their processes. A description is a list of the process id, the
- * replica number, the spec and the timeout. For a proxy, the list also has the interface
- * and a flag that marks a client.
+ * replica number, the spec, the timeout and the name of the mode. For a proxy, the list
+ * also has the interface.
  *
  * @param hub the hub id
  * @param sender supplies the message sender of this node, which is created later than the
@@ -34,26 +35,27 @@ import io.processhub.value.ValueRefusedException;
  */
 public record RoutedHandles(String hub, Supplier<MessageSender> sender) implements ProcessHandles {
 
-	private static final int ADDRESS_SIZE = 4;
+	private static final int REFERENCE_SIZE = 5;
 
 	private static final String PASS_THE_ID = "Pass the id of the process instead";
 
 	@Override
 	public @Nullable Object describe(Object value) {
-		if (value instanceof EngineReference reference) {
-			return describe(ProcessReference.class, reference.hub(), reference.address());
+		if (value instanceof DefaultProcessReference reference) {
+			return describe(ProcessReference.class, reference.hub(),
+					(reference.sendOptions() == null) ? reference.target().address() : null, reference.mode());
 		}
 		ProcessProxy proxy = ProcessProxy.of(value);
 		if (proxy == null) {
 			return null;
 		}
-		List<@Nullable Object> description = describe(proxy.type(), proxy.target().hub(), proxy.target().address());
+		List<@Nullable Object> description = describe(proxy.type(), proxy.target().hub(), proxy.target().address(),
+				proxy.mode());
 		description.add(proxy.type());
-		description.add(proxy.isClient());
 		return description;
 	}
 
-	private List<@Nullable Object> describe(Class<?> type, String hub, @Nullable ProcessAddress address) {
+	private List<@Nullable Object> describe(Class<?> type, String hub, @Nullable ProcessAddress address, Mode mode) {
 		if (address == null) {
 			throw new ValueRefusedException(type, "it sends durable messages from this node", PASS_THE_ID);
 		}
@@ -62,7 +64,7 @@ public record RoutedHandles(String hub, Supplier<MessageSender> sender) implemen
 					PASS_THE_ID);
 		}
 		return new ArrayList<>(Arrays.<@Nullable Object>asList(address.id(), address.replica(), address.creation(),
-				address.timeout()));
+				address.timeout(), mode.name()));
 	}
 
 	@Override
@@ -70,12 +72,10 @@ public record RoutedHandles(String hub, Supplier<MessageSender> sender) implemen
 		List<?> parts = (List<?>) description;
 		ProcessAddress address = new ProcessAddress((String) parts.get(0), (Integer) parts.get(1),
 				(ProcessSpec) parts.get(2), (Duration) parts.get(3));
-		if (parts.size() == ADDRESS_SIZE) {
-			return this.sender.get()
-				.reference(address.id(), Objects.requireNonNullElse(address.replica(), Parcel.ANY_REPLICA));
-		}
-		return ProcessProxy.create((Class<?>) parts.get(ADDRESS_SIZE), new RoutedTarget(this.sender.get(), address),
-				(Boolean) parts.get(ADDRESS_SIZE + 1));
+		RoutedTarget target = new RoutedTarget(this.sender.get(), address);
+		Mode mode = Mode.valueOf((String) parts.get(4));
+		return (parts.size() == REFERENCE_SIZE) ? new DefaultProcessReference(target, mode, null)
+				: ProcessProxy.create((Class<?>) parts.get(REFERENCE_SIZE), target, mode);
 	}
 
 }

@@ -12,8 +12,9 @@ import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.SendOptions;
 import io.processhub.client.ProcessAddress;
-import io.processhub.client.ProcessProxy;
+import io.processhub.client.ReferenceTarget;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
@@ -21,11 +22,11 @@ import io.processhub.supervisor.handler.MethodInvocation;
  * The target of a process proxy, which routes invocations through the
  * {@link MessageSender} of this node.
  */
-record RoutedTarget(MessageSender sender, ProcessAddress address) implements ProcessProxy.Target {
+record RoutedTarget(MessageSender sender, ProcessAddress address) implements ReferenceTarget {
 
 	@Override
-	public String id() {
-		return this.address.id();
+	public ReferenceTarget withAddress(ProcessAddress address) {
+		return new RoutedTarget(this.sender, address);
 	}
 
 	@Override
@@ -39,7 +40,7 @@ record RoutedTarget(MessageSender sender, ProcessAddress address) implements Pro
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Object> call(MethodInvocation message, @Nullable Class<?> answerType) {
+	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType) {
 		return this.sender.call(id(), replica(), this.address.creation(), message, answerType, timeout());
 	}
 
@@ -49,8 +50,13 @@ record RoutedTarget(MessageSender sender, ProcessAddress address) implements Pro
 	}
 
 	@Override
-	public void send(MethodInvocation message) {
-		this.sender.send(id(), replica(), message);
+	public void send(Object message) {
+		this.sender.send(id(), replica(), this.address.creation(), message);
+	}
+
+	@Override
+	public CompletableFuture<Void> sendDurable(@Nullable Class<?> type, Object message, SendOptions options) {
+		return this.sender.durable().send(id(), type, message, options);
 	}
 
 	private int replica() {

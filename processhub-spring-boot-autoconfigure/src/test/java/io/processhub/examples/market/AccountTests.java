@@ -50,7 +50,7 @@ class AccountTests {
 	@Test
 	void takesDepositsThatAreCalledAndSent(@Autowired ProcessHubOperations hub) {
 		hub.start(ProcessSpec.of("anna", "account")).join().orThrow();
-		long balance = hub.<Long>call("anna", new Account.Deposit(5)).join();
+		long balance = hub.call("anna", new Account.Deposit(5), Long.class).join();
 		hub.send("anna", new Account.Deposit(5));
 		assertThat(balance).isEqualTo(5);
 		assertThat(new AccountController(hub).deposit("anna", 1).join()).isEqualTo(11);

@@ -5,12 +5,14 @@
 
 package io.processhub.examples.market;
 
+import java.time.Duration;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 
+import io.processhub.MessagingOperations;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
 import io.processhub.test.ProcessHubTest;
@@ -30,6 +32,17 @@ class WatchlistTests {
 		watchlist.add("ACME");
 		List<String> shares = watchlist.shares();
 		assertThat(shares).containsExactly("ACME");
+	}
+
+	@Test
+	void combinesOptions(@Autowired MessagingOperations hub) {
+		Watchlist watchlist = hub.reference("anna")
+			.withSpec(ProcessSpec.of("anna", "watchlist"))
+			.withTimeout(Duration.ofSeconds(30))
+			.oneWay()
+			.as(Watchlist.class);
+		watchlist.add("ACME");
+		assertThat(watchlist.shares()).containsExactly("ACME");
 	}
 
 }

@@ -1,0 +1,225 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Reports and administers the nodes of a hub and the placement of processes on them. One
+ * of the roles of {@link ProcessHubOperations}. Implementations are thread-safe.
+ * <p>
+ * Methods that do not return a future read local memory and do not use the network.
+ *
+ * @since 0.1.0
+ */
+public interface ClusterOperations {
+
+	/**
+	 * Return the nodes of the hub, including this one.
+	 * @return the nodes, the oldest first
+	 */
+	default List<HubNode> nodes() {
+		return nodes(true);
+	}
+
+	/**
+	 * Return the nodes of the hub.
+	 * @param includeLocal whether to include this node
+	 * @return the nodes, the oldest first
+	 */
+	List<HubNode> nodes(boolean includeLocal);
+
+	/**
+	 * Return this node.
+	 * @return the local node
+	 */
+	HubNode localNode();
+
+	/**
+	 * Return the zone of a node.
+	 * @param node the node
+	 * @return the zone, or an empty optional if the node has none or is not a member of
+	 * the hub
+	 */
+	default Optional<String> zone(HubNode node) {
+		return Optional.empty();
+	}
+
+	/**
+	 * Return the labels of a node.
+	 * @param node the node
+	 * @return the label values by name
+	 */
+	default Map<String, String> labels(HubNode node) {
+		return Map.of();
+	}
+
+	/**
+	 * Return whether a node accepts processes. A node accepts none while it is joining or
+	 * leaving, or after it has been {@linkplain #drain() drained}.
+	 * @param node the node
+	 * @return whether processes can be placed on the node
+	 */
+	default boolean takesProcesses(HubNode node) {
+		return nodes().contains(node);
+	}
+
+	/**
+	 * Return whether the hub is running on this node.
+	 * @return whether the hub is started and not stopping
+	 */
+	boolean isAlive();
+
+	/**
+	 * Return whether this node is currently moving processes or taking them over, which
+	 * includes the time in which the hub starts or stops on this node. The hub remains
+	 * usable in the meantime.
+	 * @return whether the placement of processes is changing
+	 */
+	default boolean isRebalancing() {
+		// Existing implementations provide only the deprecated method
+		return isLocked();
+	}
+
+	/**
+	 * Return whether this node is currently moving processes or taking them over.
+	 * @return the same as {@link #isRebalancing()}
+	 * @deprecated in favor of {@link #isRebalancing()}, because no operation is locked
+	 * out
+	 */
+	@Deprecated(since = "0.1.0")
+	boolean isLocked();
+
+	/**
+	 * Return whether this node is on a side of a network partition that has no quorum.
+	 * @return whether the quorum is lost
+	 */
+	boolean isPartitioned();
+
+	/**
+	 * Return the number of nodes that this side of a network partition needs for a
+	 * quorum.
+	 * @return the number of nodes; 0 if no quorum is required, if the partition-tolerance
+	 * strategy does not depend on the number of nodes, or if the hub is not running on
+	 * this node
+	 */
+	int requiredNodes();
+
+	/**
+	 * Make all nodes forget the absent nodes, so that quorum strategies count only the
+	 * current members. Use this only when nodes are permanently gone: during a network
+	 * partition, it allows both sides to run. {@code CLUSTER} processes that are waiting
+	 * for state on the absent nodes continue without that state.
+	 * @return a future that completes when all nodes have been notified
+	 * @throws HubNotRunningException if the hub is not running on this node
+	 */
+	CompletableFuture<Void> resetQuorum();
+
+	/**
+	 * Move the processes of the hub, on all nodes, to the nodes that the distribution
+	 * strategy selects for them.
+	 * @return a future that completes when every node has finished its moves; at that
+	 * point it fails with {@link ProcessUnavailableException} if processes could not move
+	 * because their state {@linkplain QueryOperations#stateProblems() cannot be handed
+	 * over}
+	 */
+	CompletableFuture<Void> rebalance();
+
+	/**
+	 * Move a process to another node. The process stays there until that node leaves or
+	 * is drained, or until the hub is {@linkplain #rebalance() rebalanced}.
+	 * @param id the process id
+	 * @param node the target node
+	 * @return a future that completes when the process is on the target node; fails with
+	 * {@link ProcessNotFoundException}, or with {@link ProcessUnavailableException} if
+	 * the process cannot run there or the move times out
+	 * @throws HubNotRunningException if the hub is not running on this node
+	 */
+	default CompletableFuture<Void> move(String id, HubNode node) {
+		return move(id, node.id());
+	}
+
+	/**
+	 * Move a process to another node, as {@link #move(String, HubNode)} does.
+	 * @param id the process id
+	 * @param node the name or the id of the target node
+	 * @return a future that completes when the process is on the target node
+	 */
+	default CompletableFuture<Void> move(String id, String node) {
+		throw DefaultMethods.notImplemented(this, "move");
+	}
+
+	/**
+	 * Move all processes off this node, and accept no new ones until {@link #undrain()}
+	 * is called. The node can still call and start processes, which then run on other
+	 * nodes. {@link io.processhub.process.MoveAware} processes move when they are ready,
+	 * and processes that no other node can run stay. The drain ends automatically if no
+	 * other node accepts processes any more.
+	 * @return a future that completes when all processes that can move have moved, which
+	 * takes as long as processes postpone their moves; fails with
+	 * {@link ProcessUnavailableException} if the drain ends before that, or if processes
+	 * stay because their state {@linkplain QueryOperations#stateProblems() cannot be
+	 * handed over}
+	 * @throws HubNotRunningException if the hub is not running on this node
+	 */
+	default CompletableFuture<Void> drain() {
+		throw DefaultMethods.notImplemented(this, "drain");
+	}
+
+	/**
+	 * Drain the given node, as {@link #drain()} does for this node.
+	 * @param node the name or the id of the node
+	 * @return a future that completes when all processes that can move have moved
+	 * @throws IllegalArgumentException if the hub has no such node
+	 */
+	default CompletableFuture<Void> drain(String node) {
+		throw DefaultMethods.notImplemented(this, "drain");
+	}
+
+	/**
+	 * {@linkplain #drain() Drain} this node with a deadline.
+	 * @param deadline the time after which processes are moved even if they ask to stay
+	 * @return a future that completes when all processes that can move have moved
+	 */
+	default CompletableFuture<Void> drain(Duration deadline) {
+		throw DefaultMethods.notImplemented(this, "drain");
+	}
+
+	/**
+	 * {@linkplain #drain() Drain} the given node with a deadline.
+	 * @param node the name or the id of the node
+	 * @param deadline the time after which processes are moved even if they ask to stay
+	 * @return a future that completes when all processes that can move have moved
+	 * @throws IllegalArgumentException if the hub has no such node
+	 */
+	default CompletableFuture<Void> drain(String node, Duration deadline) {
+		throw DefaultMethods.notImplemented(this, "drain");
+	}
+
+	/**
+	 * Let this node accept processes again after it was drained.
+	 * @return a future that completes when all nodes have been notified
+	 * @throws HubNotRunningException if the hub is not running on this node
+	 */
+	default CompletableFuture<Void> undrain() {
+		throw DefaultMethods.notImplemented(this, "undrain");
+	}
+
+	/**
+	 * Let the given node accept processes again after it was drained.
+	 * @param node the name or the id of the node
+	 * @return a future that completes when all nodes have been notified
+	 * @throws IllegalArgumentException if the hub has no such node
+	 */
+	default CompletableFuture<Void> undrain(String node) {
+		throw DefaultMethods.notImplemented(this, "undrain");
+	}
+
+}

@@ -1,0 +1,290 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Calls the processes of a hub and sends messages to them, on whichever node they run.
+ * One of the roles of {@link ProcessHubOperations}. Implementations are thread-safe.
+ * <p>
+ * Use {@code call} for request and reply, {@code send} for one-way messages, and
+ * {@code client} to call a process through an interface. A {@linkplain #reference(String)
+ * reference} combines the options of these methods.
+ *
+ * @since 0.1.0
+ */
+public interface MessagingOperations {
+
+	/**
+	 * Call a process, using the call timeout of the hub.
+	 * @param <R> the type of the reply
+	 * @param id the process id
+	 * @param message the message
+	 * @return the reply, as described for {@link #call(String, Object, Class, Duration)}
+	 */
+	<R> CompletableFuture<R> call(String id, Object message);
+
+	/**
+	 * Call a process that replies with the given type, using the call timeout of the hub.
+	 * @param <R> the type of the reply
+	 * @param id the process id
+	 * @param message the message
+	 * @param answerType the expected type of the reply
+	 * @return the reply, as described for {@link #call(String, Object, Class, Duration)}
+	 */
+	default <R> CompletableFuture<R> call(String id, Object message, Class<R> answerType) {
+		return DefaultMethods.expect(call(id, message), answerType);
+	}
+
+	/**
+	 * Call a process and return its reply asynchronously. While the process is moving or
+	 * failing over, the call waits and is then delivered to the next instance. A call
+	 * that was in flight to a node that died is also redelivered to the next instance.
+	 * <p>
+	 * If the caller and the process are on the same node, the message and the reply are
+	 * passed by reference. The handler does not see state that is bound to the calling
+	 * thread, such as a transaction.
+	 * <p>
+	 * Stages that depend on the reply run on the worker threads of the hub and may block.
+	 * A handler may wait for the reply of another process. If it waits for its own
+	 * process, or for a process on this node that is waiting for it, the call fails
+	 * immediately with a {@link CallTimeoutException}.
+	 * @param <R> the type of the reply
+	 * @param id the process id
+	 * @param message the message
+	 * @param answerType the expected type of the reply
+	 * @param timeout the maximum time to wait for the reply
+	 * @return the reply. The future fails with {@link ProcessCallException} if the
+	 * handler threw an exception, or with {@link ProcessNotFoundException},
+	 * {@link CallTimeoutException}, {@link MailboxFullException},
+	 * {@link MessageHandlerException}, {@link MessageSerializationException},
+	 * {@link ProcessUnavailableException}, {@link HubPartitionedException} or
+	 * {@link HubNotRunningException}
+	 */
+	<R> CompletableFuture<R> call(String id, Object message, Class<R> answerType, Duration timeout);
+
+	/**
+	 * Call a process, starting it first if it does not exist, and using the call timeout
+	 * of the hub.
+	 * @param <R> the type of the reply
+	 * @param spec the process to call and, if necessary, to start
+	 * @param message the message
+	 * @return the reply, as described for
+	 * {@link #call(ProcessSpec, Object, Class, Duration)}
+	 */
+	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message) {
+		return DefaultMethods.startIfAbsent(this, spec, StartOptions.defaults())
+			.thenCompose((started) -> this.<R>call(spec.id(), message))
+			.toCompletableFuture();
+	}
+
+	/**
+	 * Call a process that replies with the given type, starting it first if it does not
+	 * exist, and using the call timeout of the hub.
+	 * @param <R> the type of the reply
+	 * @param spec the process to call and, if necessary, to start
+	 * @param message the message
+	 * @param answerType the expected type of the reply
+	 * @return the reply, as described for
+	 * {@link #call(ProcessSpec, Object, Class, Duration)}
+	 */
+	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> answerType) {
+		return DefaultMethods.expect(call(spec, message), answerType);
+	}
+
+	/**
+	 * Call a process as {@link #call(String, Object, Class, Duration)} does, starting it
+	 * first if it does not exist or has {@linkplain ProcessState#FAILED failed
+	 * permanently}. The process is started only once in the cluster, however many calls
+	 * arrive concurrently. An existing process is left unchanged, even if it was started
+	 * with a different argument.
+	 * @param <R> the type of the reply
+	 * @param spec the process to call and, if necessary, to start
+	 * @param message the message
+	 * @param answerType the expected type of the reply
+	 * @param timeout the maximum time to wait for the start and the reply together
+	 * @return the reply. The future fails like that of any other call, or with the
+	 * failure of the start, such as {@link ProcessStartException} or
+	 * {@link UnknownProcessTypeException}
+	 */
+	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> answerType, Duration timeout) {
+		return DefaultMethods.startIfAbsent(this, spec, StartOptions.defaults().withTimeout(timeout))
+			.thenCompose((started) -> call(spec.id(), message, answerType, timeout))
+			.toCompletableFuture();
+	}
+
+	/**
+	 * Send a one-way message to the active instance of a process. The message is
+	 * delivered at most once, and is buffered while the process is moving or failing
+	 * over.
+	 * @param id the process id
+	 * @param message the message
+	 * @throws MessageSerializationException if the message cannot be serialized
+	 * @throws HubPartitionedException if the hub has no quorum
+	 * @throws HubNotRunningException if the hub is not running on this node
+	 */
+	void send(String id, Object message);
+
+	/**
+	 * Send a one-way message to a process, starting it first as
+	 * {@link #call(ProcessSpec, Object, Class, Duration)} does. If the start fails, the
+	 * message is dropped and a warning is logged.
+	 * @param spec the receiving process, which is started if necessary
+	 * @param message the message
+	 * @throws MessageSerializationException if the message cannot be serialized
+	 * @throws HubPartitionedException if the hub has no quorum
+	 * @throws HubNotRunningException if the hub is not running on this node
+	 */
+	default void send(ProcessSpec spec, Object message) {
+		DefaultMethods.startIfAbsent(this, spec, StartOptions.defaults())
+			.thenAccept((started) -> send(spec.id(), message));
+	}
+
+	/**
+	 * Send a durable message, which is kept in the database of the process store until it
+	 * has been handled. A process with {@code durable = STORE} handles it exactly once,
+	 * any other process at least once.
+	 * <p>
+	 * If a transaction is active, the message is stored in that transaction. In a handler
+	 * of a stored process, it is stored in the commit that saves the state. In both cases
+	 * the commit happens after the calling code has returned, so that code must not wait
+	 * for the future.
+	 * @param id the process id
+	 * @param message the message, which is stored as JSON
+	 * @param options {@link SendOptions#durable()}, optionally with a delay or an
+	 * idempotency key
+	 * @return a future that completes when the message is committed; fails with a
+	 * {@link ProcessUnavailableException} if the commit failed or its outcome is unknown
+	 * @throws MessageSerializationException if the message cannot be written as JSON and
+	 * read back
+	 * @throws IllegalStateException if the hub has no message store, or if the active
+	 * transaction is read-only or belongs to another database
+	 */
+	default CompletableFuture<Void> send(String id, Object message, SendOptions options) {
+		throw DefaultMethods.notImplemented(this, "send");
+	}
+
+	/**
+	 * Send a one-way message to every instance of a replicated process.
+	 * @param id the process id
+	 * @param message the message
+	 * @throws MessageSerializationException if the message cannot be serialized
+	 * @throws HubPartitionedException if the hub has no quorum
+	 * @throws HubNotRunningException if the hub is not running on this node
+	 */
+	void broadcast(String id, Object message);
+
+	/**
+	 * Return a reference to a process, whether or not the process exists. This method
+	 * does not use the network, and can be called before the hub is running.
+	 * @param id the process id
+	 * @return the reference
+	 */
+	ProcessReference reference(String id);
+
+	/**
+	 * Return a reference to each instance of a process, according to the local registry.
+	 * @param id the process id
+	 * @return the references, starting with that of the active instance; empty if the
+	 * process does not exist
+	 */
+	List<ProcessReference> references(String id);
+
+	/**
+	 * Return a client for a process whose class implements the given interface. Each
+	 * method invocation on the client is a call to the process, on whichever node it
+	 * runs.
+	 * <p>
+	 * A method that returns a {@link java.util.concurrent.CompletionStage} or a
+	 * {@link CompletableFuture} is asynchronous. Other methods, including {@code void}
+	 * methods, block until the process has replied or the call timeout of the hub has
+	 * elapsed. If the method of the process throws an exception, the client rethrows it;
+	 * from another node, it throws a copy with the same class, message and fields. If
+	 * that class is not allowed between nodes, the client throws a
+	 * {@link ProcessCallException} with the text of the exception. Other failures are the
+	 * same as for {@link #call(String, Object, Class, Duration)}.
+	 * <p>
+	 * A method that returns a {@code Flux} or a
+	 * {@link java.util.concurrent.Flow.Publisher} streams its items. It is invoked once
+	 * for each subscriber, and again whenever the process gets a new instance: see
+	 * {@link io.processhub.annotation.OnOverflow} and
+	 * {@link io.processhub.process.ProcessContext#lastItem}.
+	 * <p>
+	 * Creating a client uses neither the network nor memory on other nodes, so clients
+	 * need not be cached.
+	 * @param <T> the type of the interface
+	 * @param type the interface
+	 * @param id the process id
+	 * @return the client
+	 * @see ProcessReference#as(Class)
+	 */
+	default <T> T client(Class<T> type, String id) {
+		throw DefaultMethods.notImplemented(this, "client");
+	}
+
+	/**
+	 * Return a {@linkplain #client(Class, String) client} with its own call timeout.
+	 * @param <T> the type of the interface
+	 * @param type the interface
+	 * @param id the process id
+	 * @param timeout the maximum time that each call waits for its reply
+	 * @return the client
+	 * @see ProcessReference#withTimeout(Duration)
+	 */
+	default <T> T client(Class<T> type, String id, Duration timeout) {
+		throw DefaultMethods.notImplemented(this, "client");
+	}
+
+	/**
+	 * Return a {@linkplain #client(Class, String) client} whose calls start the process
+	 * if it does not exist, as {@link #call(ProcessSpec, Object, Class, Duration)} does.
+	 * @param <T> the type of the interface
+	 * @param type the interface
+	 * @param spec the process to call and, if necessary, to start
+	 * @return the client
+	 * @see ProcessReference#withSpec(ProcessSpec)
+	 */
+	default <T> T client(Class<T> type, ProcessSpec spec) {
+		throw DefaultMethods.notImplemented(this, "client");
+	}
+
+	/**
+	 * Return a {@linkplain #client(Class, String) client} if the process exists, even if
+	 * it is passivated. Unlike a call, this method never starts a process. If the process
+	 * is not in the local registry, the method blocks while it queries the cluster and,
+	 * for a process that may be passivated, the database.
+	 * @param <T> the type of the interface
+	 * @param type the interface
+	 * @param id the process id
+	 * @return the client, or an empty optional if the process does not exist
+	 * @throws ProcessUnavailableException if one of the queries fails
+	 */
+	default <T> Optional<T> clientIfPresent(Class<T> type, String id) {
+		throw DefaultMethods.notImplemented(this, "clientIfPresent");
+	}
+
+	/**
+	 * Return a proxy whose {@code void} methods
+	 * {@linkplain #send(String, Object, SendOptions) send durable messages}. Each method
+	 * blocks until its message is committed, unless the message is committed later with a
+	 * transaction or with the state of the sending process. Methods that return a value
+	 * throw an {@link UnsupportedOperationException}.
+	 * @param <T> the type of the interface
+	 * @param type an interface of the process
+	 * @param id the process id
+	 * @param options the options for every message
+	 * @return the proxy
+	 * @see ProcessReference#durable(SendOptions)
+	 */
+	default <T> T sender(Class<T> type, String id, SendOptions options) {
+		throw DefaultMethods.notImplemented(this, "sender");
+	}
+
+}

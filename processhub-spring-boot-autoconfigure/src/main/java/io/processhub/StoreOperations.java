@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Inspects the processes and durable messages in the database of a hub, and redrives or
+ * deletes messages. One of the roles of {@link ProcessHubOperations}. Implementations are
+ * thread-safe.
+ * <p>
+ * Durable messages are sent with
+ * {@link MessagingOperations#send(String, Object, SendOptions)}.
+ *
+ * @since 0.1.0
+ */
+public interface StoreOperations {
+
+	/**
+	 * Query the database for stored processes, both active and passivated, ordered by id
+	 * in the collation of the database. No process is activated.
+	 * @param query the filter and the page to return
+	 * @return a future of the page, which is empty if no process type is stored
+	 */
+	default CompletableFuture<StoredPage<StoredProcessInfo>> stored(StoredQuery query) {
+		throw DefaultMethods.notImplemented(this, "stored");
+	}
+
+	/**
+	 * Read the most recently saved state of a process from the database, without
+	 * activating the process.
+	 * @param id the process id
+	 * @return a future of the state as JSON, which is empty if no state is stored
+	 */
+	default CompletableFuture<Optional<String>> storedState(String id) {
+		throw DefaultMethods.notImplemented(this, "storedState");
+	}
+
+	/**
+	 * Query the database for durable messages that have not been handled, ordered by
+	 * process id and then by the order in which they were stored.
+	 * @param query the filter and the page to return
+	 * @return a future of the page
+	 * @throws IllegalStateException if the hub has no message store
+	 */
+	default CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
+		throw DefaultMethods.notImplemented(this, "messages");
+	}
+
+	/**
+	 * Redrive a failed or delayed durable message: make it due immediately and reset its
+	 * count of attempts.
+	 * @param messageId the {@linkplain MessageInfo#id() id of the message}
+	 * @return a future of whether such a message existed
+	 */
+	default CompletableFuture<Boolean> repeatMessage(long messageId) {
+		throw DefaultMethods.notImplemented(this, "repeatMessage");
+	}
+
+	/**
+	 * Delete a durable message together with its idempotency key. A message that is
+	 * already due may still be handled.
+	 * @param messageId the {@linkplain MessageInfo#id() id of the message}
+	 * @return a future of whether such a message existed
+	 */
+	default CompletableFuture<Boolean> dropMessage(long messageId) {
+		throw DefaultMethods.notImplemented(this, "dropMessage");
+	}
+
+	/**
+	 * Return how long requests of this node have been waiting for the process store. A
+	 * successful read does not reset the waiting time of a write.
+	 * @return the time since the last successful request or since a request began to
+	 * wait, whichever is shorter; zero if no request is waiting or the hub has no store
+	 */
+	default Duration storeLag() {
+		return Duration.ZERO;
+	}
+
+}

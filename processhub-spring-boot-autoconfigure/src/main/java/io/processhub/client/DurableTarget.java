@@ -1,0 +1,58 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.SendOptions;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * A target that sends every message as a durable message and rejects calls.
+ *
+ * @param delegate the target that stores the messages
+ * @param interfaceType the interface of the proxy, or {@code null} for plain messages
+ * @param options the options for every message
+ */
+record DurableTarget(ReferenceTarget delegate, @Nullable Class<?> interfaceType,
+		SendOptions options) implements ProcessProxy.Target {
+
+	@Override
+	public String id() {
+		return this.delegate.id();
+	}
+
+	@Override
+	public String hub() {
+		return this.delegate.hub();
+	}
+
+	@Override
+	public @Nullable ProcessType type() {
+		return this.delegate.type();
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType) {
+		throw new UnsupportedOperationException(
+				"%s returns a value, but a durable message has no reply: call it through a client that is not durable"
+					.formatted(message));
+	}
+
+	@Override
+	public void send(Object message) {
+		try {
+			this.delegate.sendDurable(this.interfaceType, message, this.options).join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+		}
+	}
+
+}
