@@ -378,10 +378,39 @@
 									<bottom>Apache License 2.0</bottom>
 									<!-- As a module, the first page would not have the group -->
 									<legacyMode>true</legacyMode>
+									<!-- The API only, as docs/upgrading.md defines it. JavadocContentE2eTests checks this list. -->
+									<sourceFileIncludes>
+										<sourceFileInclude>io/processhub/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/annotation/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/core/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/hook/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/observation/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/process/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/strategy/**/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/test/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/package-info.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/*Exception.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/*Message.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/*Request.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/*Store.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/*Transaction.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/ListedProcess.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/MessageChange.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/State*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/StoreCodec.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/Stored*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/Take*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/time/HubScheduler.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/value/PeerVersions.java</sourceFileInclude>
+									</sourceFileIncludes>
 									<groups>
 										<group>
 											<title>API</title>
 											<packages>io.processhub:io.processhub.annotation:io.processhub.process:io.processhub.strategy*:io.processhub.hook:io.processhub.observation:io.processhub.core:io.processhub.test</packages>
+										</group>
+										<group>
+											<title>Types for custom beans</title>
+											<packages>io.processhub.store:io.processhub.time:io.processhub.value</packages>
 										</group>
 									</groups>
 								</configuration>
