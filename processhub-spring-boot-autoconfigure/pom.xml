@@ -396,6 +396,7 @@
 										<sourceFileInclude>io/processhub/store/*Transaction.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/ListedProcess.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/MessageChange.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/NamedValues.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/State*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/StoreCodec.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Stored*.java</sourceFileInclude>
@@ -403,6 +404,10 @@
 										<sourceFileInclude>io/processhub/time/HubScheduler.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/value/PeerVersions.java</sourceFileInclude>
 									</sourceFileIncludes>
+									<!-- Resolves the internal types that the included sources import -->
+									<additionalOptions>
+										<additionalOption>-sourcepath '${project.build.sourceDirectory}'</additionalOption>
+									</additionalOptions>
 									<groups>
 										<group>
 											<title>API</title>

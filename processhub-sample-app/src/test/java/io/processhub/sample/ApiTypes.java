@@ -34,10 +34,11 @@ final class ApiTypes {
 		.compile("io\\.processhub\\.((annotation|process|strategy|hook|observation|core|test)\\.)?[A-Z].*");
 
 	/**
-	 * The beans that applications may define, and the exceptions that those beans throw.
+	 * The beans that applications may define, and the types that those beans receive or
+	 * throw without declaring them.
 	 */
 	private static final List<String> BEANS = List.of("io.processhub.store.ProcessStore",
-			"io.processhub.store.MessageStore", "io.processhub.store.StoreCodec",
+			"io.processhub.store.MessageStore", "io.processhub.store.StoreCodec", "io.processhub.store.NamedValues",
 			"io.processhub.store.EntryRefusedException", "io.processhub.store.StoreRefusedException",
 			"io.processhub.store.UncertainCommitException");
 
