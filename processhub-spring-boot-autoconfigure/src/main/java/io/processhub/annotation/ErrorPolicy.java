@@ -6,7 +6,7 @@
 package io.processhub.annotation;
 
 /**
- * What an exception from a message handler means for the process.
+ * Determines how an exception from a message handler affects the process.
  *
  * @since 0.1.0
  */
@@ -14,21 +14,21 @@ public enum ErrorPolicy {
 
 	/**
 	 * An exception during a call is returned to the caller, and the process continues
-	 * with its state; an exception during any other message is a crash, after which the
-	 * next instance has the state.
+	 * with its state. An exception during any other message crashes the process, and the
+	 * next instance receives the state.
 	 */
 	REPLY,
 
 	/**
-	 * Any exception from a handler is a crash; during a call, it is also returned to the
-	 * caller.
+	 * Any exception from a handler crashes the process. During a call, the exception is
+	 * also returned to the caller.
 	 */
 	RESTART,
 
 	/**
-	 * The same instance continues after any exception from a handler, with its state as
-	 * the handler left it and with its timers. An exception that no caller gets is
-	 * logged.
+	 * The same instance continues after any exception from a handler, and keeps its
+	 * timers and the state as the handler left it. An exception that is not returned to a
+	 * caller is logged.
 	 */
 	CONTINUE
 

@@ -19,8 +19,9 @@ import org.springframework.stereotype.Component;
 import io.processhub.RestartPolicy;
 
 /**
- * Marks a class as a process type: a prototype bean of which a hub creates an instance
- * for each process.
+ * Marks a class as a process type. A process is an actor: it has an id and state, and
+ * handles one message at a time. The class becomes a prototype bean, of which the hub
+ * creates an instance for each process.
  *
  * @since 0.1.0
  */
@@ -32,81 +33,85 @@ import io.processhub.RestartPolicy;
 public @interface HubProcess {
 
 	/**
-	 * The name of the process type. By default the bean name.
+	 * The name of the process type. Defaults to the bean name.
 	 * @return the type name
 	 */
 	@AliasFor(annotation = Component.class)
 	String value() default "";
 
 	/**
-	 * The id of the hub that the type belongs to. By default the only or primary hub.
+	 * The id of the hub to which the type belongs. Defaults to the only hub or the
+	 * primary hub.
 	 * @return the hub id
 	 */
 	String hub() default "";
 
 	/**
-	 * The id of a process of this type that is started with the hub. By default none.
+	 * The id of a process of this type that is started with the hub, as a cluster
+	 * singleton. By default, no process is started.
 	 * @return the process id
 	 */
 	String id() default "";
 
 	/**
-	 * The class of the argument that a process of this type takes. The {@code argument}
-	 * of a process in the configuration is bound to it like properties to a
-	 * {@code @ConfigurationProperties} class: through the constructor of a record or of a
-	 * class that has only one, otherwise through setters. Like any argument, it must be
-	 * serializable. A process that is declared without an argument, in the configuration
-	 * or by {@link #id()}, gets one with the defaults of a class that has properties. An
-	 * argument that is passed to a start at run time is checked against it only with
-	 * {@link Durability#STORE}.
+	 * The class of the argument that processes of this type take, which must be
+	 * serializable. The {@code argument} of a configured process is bound to this class
+	 * in the same way as {@code @ConfigurationProperties}: through the constructor of a
+	 * record or of a class with a single constructor, and otherwise through setters. If
+	 * the class has properties, a process that is declared without an argument, in the
+	 * configuration or through {@link #id()}, receives an instance with the default
+	 * values. An argument that is passed to a start at run time is checked against this
+	 * class only with {@link Durability#STORE}.
 	 * <p>
-	 * By default an argument is taken as it is written: text, numbers included, as a
-	 * {@code String}, and the rest as a {@code List} and a {@code Map} of these.
+	 * By default, a configured argument is not converted: scalar values, including
+	 * numbers, become a {@code String}, and structured values become a {@code List} or a
+	 * {@code Map}.
 	 * @return the class of the argument
 	 */
 	Class<?> argumentType() default Object.class;
 
 	/**
-	 * When a process of this type is restarted after it ended.
+	 * The policy that decides whether a process of this type is restarted after it ends.
 	 * @return the restart policy
 	 */
 	RestartPolicy restart() default RestartPolicy.PERMANENT;
 
 	/**
 	 * How long a process of this type may take to stop, as a simple ({@code 10s}) or
-	 * ISO-8601 duration. By default the timeout of the hub.
+	 * ISO-8601 duration. Defaults to the timeout of the hub.
 	 * @return the shutdown timeout
 	 */
 	String shutdownTimeout() default "";
 
 	/**
-	 * A tag to find processes of this type by. By default none.
+	 * A tag by which processes of this type can be found. By default, they have no tag.
 	 * @return the tag
 	 */
 	String tag() default "";
 
 	/**
-	 * The labels that a node must have to run processes of this type, from
-	 * {@code processhub.cluster.labels}. Each is {@code name=value}, or a name alone,
-	 * which any value but {@code false} fulfils. While there is no such node, the
-	 * processes wait. By default none.
+	 * The labels that a node must have in {@code processhub.cluster.labels} to run
+	 * processes of this type. Each entry is either {@code name=value}, or just a name,
+	 * which matches any value except {@code false}. The processes wait while no node
+	 * matches. By default, any node can run them.
 	 * @return the labels
 	 */
 	String[] labels() default {};
 
 	/**
-	 * What an exception from a handler means.
+	 * How an exception from a handler affects the process.
 	 * @return the error policy
 	 */
 	ErrorPolicy onError() default ErrorPolicy.REPLY;
 
 	/**
-	 * Whether a handler may run on the thread of its caller, if that is on the same node,
-	 * the process is idle, and the handler is known to be quick. Such a call takes a
-	 * tenth of the time. But the handler then sees and changes what is bound to the
-	 * caller's thread, such as a transaction, the MDC or the security context. By default
-	 * handlers run on the workers of the hub.
-	 * @return whether callers may run handlers
+	 * Whether a handler may run on the thread of its caller, provided that the caller is
+	 * on the same node, the process is idle, and the handler has been measured to be
+	 * fast. Such a call takes about a tenth of the usual time. However, the handler can
+	 * then read and change state that is bound to the caller's thread, such as a
+	 * transaction, the MDC or the security context. By default, handlers run on the
+	 * worker threads of the hub.
+	 * @return whether handlers may run on the caller's thread
 	 */
 	boolean callerRuns() default false;
 
@@ -120,36 +125,38 @@ public @interface HubProcess {
 	String maxConcurrency() default "";
 
 	/**
-	 * The ids of processes that need not be started: the first message to such an id
-	 * starts the process, without an argument. {@code *} stands for any text, as in
-	 * {@code room-*}. If several types match, the longest pattern counts. By default
-	 * none.
+	 * A pattern for the ids of processes that are activated lazily (virtual actors). The
+	 * first message to a matching id starts the process, without an argument. {@code *}
+	 * matches any characters, as in {@code room-*}. If several types match an id, the
+	 * longest pattern wins. By default, processes must be started explicitly.
 	 * @return the pattern
 	 */
 	String onDemand() default "";
 
 	/**
-	 * After how long without a message a process with such an id goes to sleep, as a
-	 * simple ({@code 15m}) or ISO-8601 duration of a second or more. It leaves memory and
-	 * registry, and the next message or reminder wakes it with its state, for which it
-	 * must be {@code durable = STORE}. By default it does not sleep.
+	 * How long an {@linkplain #onDemand() on-demand} process may go without a message
+	 * before it is passivated, as a simple ({@code 15m}) or ISO-8601 duration of at least
+	 * one second. A passivated process is removed from memory and from the registry. The
+	 * next message or reminder activates it again; a process with state must therefore be
+	 * {@code durable = STORE}. By default, processes are not passivated.
 	 * @return the duration
 	 */
 	String idle() default "";
 
 	/**
-	 * What happens to the state of a process of this type when its node is lost. By
-	 * default the next instance continues with a copy that is about a second old.
-	 * @return how durable the state is
+	 * Determines what happens to the state of a process of this type when its node is
+	 * lost. By default, the next instance resumes from a backup that is about a second
+	 * old.
+	 * @return the durability of the state
 	 */
 	Durability durable() default Durability.AUTO;
 
 	/**
-	 * The version of the class of the state. Raise it when the class changes, and no node
-	 * of an application with a lower version takes over a process that a node with this
-	 * one has had: it would drop what only the new class knows. See also
-	 * {@link io.processhub.process.StateUpgrade}.
+	 * The version of the state class. Increase it when the class changes. A node with a
+	 * lower version then never takes over a process that has run on a node with this
+	 * version, because it would discard the data that only the new class knows.
 	 * @return the version, 1 or higher
+	 * @see io.processhub.process.StateUpgrade
 	 */
 	int stateVersion() default 1;
 

@@ -14,13 +14,14 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Marks a method of a {@link HubProcess} as the handler of the messages of its
- * parameter's type. The handler with the most specific type gets the message.
+ * Marks a method of a {@link HubProcess} as the handler for messages of its parameter
+ * type. If several handlers match, the one with the most specific type receives the
+ * message.
  * <p>
- * The method takes the message, and optionally a
- * {@link io.processhub.process.ProcessContext} after it. It may return a value, the
- * answer of a call; nothing; or a {@link java.util.concurrent.CompletionStage} of the
- * answer, in which case the next message waits until it has completed.
+ * The method takes the message, optionally followed by a
+ * {@link io.processhub.process.ProcessContext}. It may be {@code void}, return the reply,
+ * or return a {@link java.util.concurrent.CompletionStage} of the reply. In the last
+ * case, the next message is not handled until the stage has completed.
  *
  * @since 0.1.0
  */
@@ -31,12 +32,13 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface OnMessage {
 
 	/**
-	 * Whether the method leaves the state of the process as it is, and may reply from
-	 * memory. With {@link Durability#CLUSTER} and {@link Durability#STORE}, its reply
-	 * then waits neither for a save nor for a confirmation that this node still owns the
-	 * process. The reply can therefore be stale on a node that is isolated and has not
-	 * noticed it yet. A change that the method makes all the same may be lost.
-	 * @return whether the method changes nothing
+	 * Whether the method leaves the state of the process unchanged, and may therefore
+	 * reply from memory. With {@link Durability#CLUSTER} and {@link Durability#STORE},
+	 * the reply then waits neither for a save nor for a confirmation that this node still
+	 * owns the process. As a result, the reply can be stale on a node that is isolated
+	 * and has not detected it yet. If the method does change the state, that change may
+	 * be lost.
+	 * @return whether the method is read-only
 	 */
 	boolean readOnly() default false;
 

@@ -12,13 +12,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says of a method that returns a stream, such as a {@code Flux}, that its source never
- * waits for a subscriber. Use it for live items that many subscribers share. It may stand
- * in the interface or in the process class.
+ * Disables backpressure for a method that returns a stream, such as a {@code Flux}, so
+ * that the source never waits for a subscriber. Use it for live data that many
+ * subscribers share. The annotation can be placed on the method of the interface or of
+ * the process class.
  * <p>
- * Without it, the source is asked for no more than a subscriber can take, so a slow
- * subscriber slows it down. A {@link java.util.concurrent.SubmissionPublisher}, which
- * would block the process then, counts as {@link Overflow#ERROR}.
+ * Without this annotation, the hub requests only as many items as a subscriber can
+ * accept, so a slow subscriber slows down the source. A
+ * {@link java.util.concurrent.SubmissionPublisher} would block the process in that case,
+ * and therefore defaults to {@link Overflow#ERROR}.
  *
  * @since 0.1.0
  */
@@ -28,20 +30,20 @@ import java.lang.annotation.Target;
 public @interface OnOverflow {
 
 	/**
-	 * The number of items that are kept for a subscriber unless a method says otherwise.
+	 * The default number of items that are buffered for each subscriber.
 	 */
 	int DEFAULT_BUFFER = 256;
 
 	/**
-	 * What happens when the buffer of a subscriber is full.
-	 * @return what happens
+	 * The strategy to apply when the buffer of a subscriber is full.
+	 * @return the overflow strategy
 	 */
 	Overflow value();
 
 	/**
-	 * How many items are kept for each subscriber on the node of the process. As many
-	 * again, but 256 at most, wait on its own node.
-	 * @return the number, 1 or more
+	 * The number of items that are buffered for each subscriber on the node of the
+	 * process. The node of the subscriber buffers the same number again, up to 256.
+	 * @return the buffer size, at least 1
 	 */
 	int buffer() default DEFAULT_BUFFER;
 

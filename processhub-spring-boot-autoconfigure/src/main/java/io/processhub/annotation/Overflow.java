@@ -6,7 +6,7 @@
 package io.processhub.annotation;
 
 /**
- * What happens when a subscriber of a stream has fallen behind by a whole buffer.
+ * The strategy to apply when the buffer of a stream subscriber is full.
  *
  * @since 0.1.0
  * @see OnOverflow
@@ -14,12 +14,12 @@ package io.processhub.annotation;
 public enum Overflow {
 
 	/**
-	 * The subscriber misses older items, and gets the latest.
+	 * Older items are dropped, so the subscriber receives the latest ones.
 	 */
 	LATEST,
 
 	/**
-	 * The subscriber gets the items in the buffer, and then a
+	 * The subscriber receives the buffered items, followed by a
 	 * {@link io.processhub.StreamOverflowException}.
 	 */
 	ERROR

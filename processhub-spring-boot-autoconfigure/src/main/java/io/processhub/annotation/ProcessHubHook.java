@@ -17,19 +17,21 @@ import io.processhub.hook.HookHandler;
 import io.processhub.hook.HookKey;
 
 /**
- * Marks a method of a singleton bean that is to be called when something happens in a
- * hub. The method takes the payload of the key, or nothing. For
- * {@link HookKey#CHILD_DATA_ALTER} it takes a {@link io.processhub.hook.ChildDataAlter}
- * and returns one; for all others what it returns is ignored.
+ * Marks a method of a singleton bean as a handler for an event of a hub. The method takes
+ * either the payload of the hook key or no parameters. For
+ * {@link HookKey#CHILD_DATA_ALTER}, it takes and returns a
+ * {@link io.processhub.hook.ChildDataAlter}; for all other keys, the return value is
+ * ignored.
  * <p>
- * Like a {@link HookHandler}, it is called on a worker thread, for one event after the
- * other, and may take one second. An exception is logged, and stops nothing.
+ * Like a {@link HookHandler}, the method is invoked on a worker thread, for one event at
+ * a time. An exception is logged and has no other effect. These limits apply:
  * <ul>
- * <li>After one second, the hub goes on without the handler, and does not call it again
- * until it has returned.</li>
- * <li>A start, move or stop waits at most two seconds for its handlers. Alterers have a
- * second for each process, and may be called by several starts at the same time.</li>
- * <li>If 100,000 events wait, further ones are dropped.</li>
+ * <li>After one second, the hub stops waiting for the handler, and does not invoke it
+ * again until it has returned.</li>
+ * <li>A start, move or stop waits at most two seconds for all of its handlers. Handlers
+ * for {@code CHILD_DATA_ALTER} have one second for each process, and may be invoked
+ * concurrently by several starts.</li>
+ * <li>When 100,000 events are queued, further events are dropped.</li>
  * </ul>
  *
  * @since 0.1.0
@@ -41,27 +43,27 @@ import io.processhub.hook.HookKey;
 public @interface ProcessHubHook {
 
 	/**
-	 * When the method is to be called.
-	 * @return the key
+	 * The event that the method handles.
+	 * @return the hook key
 	 */
 	HookKey value();
 
 	/**
-	 * The id of the handler, unique among the handlers of the key. By default the names
-	 * of the bean and of the method, with a dot between them.
+	 * The id of the handler, which must be unique among the handlers of the key. Defaults
+	 * to {@code beanName.methodName}.
 	 * @return the id
 	 */
 	String id() default "";
 
 	/**
-	 * The priority: handlers of the key with a lower one are called first.
+	 * The priority of the handler. Handlers with a lower value are invoked first.
 	 * @return the priority
 	 */
 	int priority() default HookHandler.DEFAULT_PRIORITY;
 
 	/**
-	 * The hub. By default all hubs of the application.
-	 * @return the hub id; may have placeholders
+	 * The hub whose events the method handles. Defaults to all hubs of the application.
+	 * @return the hub id, which may contain property placeholders
 	 */
 	String hub() default "";
 

@@ -12,14 +12,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a field of a {@link HubProcess} as part of its state, which the next instance
- * gets: after a move, a crash, or the loss of its node, as {@link HubProcess#durable()}
- * says.
+ * Marks a field of a {@link HubProcess} as part of its state. The state is passed to the
+ * next instance after a move or a crash and, depending on {@link HubProcess#durable()},
+ * after the loss of the node.
  * <p>
- * The state is a JSON object of these fields, including those of superclasses. A field
- * that a stored state does not have yet keeps its initial value, and one with
- * {@code @JsonAlias} takes that of an earlier name. A {@code final} collection or map is
- * filled; no other field may be {@code final}.
+ * The state is a JSON object of the annotated fields, including those of superclasses. A
+ * field that is missing from the stored state keeps its initial value. Use
+ * {@code @JsonAlias} to read a field that was stored under an earlier name. Only
+ * collections and maps may be {@code final}; they are filled in place.
  *
  * @since 0.1.0
  */

@@ -4,7 +4,7 @@
  */
 
 /**
- * Stereotypes for process types and their message handlers.
+ * Annotations that declare process types, their state and message handlers, and hooks.
  */
 @NullMarked
 package io.processhub.annotation;

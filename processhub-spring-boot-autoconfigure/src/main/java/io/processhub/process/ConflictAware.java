@@ -6,9 +6,9 @@
 package io.processhub.process;
 
 /**
- * May be implemented by a process that can merge its state with the state of another
- * instance of itself. When the two sides of a split cluster merge, and both have run the
- * process, one instance stays, and receives the state of the other, which stops.
+ * Implemented by a process that can merge its state with that of a duplicate instance. If
+ * both sides of a network partition ran the process, one instance survives when the
+ * partition heals. The other instance stops, and its state is passed to the survivor.
  *
  * @param <S> the type of the state, which must be serializable by Hazelcast
  * @since 0.1.0
@@ -16,16 +16,16 @@ package io.processhub.process;
 public interface ConflictAware<S> extends HandoverAware<S> {
 
 	/**
-	 * Merge the state of an instance that has stopped because this one stays. Called
-	 * between two messages, on the thread of a handler, once for each instance that has
-	 * stopped: some time after the sides have merged, so that messages may have been
-	 * handled since. It is called again in the next instance if this one is lost with its
-	 * node at the same time.
+	 * Merge the state of a duplicate instance that was stopped in favor of this one.
+	 * Invoked once for each duplicate, between two messages, on a handler thread. This
+	 * happens some time after the partition has healed, so further messages may have been
+	 * handled in the meantime. If the node of this instance is lost during the merge, the
+	 * method is invoked again on the next instance.
 	 * <p>
-	 * An exception leaves this instance as it is, unless
-	 * {@link io.processhub.annotation.HubProcess#onError()} says otherwise; the other
-	 * state is lost then, which is logged on the node that it comes from.
-	 * @param other what {@link #handoverState()} of the other instance returned, called
+	 * If the method throws an exception, this instance continues unless
+	 * {@link io.processhub.annotation.HubProcess#onError()} specifies otherwise. The
+	 * other state is then lost, which is logged on the node that it came from.
+	 * @param other the result of {@link #handoverState()} of the other instance, obtained
 	 * before its {@link ProcessLifecycle#stopping}; never {@code null}
 	 */
 	void mergeState(S other);

@@ -6,15 +6,16 @@
 package io.processhub.process;
 
 /**
- * A state that was stored by an earlier version of its class.
+ * State that was stored by an earlier version of the state class, as passed to a
+ * {@link StateUpgrade}.
  *
  * @since 0.1.0
  */
 public interface EarlierState {
 
 	/**
-	 * Return the {@link io.processhub.annotation.HubProcess#stateVersion()} of the class
-	 * that has stored it.
+	 * Return the {@link io.processhub.annotation.HubProcess#stateVersion()} with which
+	 * the state was stored.
 	 * @return the version
 	 */
 	int version();
@@ -26,11 +27,11 @@ public interface EarlierState {
 	String json();
 
 	/**
-	 * Read the state as an object of some class, such as a record with the components of
-	 * that time, or {@link java.util.Map}.
-	 * @param <T> the class
-	 * @param type the class
-	 * @return the object
+	 * Deserialize the state to the given class, such as a record with the old structure
+	 * or a {@link java.util.Map}.
+	 * @param <T> the target type
+	 * @param type the target class
+	 * @return the deserialized state
 	 */
 	<T> T as(Class<T> type);
 

@@ -8,7 +8,7 @@ package io.processhub.process;
 import org.jspecify.annotations.Nullable;
 
 /**
- * May be implemented by a process whose state moves with it to another node.
+ * Implemented by a process whose state moves with it to another node.
  *
  * @param <S> the type of the state, which must be serializable by Hazelcast
  * @since 0.1.0
@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 public interface HandoverAware<S> {
 
 	/**
-	 * Return the state to hand over. Called after the last message was handled, before
-	 * {@link ProcessLifecycle#stopping}, on a worker thread. The instance must not change
-	 * what it has returned: it may be serialized later.
+	 * Return the state to hand over. Invoked on a worker thread after the last message
+	 * has been handled, and before {@link ProcessLifecycle#stopping}. The instance must
+	 * not modify the returned object afterwards, because it may be serialized later.
 	 * <p>
-	 * If the state is durable, this is also called between two messages of a process that
-	 * goes on, with {@code CLUSTER} and {@code STORE} after each change, and what it
-	 * returns is serialized at once. So it must not end anything.
-	 * @return the state, or {@code null} for none
+	 * If the state is durable, this method is also invoked between two messages to take a
+	 * snapshot, which is serialized immediately. With {@code CLUSTER} and {@code STORE},
+	 * that happens after every change. Because the process keeps running, the method must
+	 * not release resources or stop any work.
+	 * @return the state, or {@code null} if there is none
 	 */
 	@Nullable S handoverState();
 

@@ -6,11 +6,12 @@
 package io.processhub.process;
 
 /**
- * A process that runs a loop of its own.
+ * A background process that runs its own loop.
  * <p>
- * It gets a thread of its own, which is interrupted when the process is to stop.
- * Returning is a normal end of the process, throwing is a crash. Messages, if it handles
- * any, are handled on other threads at the same time as the loop runs.
+ * The loop runs on a dedicated thread, which is interrupted to stop the process.
+ * Returning ends the process normally, and throwing an exception crashes it. If the
+ * process also has message handlers, they run on other threads, concurrently with the
+ * loop.
  *
  * @since 0.1.0
  */

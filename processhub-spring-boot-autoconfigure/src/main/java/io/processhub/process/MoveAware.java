@@ -6,8 +6,8 @@
 package io.processhub.process;
 
 /**
- * May be implemented by a process that does not want to move to another node at any time,
- * such as a match that is being played.
+ * Implemented by a process that needs to postpone a move to another node at certain
+ * times, for example while a match is being played.
  *
  * @since 0.1.0
  */
@@ -15,15 +15,15 @@ package io.processhub.process;
 public interface MoveAware {
 
 	/**
-	 * Return whether the process may move now. Called between two messages, on a worker
-	 * thread, before a move that can wait: because a node has joined, the hub is
-	 * rebalanced, or the node is drained. If it may not, it is asked again some seconds
-	 * later, until the deadline of the drain or the {@code max-move-delay} of the hub has
-	 * passed.
+	 * Return whether the process may move now. Invoked on a worker thread, between two
+	 * messages, before a move that can be postponed: when a node has joined, the hub is
+	 * rebalanced, or the node is drained. If the process declines, the hub asks again a
+	 * few seconds later, until the deadline of the drain or the {@code max-move-delay} of
+	 * the hub has passed.
 	 * <p>
-	 * Not called if the move cannot wait, because the node is leaving, or if the process
-	 * is {@linkplain io.processhub.ProcessHubOperations#move moved by hand}.
-	 * @return whether it may move; an exception counts as yes
+	 * This method is not invoked when the node is leaving, or when the process is
+	 * {@linkplain io.processhub.ClusterOperations#move moved explicitly}.
+	 * @return whether the process may move; an exception is treated as {@code true}
 	 */
 	boolean mayMove();
 

@@ -18,10 +18,11 @@ import io.processhub.ProcessReference;
 import io.processhub.ProcessRole;
 
 /**
- * What an instance of a process knows about itself, and what it can ask of its hub.
+ * Gives an instance of a process access to its identity and to the services of its hub,
+ * such as timers, reminders and checkpoints.
  * <p>
- * A context belongs to one instance. It may be used from any thread; once the instance
- * has stopped, timers are not started any more and {@link #stop()} does nothing.
+ * A context belongs to one instance, and may be used from any thread. After the instance
+ * has stopped, new timers are ignored and {@link #stop()} has no effect.
  *
  * @since 0.1.0
  */
@@ -74,13 +75,13 @@ public interface ProcessContext {
 
 	/**
 	 * Return the metadata that the instance was started with.
-	 * @return the string pairs
+	 * @return the key-value pairs
 	 */
 	Map<String, String> metadata();
 
 	/**
-	 * Return the epoch of the instance: the fencing token, which grows each time the
-	 * process is activated somewhere.
+	 * Return the epoch of the instance. The epoch is a fencing token that increases each
+	 * time the process is activated on a node.
 	 * @return the epoch
 	 */
 	long epoch();
@@ -92,7 +93,7 @@ public interface ProcessContext {
 	ProcessRole role();
 
 	/**
-	 * Return why this instance has started.
+	 * Return the reason why this instance was started.
 	 * @return the cause
 	 */
 	default ProcessStart startCause() {
@@ -100,116 +101,121 @@ public interface ProcessContext {
 	}
 
 	/**
-	 * Return whether this instance has begun with the state of another one, which
-	 * {@link HandoverAware#restoreState} has got. One that was
-	 * {@linkplain ProcessStart#TAKEN_OVER taken over} without it may have lost something.
-	 * @return whether there was a state
+	 * Return whether this instance received the state of a previous instance, for example
+	 * through {@link HandoverAware#restoreState}. If the process was
+	 * {@linkplain ProcessStart#TAKEN_OVER taken over} without state, data may have been
+	 * lost.
+	 * @return whether state was restored
 	 */
 	default boolean isStateRestored() {
 		return false;
 	}
 
 	/**
-	 * Return a reference to the process, which may be handed to others on this node. On
-	 * another node, the id gives one.
+	 * Return a reference to this process. The reference can be passed to other processes
+	 * of the same hub in a message, also on other nodes.
 	 * @return the reference
 	 */
 	ProcessReference self();
 
 	/**
-	 * Save the state now, rather than when the handler has returned or the time has come.
-	 * A process that runs a loop saves its state only like this, on the thread of the
-	 * loop. The state is what {@link HandoverAware#handoverState()} returns during this
-	 * call.
+	 * Save the state now, instead of after the handler has returned or at the next
+	 * periodic backup. This is the only way for a {@link HubRunnable} to save its state,
+	 * and it must do so on the thread of its loop. The saved state is the result of
+	 * {@link HandoverAware#handoverState()} during this call.
 	 * <p>
-	 * If the state goes to a database, and the thread has a transaction open there, it is
-	 * saved when that commits. After a rollback the process restarts with the last saved
-	 * state. A transaction that is declared on the handler includes the state without
-	 * this call, and its rollback is not a crash.
-	 * @return completes when the state would survive the loss of this node; fails if
-	 * states cannot be saved at the moment, or if the transaction that includes the
-	 * checkpoint waits for the result
+	 * If the state is stored in a database on which the current thread has an active
+	 * transaction, the state is saved when that transaction commits. After a rollback,
+	 * the process restarts with the last saved state. A transaction that is declared on
+	 * the handler includes the state without this call, and its rollback does not crash
+	 * the process.
+	 * @return a future that completes when the state would survive the loss of this node;
+	 * fails if state cannot currently be saved, or if it is awaited inside the
+	 * transaction that includes the checkpoint
 	 * @throws IllegalStateException if the state of this process type is not
 	 * {@linkplain io.processhub.annotation.HubProcess#durable() durable}, or cannot be
 	 * serialized
 	 */
 	default CompletableFuture<Void> checkpoint() {
-		throw new UnsupportedOperationException("This context cannot save states");
+		throw new UnsupportedOperationException("checkpoint() is not implemented by " + getClass().getName());
 	}
 
 	/**
-	 * Remind this process of something after a delay, as
-	 * {@link #remind(String, When, Object)} does.
+	 * Schedule a {@linkplain #remind(String, When, Object) reminder} that fires after a
+	 * delay.
 	 * @param name the name of the reminder
-	 * @param delay how long from now
-	 * @param message the message, which goes to the handler for its type
+	 * @param delay the delay from now
+	 * @param message the message, which is dispatched to the handler for its type
 	 */
 	default void remind(String name, Duration delay, Object message) {
 		remind(name, When.in(delay), message);
 	}
 
 	/**
-	 * Remind this process of something at a time, as
-	 * {@link #remind(String, When, Object)} does.
+	 * Schedule a {@linkplain #remind(String, When, Object) reminder} that fires at the
+	 * given time.
 	 * @param name the name of the reminder
-	 * @param time the time
-	 * @param message the message, which goes to the handler for its type
+	 * @param time the due time
+	 * @param message the message, which is dispatched to the handler for its type
 	 */
 	default void remind(String name, Instant time, Object message) {
 		remind(name, When.at(time), message);
 	}
 
 	/**
-	 * Remind this process of something. Unlike a timer, a reminder does not end with the
-	 * instance: it is part of the state, moves and is saved with it, and comes to
-	 * whichever instance is there. A process that sleeps is woken. What was due while no
-	 * instance was there comes once, at once, unless {@link When#skippedAfter} says
-	 * otherwise.
+	 * Schedule a reminder, which is a message to this process that outlives the instance.
+	 * Unlike a timer, a reminder is part of the state: it is moved and saved with the
+	 * state, and is delivered to whichever instance is running when it is due. A
+	 * passivated process is activated for it. A reminder that became due while no
+	 * instance was running fires once, immediately, unless it is
+	 * {@linkplain When#skippedAfter skipped}.
 	 * <p>
-	 * If the state is saved before answers, a reminder comes exactly once: its message
-	 * and what the handler changes are one step. Otherwise it may come again if the node
-	 * is lost at that moment.
-	 * @param name the name: a reminder replaces the one before of the same name
-	 * @param when when it is due. Nodes need clocks that agree
-	 * @param message the message, which goes to the handler for its type
-	 * @throws IllegalStateException if the process is a loop, has several instances, or
-	 * has 1,000 reminders already
-	 * @throws io.processhub.MessageHandlerException if no handler takes the message
+	 * If the state is saved before each reply ({@code CLUSTER} or {@code STORE}), a
+	 * reminder is applied exactly once, because its delivery and the changes of its
+	 * handler are saved atomically. Otherwise it may be redelivered if the node is lost
+	 * at that moment.
+	 * @param name the name of the reminder, which replaces any existing reminder with the
+	 * same name
+	 * @param when the schedule. The clocks of the nodes must be synchronized
+	 * @param message the message, which is dispatched to the handler for its type
+	 * @throws IllegalStateException if the process is a {@link HubRunnable}, has several
+	 * instances, or already has 1,000 reminders
+	 * @throws io.processhub.MessageHandlerException if no handler accepts the message
 	 */
 	default void remind(String name, When when, Object message) {
-		throw new UnsupportedOperationException("This context has no reminders");
+		throw new UnsupportedOperationException("remind() is not implemented by " + getClass().getName());
 	}
 
 	/**
 	 * Cancel a reminder.
-	 * @param name its name
-	 * @return whether there was one
+	 * @param name the name of the reminder
+	 * @return whether a reminder with that name existed
 	 */
 	default boolean cancelReminder(String name) {
-		throw new UnsupportedOperationException("This context has no reminders");
+		throw new UnsupportedOperationException("cancelReminder() is not implemented by " + getClass().getName());
 	}
 
 	/**
-	 * Return when the reminders of this process are due next.
-	 * @return the times, by name
+	 * Return the next due time of each reminder of this process.
+	 * @return the due times by reminder name
 	 */
 	default Map<String, Instant> reminders() {
 		return Map.of();
 	}
 
 	/**
-	 * End this process normally once the current handler has returned, as if it had come
-	 * to its end by itself: a {@link io.processhub.RestartPolicy#PERMANENT permanent}
-	 * process is restarted, any other is removed.
+	 * End this process normally after the current handler has returned. A
+	 * {@linkplain io.processhub.RestartPolicy#PERMANENT permanent} process is then
+	 * restarted, and any other process is removed.
 	 */
 	void stop();
 
 	/**
 	 * Deliver a message to this instance once, after a delay.
 	 * @param delay the delay
-	 * @param message the message, which goes to the handler for its type
+	 * @param message the message, which is dispatched to the handler for its type
 	 * @return the timer
-	 * @throws IllegalStateException if this instance has 10,000 timers already
+	 * @throws IllegalStateException if this instance already has 10,000 timers
 	 */
 	ProcessTimer scheduleOnce(Duration delay, Object message);
 
@@ -217,54 +223,56 @@ public interface ProcessContext {
 	 * Deliver a message to this instance at a fixed rate. A tick that is due while the
 	 * previous one still waits in the mailbox is skipped.
 	 * @param initialDelay the time to the first delivery
-	 * @param period the time between two deliveries, a millisecond at least
-	 * @param message the message, which goes to the handler for its type
+	 * @param period the time between two deliveries, at least one millisecond
+	 * @param message the message, which is dispatched to the handler for its type
 	 * @return the timer
-	 * @throws IllegalStateException if this instance has 10,000 timers already
+	 * @throws IllegalStateException if this instance already has 10,000 timers
 	 */
 	ProcessTimer scheduleAtFixedRate(Duration initialDelay, Duration period, Object message);
 
 	/**
-	 * Deliver a message to this instance again and again, with a fixed delay between the
-	 * end of one handling and the next delivery.
+	 * Deliver a message to this instance repeatedly, with a fixed delay between the end
+	 * of one handler invocation and the next delivery.
 	 * @param initialDelay the time to the first delivery
-	 * @param delay the time between the end of one handling and the next delivery, a
-	 * millisecond at least
-	 * @param message the message, which goes to the handler for its type
+	 * @param delay the time between the end of one handler invocation and the next
+	 * delivery, at least one millisecond
+	 * @param message the message, which is dispatched to the handler for its type
 	 * @return the timer
-	 * @throws IllegalStateException if this instance has 10,000 timers already
+	 * @throws IllegalStateException if this instance already has 10,000 timers
 	 */
 	ProcessTimer scheduleWithFixedDelay(Duration initialDelay, Duration delay, Object message);
 
 	/**
-	 * Return what identifies the durable message that is being handled. It is the same
-	 * each time that the message comes, so other systems can take it as an idempotency
-	 * key.
-	 * @return the key of the message, or {@code #} and its number if it has none; nothing
-	 * if no durable message is being handled
+	 * Return an identifier of the durable message that is being handled. The identifier
+	 * stays the same when the message is redelivered, so it can be passed to other
+	 * systems as an idempotency key.
+	 * @return the idempotency key of the message, or {@code #} followed by its id if it
+	 * has no key; empty if no durable message is being handled
 	 */
 	default Optional<String> messageKey() {
 		return Optional.empty();
 	}
 
 	/**
-	 * Return where a subscriber was when its stream broke off. A method that streams is
-	 * called again for each subscriber after a move, a crash or a takeover, and can go on
-	 * after this item. Valid while that method runs.
+	 * Return the last item that a subscriber received before its stream was interrupted.
+	 * After a move, a crash or a failover, a streaming method is invoked again for each
+	 * subscriber, and can resume after this item. The item is available only while that
+	 * method is running.
 	 * @param <T> the type of the items
 	 * @param type the class of the items
-	 * @return the last item that the subscriber has got, or nothing if it has got none
+	 * @return the last item that the subscriber received, or an empty optional if it has
+	 * received none
 	 */
 	default <T> Optional<T> lastItem(Class<T> type) {
 		return Optional.empty();
 	}
 
 	/**
-	 * Return what tells that nobody waits any more for the answer to the call that is
-	 * being handled: its future was cancelled, or its timeout has passed. A handler can
-	 * look at it now and then, or pass it to the work that it has begun. Stages that
-	 * depend on it run beside the handler, on another thread.
-	 * @return a future, which never completes if the call is answered before, or no call
+	 * Return a future that completes when the caller no longer waits for the reply to the
+	 * current call, because it cancelled the call or the timeout elapsed. A handler can
+	 * poll the future, or pass it to work that it has started. Dependent stages run on
+	 * another thread, concurrently with the handler.
+	 * @return the future, which never completes if the reply is sent first or if no call
 	 * is being handled
 	 */
 	default CompletableFuture<Void> callCancelled() {

@@ -8,15 +8,15 @@ package io.processhub.process;
 import io.processhub.StopReason;
 
 /**
- * May be implemented by a process to be told when it starts and stops.
+ * Implemented by a process that needs callbacks when an instance starts and stops.
  *
  * @since 0.1.0
  */
 public interface ProcessLifecycle {
 
 	/**
-	 * Called once, before any message is handled, on a worker thread. An exception is a
-	 * crash.
+	 * Called once on a worker thread, before any message is handled. An exception crashes
+	 * the process.
 	 * @param context the context of the instance
 	 * @throws Exception if the process cannot start
 	 */
@@ -24,10 +24,10 @@ public interface ProcessLifecycle {
 	}
 
 	/**
-	 * Called once, after the last message was handled, on a worker thread; not called
-	 * after a crash, nor when the node dies. An exception is logged.
-	 * @param reason why the instance stops
-	 * @throws Exception if stopping went wrong
+	 * Called once on a worker thread, after the last message has been handled. This
+	 * method is not called after a crash or when the node dies. An exception is logged.
+	 * @param reason the reason why the instance stops
+	 * @throws Exception if the cleanup fails
 	 */
 	default void stopping(StopReason reason) throws Exception {
 	}

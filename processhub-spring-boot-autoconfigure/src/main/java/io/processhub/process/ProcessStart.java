@@ -6,34 +6,37 @@
 package io.processhub.process;
 
 /**
- * Why an instance of a process starts, as {@link ProcessContext#startCause()} tells it.
+ * The reason why an instance of a process starts.
  *
  * @since 0.1.0
+ * @see ProcessContext#startCause()
  */
 public enum ProcessStart {
 
 	/**
-	 * The process is new: code or the configuration has started it.
+	 * The process is new, and was started by code or by configuration.
 	 */
 	CREATED,
 
 	/**
-	 * The instance before has crashed or ended on this node.
+	 * The previous instance crashed or ended on this node.
 	 */
 	RESTARTED,
 
 	/**
-	 * The process has moved here from another node, or gets one more instance.
+	 * The process moved here from another node, or this instance is an additional
+	 * replica.
 	 */
 	MOVED,
 
 	/**
-	 * The node of the process is gone, or all nodes were.
+	 * The process failed over because its node was lost, or was recovered after a full
+	 * cluster restart.
 	 */
 	TAKEN_OVER,
 
 	/**
-	 * The process has slept, and was called or reminded.
+	 * The process was passivated, and has been activated by a message or a reminder.
 	 */
 	WOKEN
 

@@ -6,7 +6,8 @@
 package io.processhub.process;
 
 /**
- * A timer of a process. All timers of an instance end with it.
+ * A handle to a timer of a process instance. All timers are cancelled when their instance
+ * stops.
  *
  * @since 0.1.0
  */
@@ -14,8 +15,8 @@ package io.processhub.process;
 public interface ProcessTimer {
 
 	/**
-	 * Cancel the timer; a delivery that already waits in the mailbox is dropped too.
-	 * Cancelling twice does nothing.
+	 * Cancel the timer, and drop a tick that is already queued in the mailbox. Cancelling
+	 * again has no effect.
 	 */
 	void cancel();
 

@@ -8,19 +8,20 @@ package io.processhub.process;
 import io.processhub.ProcessRole;
 
 /**
- * Implemented by processes that want to know their role among the replicas. They are told
- * of those roles that the property `redundancy.redundancy-signal` of the hub names.
+ * Implemented by a process that needs to know its role among the replicas. The
+ * {@code redundancy.redundancy-signal} property of the hub selects the roles of which the
+ * process is notified.
  *
  * @since 0.1.0
  */
 public interface RoleAware {
 
 	/**
-	 * The instance has a role now. Called once when it has started, after
-	 * {@link ProcessLifecycle#started}, and once whenever its role has changed, before
-	 * the first message that is handled in the new role; on a worker thread, and never
-	 * while a handler runs. An exception is a crash of the process.
-	 * @param role the role
+	 * Called with the initial role after {@link ProcessLifecycle#started}, and again
+	 * after each change of role, before the first message is handled in the new role.
+	 * Runs on a worker thread, and never concurrently with a handler. An exception
+	 * crashes the process.
+	 * @param role the new role
 	 */
 	void roleChanged(ProcessRole role);
 

@@ -8,23 +8,24 @@ package io.processhub.process;
 import org.jspecify.annotations.Nullable;
 
 /**
- * May be a bean that turns stored states of earlier versions of a class into present
- * ones. Needed only if that takes more than to leave new components {@code null} or 0:
- * raise {@link io.processhub.annotation.HubProcess#stateVersion()}, and this is called
- * for each state of a lower version, before {@link HandoverAware#restoreState}.
+ * A bean that converts state stored by an earlier version of a state class to the current
+ * version. It is needed only if leaving new fields {@code null} or 0 is not sufficient.
+ * After you increase {@link io.processhub.annotation.HubProcess#stateVersion()}, the bean
+ * is invoked for all state with a lower version, before
+ * {@link HandoverAware#restoreState}.
  *
- * @param <S> the type of the state, the same as that of {@link HandoverAware}. For a
- * process with {@link io.processhub.annotation.ProcessState} fields it is the class of
- * the process: of the object that is returned, these fields count
+ * @param <S> the type of the state, as declared for {@link HandoverAware}. For a process
+ * with {@link io.processhub.annotation.ProcessState} fields, this is the process class,
+ * and the annotated fields of the returned object become the state
  * @since 0.1.0
  */
 @FunctionalInterface
 public interface StateUpgrade<S> {
 
 	/**
-	 * Return what a process begins with.
+	 * Convert stored state to the current version.
 	 * @param stored the state as it was stored
-	 * @return the state, or {@code null} to begin without one
+	 * @return the converted state, or {@code null} to start the process without state
 	 */
 	@Nullable S upgrade(EarlierState stored);
 

@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * When a process is reminded of something. Exactly one of time, delay and cron expression
- * is set.
+ * The schedule of a {@linkplain ProcessContext#remind(String, When, Object) reminder}.
+ * Exactly one of {@code time}, {@code delay} and {@code cron} is set.
  *
- * @param time the time, or {@code null}
- * @param delay how long from now, or {@code null}
- * @param repeated whether the reminder comes again each time the delay has passed
- * @param cron a cron expression with six fields, the first for the second, or
+ * @param time the due time, or {@code null}
+ * @param delay the delay from now, or {@code null}
+ * @param repeated whether the reminder fires periodically, with the delay as its period
+ * @param cron a cron expression with six fields, starting with the second, or
  * {@code null}
  * @param zone the time zone of the cron expression, or {@code null}
- * @param patience how late the reminder may come before it is skipped, or {@code null} if
- * it comes however late it is
+ * @param patience the maximum lateness after which the reminder is skipped, or
+ * {@code null} if it fires no matter how late it is
  * @since 0.1.0
  */
 public record When(@Nullable Instant time, @Nullable Duration delay, boolean repeated, @Nullable String cron,
 		@Nullable ZoneId zone, @Nullable Duration patience) {
 
 	/**
-	 * A million years, as good as never.
+	 * A million years, which stands for never.
 	 */
 	private static final Duration NEVER = Duration.ofDays(365_000_000);
 
@@ -42,27 +42,27 @@ public record When(@Nullable Instant time, @Nullable Duration delay, boolean rep
 		Assert.isTrue(!repeated || (delay != null && delay.compareTo(Duration.ofMillis(1)) >= 0),
 				"The period must be positive");
 		Assert.isTrue((cron == null) == (zone == null), "'cron' and 'zone' must be set together");
-		time = (time != null) ? countable(time) : null;
-		delay = (delay != null) ? countable(delay) : null;
-		patience = (patience != null) ? countable(patience) : null;
+		time = (time != null) ? clamp(time) : null;
+		delay = (delay != null) ? clamp(delay) : null;
+		patience = (patience != null) ? clamp(patience) : null;
 	}
 
 	/**
-	 * Return a time in milliseconds that can be counted, and compared with others.
+	 * Clamp a time to a range in which arithmetic on epoch milliseconds cannot overflow.
 	 */
-	private static Instant countable(Instant time) {
+	private static Instant clamp(Instant time) {
 		Instant never = Instant.EPOCH.plus(NEVER);
 		return time.isAfter(never) ? never : time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time;
 	}
 
-	private static Duration countable(Duration duration) {
+	private static Duration clamp(Duration duration) {
 		return (duration.compareTo(NEVER) > 0) ? NEVER : duration;
 	}
 
 	/**
-	 * Return the time after a delay.
-	 * @param delay how long from now
-	 * @return the time
+	 * Return a schedule that fires once after a delay.
+	 * @param delay the delay from now
+	 * @return the schedule
 	 */
 	public static When in(Duration delay) {
 		Assert.notNull(delay, "'delay' must not be null");
@@ -70,9 +70,10 @@ public record When(@Nullable Instant time, @Nullable Duration delay, boolean rep
 	}
 
 	/**
-	 * Return a time.
-	 * @param time the time; one that has passed is now, and {@link Instant#MAX} is never
-	 * @return the time
+	 * Return a schedule that fires once at the given time.
+	 * @param time the due time; a time in the past fires immediately, and
+	 * {@link Instant#MAX} never fires
+	 * @return the schedule
 	 */
 	public static When at(Instant time) {
 		Assert.notNull(time, "'time' must not be null");
@@ -80,10 +81,10 @@ public record When(@Nullable Instant time, @Nullable Duration delay, boolean rep
 	}
 
 	/**
-	 * Return times at a fixed rate, the first one period from now. Those that are missed
-	 * come as one.
-	 * @param period the time between two reminders
-	 * @return the times
+	 * Return a schedule that fires at a fixed rate, starting one period from now. Missed
+	 * occurrences are coalesced into one.
+	 * @param period the time between two occurrences
+	 * @return the schedule
 	 */
 	public static When every(Duration period) {
 		Assert.notNull(period, "'period' must not be null");
@@ -91,12 +92,12 @@ public record When(@Nullable Instant time, @Nullable Duration delay, boolean rep
 	}
 
 	/**
-	 * Return the times of a cron expression, as {@code @Scheduled} has them. Those that
-	 * are missed come as one.
-	 * @param expression the expression with six fields, the first for the second, or a
+	 * Return a schedule for a cron expression in the format of {@code @Scheduled}. Missed
+	 * occurrences are coalesced into one.
+	 * @param expression an expression with six fields, starting with the second, or a
 	 * macro such as {@code @daily}
-	 * @param zone the time zone that it is meant in
-	 * @return the times
+	 * @param zone the time zone in which the expression is evaluated
+	 * @return the schedule
 	 */
 	public static When cron(String expression, ZoneId zone) {
 		Assert.hasText(expression, "'expression' must not be empty");
@@ -105,9 +106,9 @@ public record When(@Nullable Instant time, @Nullable Duration delay, boolean rep
 	}
 
 	/**
-	 * Return the same times, but skip a reminder that comes too late, because no node was
-	 * there or the store was away.
-	 * @param patience how late it may come
+	 * Return a copy that skips an occurrence if it would fire too late, for example
+	 * because no node was running or the store was unavailable.
+	 * @param patience the maximum lateness
 	 * @return the changed copy
 	 */
 	public When skippedAfter(Duration patience) {

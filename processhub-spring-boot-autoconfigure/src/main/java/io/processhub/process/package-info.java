@@ -4,7 +4,8 @@
  */
 
 /**
- * What the class of a process may implement, and what it is given.
+ * Callback interfaces that a process class can implement, and the context that the hub
+ * provides to its instances.
  */
 @NullMarked
 package io.processhub.process;
