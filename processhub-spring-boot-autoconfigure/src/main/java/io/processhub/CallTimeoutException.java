@@ -8,8 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a call was not answered in time. The process may still have handled the
- * message.
+ * Thrown when the reply to a call did not arrive within the timeout. The process may
+ * still have handled the message.
  *
  * @since 0.1.0
  */
@@ -20,8 +20,8 @@ public class CallTimeoutException extends ProcessHubException {
 	/**
 	 * Create a new {@code CallTimeoutException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public CallTimeoutException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -30,8 +30,8 @@ public class CallTimeoutException extends ProcessHubException {
 	/**
 	 * Create a new {@code CallTimeoutException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public CallTimeoutException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {

@@ -8,9 +8,9 @@ package io.processhub;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The result of making the processes with a tag those that were declared. {@link #join()}
- * returns an {@link EnsureResult}. It throws an exception only if the hub has refused the
- * request as a whole.
+ * The pending result of {@link LifecycleOperations#ensure reconciling} a set of
+ * processes. {@link #join()} returns an {@link EnsureResult}, and throws an exception
+ * only if the hub rejected the request as a whole.
  *
  * @since 0.1.0
  */

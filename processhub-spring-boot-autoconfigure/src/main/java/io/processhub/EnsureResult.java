@@ -11,16 +11,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What it took to make the processes with a tag those that were declared. Call
- * {@link #orThrow()} if all of it must have succeeded.
+ * The changes that were made to {@linkplain LifecycleOperations#ensure reconcile} a set
+ * of processes with their specs. Call {@link #orThrow()} to treat any error as a failure.
  *
  * @param hub the id of the hub
- * @param tag the tag
- * @param started the ids of the processes that were missing, and run now
- * @param restarted the ids of those that run with another argument or other settings now
- * @param stopped the ids of those that were not declared any more
- * @param unchanged the ids of those that were as declared, but for their metadata
- * @param errors what could not be done, and why
+ * @param tag the tag that identifies the set
+ * @param started the ids of the missing processes that were started
+ * @param restarted the ids of the processes that were restarted with a different argument
+ * or different settings
+ * @param stopped the ids of the processes that were stopped because they no longer have a
+ * spec
+ * @param unchanged the ids of the processes that already matched their spec, ignoring
+ * metadata
+ * @param errors the changes that failed, with their reasons
  * @since 0.1.0
  */
 public record EnsureResult(String hub, String tag, Set<String> started, Set<String> restarted, Set<String> stopped,
@@ -55,11 +58,12 @@ public record EnsureResult(String hub, String tag, Set<String> started, Set<Stri
 	}
 
 	/**
-	 * Return the errors as one exception, with the type and the process of the first one.
-	 * @return the exception, if there are errors
+	 * Return the errors as a single exception, whose type and process id are those of the
+	 * first error.
+	 * @return the exception, or an empty optional if there are no errors
 	 */
 	public Optional<ProcessHubException> failure() {
-		return ProcessError.asException(this.hub, "brought in line", this.errors);
+		return ProcessError.asException(this.hub, "reconciled", this.errors);
 	}
 
 }

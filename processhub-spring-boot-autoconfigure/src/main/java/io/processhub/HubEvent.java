@@ -11,19 +11,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened to processes or to a node of a hub, as this node saw it. If it
- * happened to many processes together, it is one event.
+ * An entry in the history of a hub, as observed by this node. It concerns either a node
+ * or a group of processes that were affected together.
  *
- * @param time when it began, by the clock of this node
- * @param kind what happened
- * @param node the node that the processes run on since then, or the node that the event
- * is about
- * @param from where the processes ran before, or {@code null} if they have not moved
- * @param processes the ids of the processes, empty if it is about a node
- * @param withoutState how many of these processes hand over their state, but began
- * without it, because it was lost with their node
+ * @param time when the event began, according to the clock of this node
+ * @param kind the kind of event
+ * @param node the node on which the processes run after the event, or the node that the
+ * event concerns
+ * @param from the node on which the processes ran before, or {@code null} if they did not
+ * move
+ * @param processes the ids of the processes, or an empty list if the event concerns a
+ * node
+ * @param withoutState the number of stateful processes that started without their state
+ * because it was lost with their node
  * @since 0.1.0
- * @see ProcessHubOperations#history()
+ * @see QueryOperations#history()
  */
 public record HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode from, List<String> processes,
 		int withoutState) {
@@ -33,11 +35,11 @@ public record HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode 
 	}
 
 	/**
-	 * Create an event after which no process lacks its state.
-	 * @param time when it began
-	 * @param kind what happened
-	 * @param node the node that the processes run on since then
-	 * @param from where the processes ran before, or {@code null}
+	 * Create an event in which no process lost its state.
+	 * @param time when the event began
+	 * @param kind the kind of event
+	 * @param node the node on which the processes run after the event
+	 * @param from the node on which the processes ran before, or {@code null}
 	 * @param processes the ids of the processes
 	 */
 	public HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode from, List<String> processes) {
@@ -45,12 +47,12 @@ public record HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode 
 	}
 
 	/**
-	 * What can happen, and why.
+	 * The kinds of event.
 	 */
 	public enum Kind {
 
 		/**
-		 * A node has joined, and takes processes from then on.
+		 * A node joined the hub and began to accept processes.
 		 */
 		NODE_JOINED,
 
@@ -60,13 +62,13 @@ public record HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode 
 		NODE_LEFT,
 
 		/**
-		 * A node was lost: it was killed, hangs, or is cut off.
+		 * A node was lost because it was killed, unresponsive or isolated.
 		 */
 		NODE_LOST,
 
 		/**
-		 * Processes moved between two nodes that stay, because a node had joined or a
-		 * rebalance was requested.
+		 * Processes moved between two running nodes, because a node joined or a rebalance
+		 * was requested.
 		 */
 		REBALANCED,
 
@@ -76,17 +78,17 @@ public record HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode 
 		HANDED_OVER,
 
 		/**
-		 * Processes were taken over by another node because theirs was lost.
+		 * Processes failed over to another node because their node was lost.
 		 */
 		TAKEN_OVER,
 
 		/**
-		 * Processes were restarted where they are, after a crash or a normal end.
+		 * Processes were restarted on the same node after they crashed or ended normally.
 		 */
 		RESTARTED,
 
 		/**
-		 * Processes were given up because they crashed more often than allowed.
+		 * Processes failed permanently because they crashed more often than allowed.
 		 */
 		FAILED
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import io.processhub.time.Durations;
 
 /**
- * The result of a request to a hub, which can be ignored, awaited or used as a
+ * The pending result of a request to a hub, which can be ignored, awaited or used as a
  * {@link CompletionStage}. Thread-safe.
  *
  * @param <T> the type of the result
@@ -50,12 +50,12 @@ public abstract class HubFuture<T> {
 	}
 
 	/**
-	 * Wait for the result, for some time.
-	 * @param timeout how long to wait
+	 * Wait for the result for at most the given time.
+	 * @param timeout the maximum time to wait
 	 * @return the result
 	 * @throws ProcessHubException if the request failed
-	 * @throws TimeoutException if there is no result yet; the request goes on
-	 * @throws InterruptedException if the thread was interrupted while it waited
+	 * @throws TimeoutException if the timeout elapsed; the request is not cancelled
+	 * @throws InterruptedException if the thread was interrupted while waiting
 	 */
 	public T get(Duration timeout) throws TimeoutException, InterruptedException {
 		try {
@@ -95,7 +95,8 @@ public abstract class HubFuture<T> {
 	}
 
 	/**
-	 * Shows in a stack trace where a failed result was awaited.
+	 * A suppressed exception that adds the stack trace of the waiting thread to a
+	 * failure.
 	 */
 	private static final class AwaitedHere extends RuntimeException {
 

@@ -6,11 +6,13 @@
 package io.processhub;
 
 /**
- * A node of a hub: one application instance.
+ * A node of a hub, that is, one running instance of the application. Nodes are equal if
+ * their ids are equal.
  *
- * @param id the identity of the node, created when it starts: it changes with a restart,
- * but not with a split of the cluster
- * @param name the readable name of the node, which determines its share of the processes
+ * @param id the unique id of the node, which is generated at startup. It changes when the
+ * node restarts, but not after a network partition
+ * @param name the human-readable name of the node, which determines the processes that
+ * are placed on it
  * @since 0.1.0
  */
 public record HubNode(String id, String name) {

@@ -8,7 +8,7 @@ package io.processhub;
 import java.util.Collection;
 
 /**
- * Thrown when an application is asked for a hub that it does not have.
+ * Thrown when the application has no hub with the requested id.
  *
  * @since 0.1.0
  */

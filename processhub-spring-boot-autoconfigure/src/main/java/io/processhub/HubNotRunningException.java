@@ -8,7 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the hub is not running on this node: not started yet, stopping or stopped.
+ * Thrown when the hub is not running on this node, because it has not started yet, is
+ * stopping or has stopped.
  *
  * @since 0.1.0
  */
@@ -19,8 +20,8 @@ public class HubNotRunningException extends ProcessHubException {
 	/**
 	 * Create a new {@code HubNotRunningException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public HubNotRunningException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -29,8 +30,8 @@ public class HubNotRunningException extends ProcessHubException {
 	/**
 	 * Create a new {@code HubNotRunningException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public HubNotRunningException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {

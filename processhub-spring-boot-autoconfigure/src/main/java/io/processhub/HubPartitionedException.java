@@ -8,7 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the hub has no quorum, so that this side of the cluster must not work.
+ * Thrown when the hub rejects an operation because this node is on a side of a network
+ * partition that has no quorum.
  *
  * @since 0.1.0
  */
@@ -19,8 +20,8 @@ public class HubPartitionedException extends ProcessHubException {
 	/**
 	 * Create a new {@code HubPartitionedException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public HubPartitionedException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -29,8 +30,8 @@ public class HubPartitionedException extends ProcessHubException {
 	/**
 	 * Create a new {@code HubPartitionedException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public HubPartitionedException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {

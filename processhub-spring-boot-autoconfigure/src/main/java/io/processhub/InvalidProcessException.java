@@ -8,8 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a request is not valid: an id that is empty, too long or given twice, or
- * options that contradict the hub's strategies.
+ * Thrown when a request is invalid, because an id is empty, too long or duplicated, or
+ * because its options conflict with the strategies of the hub.
  *
  * @since 0.1.0
  */
@@ -20,8 +20,8 @@ public class InvalidProcessException extends ProcessHubException {
 	/**
 	 * Create a new {@code InvalidProcessException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public InvalidProcessException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -30,8 +30,8 @@ public class InvalidProcessException extends ProcessHubException {
 	/**
 	 * Create a new {@code InvalidProcessException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public InvalidProcessException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {

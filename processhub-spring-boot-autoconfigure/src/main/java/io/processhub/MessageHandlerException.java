@@ -8,8 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a process has no handler for a message, or more than one that fit equally
- * well.
+ * Thrown when a process has no handler for a message, when several handlers match equally
+ * well, or when the reply does not have the expected type.
  *
  * @since 0.1.0
  */
@@ -20,8 +20,8 @@ public class MessageHandlerException extends ProcessHubException {
 	/**
 	 * Create a new {@code MessageHandlerException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public MessageHandlerException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -30,8 +30,8 @@ public class MessageHandlerException extends ProcessHubException {
 	/**
 	 * Create a new {@code MessageHandlerException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public MessageHandlerException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {

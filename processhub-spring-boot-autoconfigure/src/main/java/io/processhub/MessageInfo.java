@@ -12,15 +12,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A durable message that has not been handled.
  *
- * @param id the number of the message
- * @param processId the process that it is for
- * @param name its class, or its interface and method, without the package
- * @param key its idempotency key, or {@code null} if it has none
- * @param status why it has not been handled
- * @param sentAt when it was sent
- * @param dueAt when it is due, or {@code null} unless it is delayed
- * @param attempts how many attempts have failed
- * @param error the exception of the last of them, or {@code null} if none has
+ * @param id the id that the store assigned to the message
+ * @param processId the id of the receiving process
+ * @param name the class of the message, or the interface and method that it invokes,
+ * without the package
+ * @param key the idempotency key, or {@code null} if the message has none
+ * @param status the reason why the message has not been handled
+ * @param sentAt when the message was sent
+ * @param dueAt when the message is due, or {@code null} if it is not delayed
+ * @param attempts the number of failed attempts
+ * @param error the exception of the last failed attempt, or {@code null} if no attempt
+ * has failed
  * @since 0.1.0
  */
 public record MessageInfo(long id, String processId, String name, @Nullable String key, MessageStatus status,

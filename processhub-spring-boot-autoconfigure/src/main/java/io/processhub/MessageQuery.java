@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Which durable messages to list.
+ * The filter and page for {@linkplain StoreOperations#messages listing durable messages}.
  *
- * @param status their status
- * @param processId their process, or {@code null} for any
- * @param cursor the {@link StoredPage#next()} of the page before, or {@code null} for the
- * first page
- * @param limit the most items on a page
+ * @param status the status of the messages
+ * @param processId the id of the receiving process, or {@code null} for any process
+ * @param cursor the {@link StoredPage#next()} of the previous page, or {@code null} for
+ * the first page
+ * @param limit the maximum number of items on the page
  * @since 0.1.0
  */
 public record MessageQuery(MessageStatus status, @Nullable String processId, @Nullable String cursor, int limit) {
@@ -38,8 +38,8 @@ public record MessageQuery(MessageStatus status, @Nullable String processId, @Nu
 	}
 
 	/**
-	 * Return a query with another {@link #processId()}.
-	 * @param processId their process, or {@code null} for any
+	 * Return a copy that selects the messages to one process.
+	 * @param processId the id of the receiving process, or {@code null} for any process
 	 * @return the query
 	 */
 	public MessageQuery withProcessId(@Nullable String processId) {
@@ -47,9 +47,9 @@ public record MessageQuery(MessageStatus status, @Nullable String processId, @Nu
 	}
 
 	/**
-	 * Return a query with another {@link #cursor()}.
-	 * @param cursor the {@link StoredPage#next()} of the page before, or {@code null} for
-	 * the first page
+	 * Return a copy that selects the page after a cursor.
+	 * @param cursor the {@link StoredPage#next()} of the previous page, or {@code null}
+	 * for the first page
 	 * @return the query
 	 */
 	public MessageQuery after(@Nullable String cursor) {
@@ -57,8 +57,8 @@ public record MessageQuery(MessageStatus status, @Nullable String processId, @Nu
 	}
 
 	/**
-	 * Return a query with another {@link #limit()}.
-	 * @param limit the most items on a page
+	 * Return a copy with the given page size.
+	 * @param limit the maximum number of items on the page
 	 * @return the query
 	 */
 	public MessageQuery withLimit(int limit) {

@@ -8,8 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when an argument, a message, an answer or a state cannot be serialized, or is
- * too large.
+ * Thrown when an argument, a message, a reply or the state of a process cannot be
+ * serialized or is too large.
  *
  * @since 0.1.0
  */
@@ -20,8 +20,8 @@ public class MessageSerializationException extends ProcessHubException {
 	/**
 	 * Create a new {@code MessageSerializationException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public MessageSerializationException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -30,8 +30,8 @@ public class MessageSerializationException extends ProcessHubException {
 	/**
 	 * Create a new {@code MessageSerializationException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public MessageSerializationException(String hub, @Nullable String processId, String message,

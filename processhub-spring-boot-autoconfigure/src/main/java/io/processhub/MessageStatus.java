@@ -6,30 +6,32 @@
 package io.processhub;
 
 /**
- * Why a durable message has not been handled yet.
+ * The reason why a durable message has not been handled yet.
  *
  * @since 0.1.0
  */
 public enum MessageStatus {
 
 	/**
-	 * It is due, and its process runs or starts on demand.
+	 * The message is due, and its process is running or will be started on demand.
 	 */
 	WAITING,
 
 	/**
-	 * Its time has not come, or that of its next attempt.
+	 * The message is scheduled for a later time, or is waiting for its next retry.
 	 */
 	DELAYED,
 
 	/**
-	 * It is due, but nobody has started its process, or that has failed. It is handled
-	 * once the process runs.
+	 * The message is due but undeliverable, because its process has not been started or
+	 * has failed permanently. It is handled as soon as the process runs.
 	 */
 	STUCK,
 
 	/**
-	 * Its last attempt has failed. It is kept until it is repeated or dropped.
+	 * The message is a dead letter: its last permitted attempt failed. It is kept until
+	 * it is {@linkplain StoreOperations#repeatMessage redriven} or
+	 * {@linkplain StoreOperations#dropMessage deleted}.
 	 */
 	FAILED
 

@@ -8,8 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a process is started in a hub whose distribution strategy is guided, and
- * {@link StartOptions#childMapping()} does not say which node it is to run on.
+ * Thrown when a process is started in a hub with guided (manual) placement, and
+ * {@link StartOptions#childMapping()} does not specify its node.
  *
  * @since 0.1.0
  */
@@ -20,8 +20,8 @@ public class MissingChildMappingException extends ProcessHubException {
 	/**
 	 * Create a new {@code MissingChildMappingException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public MissingChildMappingException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -30,8 +30,8 @@ public class MissingChildMappingException extends ProcessHubException {
 	/**
 	 * Create a new {@code MissingChildMappingException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public MissingChildMappingException(String hub, @Nullable String processId, String message,

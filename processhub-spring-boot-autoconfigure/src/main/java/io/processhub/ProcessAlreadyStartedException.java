@@ -8,7 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a process with the id already exists.
+ * Thrown when a process cannot be started because a process with the same id already
+ * exists.
  *
  * @since 0.1.0
  */
@@ -19,8 +20,8 @@ public class ProcessAlreadyStartedException extends ProcessHubException {
 	/**
 	 * Create a new {@code ProcessAlreadyStartedException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public ProcessAlreadyStartedException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -29,8 +30,8 @@ public class ProcessAlreadyStartedException extends ProcessHubException {
 	/**
 	 * Create a new {@code ProcessAlreadyStartedException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public ProcessAlreadyStartedException(String hub, @Nullable String processId, String message,

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the handler of a call threw an exception. The process continues with its
- * state, unless its type says otherwise.
+ * state, unless its {@linkplain io.processhub.annotation.ErrorPolicy error policy}
+ * restarts it.
  *
  * @since 0.1.0
  */
@@ -24,8 +25,9 @@ public class ProcessCallException extends ProcessHubException {
 	 * @param hub the hub id
 	 * @param processId the process id
 	 * @param exceptionType the class name of the exception that the handler threw
-	 * @param message the message of that exception
-	 * @param cause the exception itself if the process runs on this node, or {@code null}
+	 * @param message the detail message
+	 * @param cause the exception that the handler threw, or {@code null} if it could not
+	 * be transferred from another node
 	 */
 	public ProcessCallException(String hub, String processId, String exceptionType, String message,
 			@Nullable Throwable cause) {
@@ -42,9 +44,9 @@ public class ProcessCallException extends ProcessHubException {
 	}
 
 	/**
-	 * Return what the exception says that the handler threw, be it that the exception
-	 * itself has not come along.
-	 * @return its message, or {@code null} if it has none
+	 * Return the message of the exception that the handler threw. The message is
+	 * available even if the exception itself could not be transferred from another node.
+	 * @return the message, or {@code null} if the exception has none
 	 */
 	public @Nullable String getExceptionMessage() {
 		if (getCause() != null) {

@@ -11,19 +11,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why one process of a request was not started or stopped.
+ * The reason why one process in a request could not be started or stopped.
  *
  * @param id the id of the process
- * @param node the name of the node where it went wrong, or {@code null} if no node was
- * involved
+ * @param node the name of the node on which the failure occurred, or {@code null} if no
+ * node was involved
  * @param reason the kind of failure
- * @param message what happened, as readable text
+ * @param message a human-readable description of the failure
  * @since 0.1.0
  */
 public record ProcessError(String id, @Nullable String node, Reason reason, String message) {
 
 	/**
-	 * Return the errors of a request as one exception: the first, and how many more.
+	 * Convert the first error of a request to an exception whose message also counts the
+	 * remaining errors.
 	 */
 	static Optional<ProcessHubException> asException(String hub, String request, List<ProcessError> errors) {
 		if (errors.isEmpty()) {
@@ -35,14 +36,14 @@ public record ProcessError(String id, @Nullable String node, Reason reason, Stri
 
 	private ProcessHubException asException(String hub, String request, String more) {
 		String text = this.message + more;
-		String inVain = "Process '%s' of hub '%s' could not be %s: %s".formatted(this.id, hub, request, text);
+		String detailed = "Process '%s' of hub '%s' could not be %s: %s".formatted(this.id, hub, request, text);
 		return switch (this.reason) {
 			case ALREADY_STARTED -> new ProcessAlreadyStartedException(hub, this.id, text);
 			case NOT_FOUND -> new ProcessNotFoundException(hub, this.id, text);
 			case UNKNOWN_TYPE -> new UnknownProcessTypeException(hub, this.id, text);
 			case PARTITIONED -> new HubPartitionedException(hub, this.id, text);
-			case START_FAILED -> new ProcessStartException(hub, this.id, inVain);
-			case UNAVAILABLE, TIMEOUT, NODE_ABSENT -> new ProcessUnavailableException(hub, this.id, inVain);
+			case START_FAILED -> new ProcessStartException(hub, this.id, detailed);
+			case UNAVAILABLE, TIMEOUT, NODE_ABSENT -> new ProcessUnavailableException(hub, this.id, detailed);
 		};
 	}
 
@@ -72,7 +73,7 @@ public record ProcessError(String id, @Nullable String node, Reason reason, Stri
 		START_FAILED,
 
 		/**
-		 * The node did not answer, left, or does not accept the request.
+		 * The node did not reply, left the cluster, or rejected the request.
 		 */
 		UNAVAILABLE,
 
@@ -87,7 +88,7 @@ public record ProcessError(String id, @Nullable String node, Reason reason, Stri
 		PARTITIONED,
 
 		/**
-		 * The node that the process must run on is absent.
+		 * The node on which the process must run is not in the cluster.
 		 */
 		NODE_ABSENT
 

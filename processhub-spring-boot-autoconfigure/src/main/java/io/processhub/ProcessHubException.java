@@ -8,8 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root of the exceptions of a hub. The message says what happened, to which process
- * of which hub, and what to do.
+ * Base class of the exceptions that a hub throws. The message names the hub and the
+ * process, describes the problem, and suggests a remedy.
  *
  * @since 0.1.0
  */
@@ -24,8 +24,8 @@ public class ProcessHubException extends RuntimeException {
 	/**
 	 * Create a new {@code ProcessHubException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public ProcessHubException(String hub, @Nullable String processId, String message) {
 		this(hub, processId, message, null);
@@ -34,8 +34,8 @@ public class ProcessHubException extends RuntimeException {
 	/**
 	 * Create a new {@code ProcessHubException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public ProcessHubException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {
@@ -45,7 +45,7 @@ public class ProcessHubException extends RuntimeException {
 	}
 
 	/**
-	 * Return the hub.
+	 * Return the id of the hub in which the failure occurred.
 	 * @return the hub id
 	 */
 	public String getHub() {
@@ -53,8 +53,9 @@ public class ProcessHubException extends RuntimeException {
 	}
 
 	/**
-	 * Return the process.
-	 * @return the process id, or {@code null} if it is about no single process
+	 * Return the id of the affected process.
+	 * @return the process id, or {@code null} if the failure is not specific to one
+	 * process
 	 */
 	public @Nullable String getProcessId() {
 		return this.processId;

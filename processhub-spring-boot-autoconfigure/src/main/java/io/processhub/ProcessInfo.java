@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the local registry knows of a process.
+ * A description of a process, as recorded in the local registry.
  *
  * @since 0.1.0
  */
@@ -38,12 +38,12 @@ public interface ProcessInfo {
 
 	/**
 	 * Return the metadata of the process.
-	 * @return the string pairs
+	 * @return the key-value pairs
 	 */
 	Map<String, String> metadata();
 
 	/**
-	 * Return when the process is restarted after it ended.
+	 * Return the policy that decides whether the process is restarted after it ends.
 	 * @return the restart policy
 	 */
 	RestartPolicy restart();
@@ -55,10 +55,10 @@ public interface ProcessInfo {
 	Duration shutdownTimeout();
 
 	/**
-	 * Return the spec of the process, equal to the one that it was started with. Settings
-	 * that come from the type of the process or from the hub are {@code null} in it;
-	 * {@link #restart()}, {@link #shutdownTimeout()} and {@link #tag()} return those,
-	 * too. The argument is deserialized anew by each call.
+	 * Return a spec equal to the one with which the process was started. Settings that
+	 * are inherited from the process type or the hub are {@code null} in the spec;
+	 * {@link #restart()}, {@link #shutdownTimeout()} and {@link #tag()} return the
+	 * effective values. Each invocation deserializes the argument again.
 	 * @return the spec
 	 */
 	ProcessSpec spec();

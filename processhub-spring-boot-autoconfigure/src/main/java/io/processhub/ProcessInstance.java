@@ -6,14 +6,14 @@
 package io.processhub;
 
 /**
- * One instance of a process, as the local registry knows it.
+ * One instance of a process, as recorded in the local registry.
  *
- * @param node the node that the instance is assigned to
- * @param role the role of the instance
- * @param epoch the epoch of the assignment, which grows each time the process is
- * activated somewhere
- * @param state what the instance is doing
- * @param restarts how often the instance was restarted after a crash
+ * @param node the node to which the instance is assigned
+ * @param role the role of the instance among the replicas
+ * @param epoch the fencing token of the assignment, which increases each time the process
+ * is activated on a node
+ * @param state the run state of the instance
+ * @param restarts the number of restarts after a crash
  * @since 0.1.0
  */
 public record ProcessInstance(HubNode node, ProcessRole role, long epoch, ProcessState state, int restarts) {

@@ -13,12 +13,12 @@ package io.processhub;
 public enum ProcessRole {
 
 	/**
-	 * The instance does the work and answers calls.
+	 * The instance does the work and replies to calls.
 	 */
 	ACTIVE,
 
 	/**
-	 * The instance stands by to become active.
+	 * The instance is a standby that can become active.
 	 */
 	PASSIVE
 

@@ -17,53 +17,53 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * The specification of a process: its id, the type that its instance is created from, and
- * how it is supervised and described.
+ * The specification of a process: its id, its type, its argument, and its supervision
+ * settings and metadata.
  * <p>
- * Specs are immutable values; the {@code with…} methods return changed copies. A spec is
- * checked when it is handed to {@link ProcessHubOperations#start(ProcessSpec...)}, not
- * when it is made.
+ * Specs are immutable; the {@code with…} methods return modified copies. A spec is
+ * validated when it is passed to {@link LifecycleOperations#start(ProcessSpec...)}, not
+ * when it is created.
  *
- * @param id the id of the process, unique in its hub, 1 to {@value #MAX_ID_LENGTH}
- * characters
+ * @param id the id of the process, which is unique in its hub and has 1 to
+ * {@value #MAX_ID_LENGTH} characters
  * @param type the process type, as named by
  * {@link io.processhub.annotation.HubProcess#value()}
  * @param argument an argument for the process, which must be serializable by Hazelcast (a
  * record or a plain object needs no configuration)
- * @param restart when the process is restarted after it ended, or {@code null} for the
- * policy of its type
- * @param shutdownTimeout how long the process may take to stop, or {@code null} for the
- * timeout of its type or hub
- * @param tag a tag to find the process by, or {@code null} for the tag of its type
- * @param metadata string pairs that describe the process
- * @param labels the labels that its node must have, besides
- * {@linkplain io.processhub.annotation.HubProcess#labels() those of its type}
+ * @param restart the restart policy, or {@code null} to use that of the process type
+ * @param shutdownTimeout how long the process may take to stop, or {@code null} to use
+ * the timeout of the process type or the hub
+ * @param tag a tag by which the process can be found, or {@code null} to use the tag of
+ * the process type
+ * @param metadata key-value pairs that describe the process
+ * @param labels the labels that a node must have to run the process, in addition to
+ * {@linkplain io.processhub.annotation.HubProcess#labels() those of the process type}
  * @since 0.1.0
  */
 public record ProcessSpec(String id, String type, @Nullable Object argument, @Nullable RestartPolicy restart,
 		@Nullable Duration shutdownTimeout, @Nullable String tag, Map<String, String> metadata, Set<String> labels) {
 
 	/**
-	 * The greatest length of a process id, in characters.
+	 * The maximum length of a process id, in characters.
 	 */
 	public static final int MAX_ID_LENGTH = 512;
 
 	public ProcessSpec {
 		Assert.notNull(metadata, "'metadata' must not be null");
 		metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
-		// They are missing in a spec that an earlier release has stored or sent
+		// Labels are null in a spec that was stored or sent by an earlier release
 		labels = (labels != null) ? Set.copyOf(labels) : Set.of();
 	}
 
 	/**
-	 * Create a spec that asks for no labels.
+	 * Create a spec that requires no node labels.
 	 * @param id the id of the process
 	 * @param type the process type
 	 * @param argument the argument, or {@code null}
 	 * @param restart the restart policy, or {@code null}
 	 * @param shutdownTimeout how long the process may take to stop, or {@code null}
 	 * @param tag the tag, or {@code null}
-	 * @param metadata the string pairs
+	 * @param metadata the key-value pairs
 	 */
 	public ProcessSpec(String id, String type, @Nullable Object argument, @Nullable RestartPolicy restart,
 			@Nullable Duration shutdownTimeout, @Nullable String tag, Map<String, String> metadata) {
@@ -71,7 +71,8 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a spec that leaves everything but id and type to the type and the hub.
+	 * Return a spec without an argument that inherits all settings from the process type
+	 * and the hub.
 	 * @param id the id of the process
 	 * @param type the process type
 	 * @return the spec
@@ -92,7 +93,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a copy with another id.
+	 * Return a copy with the given id.
 	 * @param id the id of the process
 	 * @return the changed copy
 	 */
@@ -102,7 +103,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a copy with another argument.
+	 * Return a copy with the given argument.
 	 * @param argument the argument
 	 * @return the changed copy
 	 */
@@ -112,7 +113,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a copy with another restart policy.
+	 * Return a copy with the given restart policy.
 	 * @param restart the restart policy
 	 * @return the changed copy
 	 */
@@ -122,7 +123,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a copy with another shutdown timeout.
+	 * Return a copy with the given shutdown timeout.
 	 * @param shutdownTimeout how long the process may take to stop
 	 * @return the changed copy
 	 */
@@ -132,7 +133,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a copy with another tag.
+	 * Return a copy with the given tag.
 	 * @param tag the tag
 	 * @return the changed copy
 	 */
@@ -142,8 +143,8 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a copy with other metadata.
-	 * @param metadata the string pairs
+	 * Return a copy with the given metadata.
+	 * @param metadata the key-value pairs
 	 * @return the changed copy
 	 */
 	public ProcessSpec withMetadata(Map<String, String> metadata) {
@@ -152,7 +153,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Return a copy that runs only on nodes with some labels.
+	 * Return a copy whose process runs only on nodes that have the given labels.
 	 * @param labels the labels, such as {@code gpu} or {@code region=eu}
 	 * @return the changed copy
 	 * @see io.processhub.annotation.HubProcess#labels()

@@ -8,7 +8,8 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a process could not be started because of its own failure.
+ * Thrown when a process could not be started because creating or starting its instance
+ * failed.
  *
  * @since 0.1.0
  */
@@ -19,8 +20,8 @@ public class ProcessStartException extends ProcessHubException {
 	/**
 	 * Create a new {@code ProcessStartException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public ProcessStartException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -29,8 +30,8 @@ public class ProcessStartException extends ProcessHubException {
 	/**
 	 * Create a new {@code ProcessStartException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public ProcessStartException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {

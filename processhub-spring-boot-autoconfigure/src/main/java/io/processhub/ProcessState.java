@@ -6,27 +6,27 @@
 package io.processhub;
 
 /**
- * What an instance of a process is doing.
+ * The run state of a process instance.
  *
  * @since 0.1.0
  */
 public enum ProcessState {
 
 	/**
-	 * It runs, or is being started or restarted.
+	 * The instance is running, starting or restarting.
 	 */
 	RUNNING,
 
 	/**
-	 * It crashed more often than its hub allows and was given up; it can be started
-	 * again.
+	 * The process failed permanently because it crashed more often than its hub allows.
+	 * It can be started again explicitly.
 	 */
 	FAILED,
 
 	/**
-	 * The process does not run, because it may only run on a node that is absent, or
-	 * because its newest state is on nodes that cannot be reached. It runs again when
-	 * those nodes are back.
+	 * The process is not running, because it may only run on a node that is absent, or
+	 * because its newest state is on unreachable nodes. It resumes when those nodes
+	 * return.
 	 */
 	WAITING
 

@@ -8,10 +8,10 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a process cannot be reached now: its node left, does not answer or speaks
- * another version of the messages, or the process was given up after too many crashes.
- * The message may have been handled nevertheless, for example if the outcome of its
- * transaction is unknown.
+ * Thrown when a process is currently unreachable, because its node has left, is
+ * unresponsive or uses an incompatible protocol version, or because the process has
+ * failed permanently after too many crashes. The message may still have been handled, for
+ * example if the outcome of its transaction is unknown.
  *
  * @since 0.1.0
  */
@@ -22,8 +22,8 @@ public class ProcessUnavailableException extends ProcessHubException {
 	/**
 	 * Create a new {@code ProcessUnavailableException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public ProcessUnavailableException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -32,8 +32,8 @@ public class ProcessUnavailableException extends ProcessHubException {
 	/**
 	 * Create a new {@code ProcessUnavailableException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public ProcessUnavailableException(String hub, @Nullable String processId, String message,

@@ -6,25 +6,25 @@
 package io.processhub;
 
 /**
- * When a process that ended is restarted, with the same names and meanings as in
- * Erlang/OTP.
+ * Determines whether a process is restarted after it ends. The names and meanings are
+ * those of Erlang/OTP.
  *
  * @since 0.1.0
  */
 public enum RestartPolicy {
 
 	/**
-	 * Always, after a crash and after a normal end.
+	 * Always restart the process, whether it crashed or ended normally.
 	 */
 	PERMANENT,
 
 	/**
-	 * After a crash only; a normal end removes the process.
+	 * Restart the process after a crash, and remove it when it ends normally.
 	 */
 	TRANSIENT,
 
 	/**
-	 * Never; any end removes the process.
+	 * Never restart the process; remove it when it crashes or ends.
 	 */
 	TEMPORARY
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * How a durable message is sent: one that stays in the database of the process store
+ * Options for sending a durable message, which stays in the database of the process store
  * until it has been handled. Immutable.
  *
  * @since 0.1.0
@@ -23,7 +23,7 @@ import org.springframework.util.Assert;
 public final class SendOptions {
 
 	/**
-	 * The most characters that a key may have.
+	 * The maximum length of an idempotency key, in characters.
 	 */
 	public static final int MAX_KEY_LENGTH = 255;
 
@@ -52,8 +52,8 @@ public final class SendOptions {
 	}
 
 	/**
-	 * Return options with a delay, in place of any other delay or time.
-	 * @param delay how long after it was sent the message is handled at the earliest
+	 * Return a copy that delays the message, replacing any earlier delay or due time.
+	 * @param delay the minimum time between sending and handling the message
 	 * @return the options
 	 */
 	public SendOptions after(Duration delay) {
@@ -63,8 +63,9 @@ public final class SendOptions {
 	}
 
 	/**
-	 * Return options with a time, in place of any other time or delay.
-	 * @param time when the message is handled at the earliest, which may be in the past
+	 * Return a copy that schedules the message, replacing any earlier delay or due time.
+	 * @param time the earliest time at which the message is handled, which may be in the
+	 * past
 	 * @return the options
 	 */
 	public SendOptions at(Instant time) {
@@ -73,8 +74,8 @@ public final class SendOptions {
 	}
 
 	/**
-	 * Return options with an idempotency key. A message is ignored if the hub has one
-	 * with the same key, for whichever process, or has handled one within
+	 * Return a copy with an idempotency key. The message is ignored if the hub already
+	 * stores a message with the same key, for any process, or has handled one within
 	 * {@code processhub.messages.keep-keys}.
 	 * @param key the key, of at most {@value #MAX_KEY_LENGTH} characters
 	 * @return the options
@@ -97,9 +98,10 @@ public final class SendOptions {
 	}
 
 	/**
-	 * Return when a message is due.
-	 * @param now when it is sent
-	 * @return a time within the next hundred years, or {@code null} if it is due at once
+	 * Return the due time of a message with these options.
+	 * @param now the time at which the message is sent
+	 * @return the due time, at most a hundred years ahead, or {@code null} if the message
+	 * is due immediately
 	 */
 	public @Nullable Instant dueAt(Instant now) {
 		Duration left = (this.time != null) ? Duration.between(now, this.time) : this.delay;

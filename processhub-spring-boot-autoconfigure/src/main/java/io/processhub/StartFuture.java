@@ -8,9 +8,9 @@ package io.processhub;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The result of a start that is under way. {@link #join()} returns a {@link StartResult}
+ * The pending result of a start request. {@link #join()} returns a {@link StartResult}
  * once each process has started or failed to start. It throws an exception only if the
- * hub has refused the request as a whole.
+ * hub rejected the request as a whole.
  *
  * @since 0.1.0
  */

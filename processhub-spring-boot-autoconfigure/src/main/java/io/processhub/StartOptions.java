@@ -15,16 +15,17 @@ import org.springframework.util.Assert;
 import io.processhub.time.Durations;
 
 /**
- * How processes are to be started.
+ * Options for starting processes.
  *
  * @param timeout how long the start may take
- * @param checkExisting whether an id that exists already is an error; otherwise the
- * existing process is taken as it is
- * @param onFailure what happens to the others when some could not be started
- * @param metadata string pairs that are added to the metadata of every spec
- * @param childMapping the names of the nodes to start on, by process id; only for a
- * distribution strategy that is guided by the caller
- * @param disableLogging whether the start is not to be logged
+ * @param checkExisting whether an id that already exists is an error; otherwise the
+ * existing process is left unchanged
+ * @param onFailure how to treat the started processes if others in the request fail to
+ * start
+ * @param metadata key-value pairs that are added to the metadata of every spec
+ * @param childMapping the names of the nodes on which to start each process, by process
+ * id; only for guided (manual) placement
+ * @param disableLogging whether to suppress the log message for the start
  * @since 0.1.0
  */
 public record StartOptions(Duration timeout, boolean checkExisting, OnFailure onFailure, Map<String, String> metadata,
@@ -49,7 +50,8 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 	}
 
 	/**
-	 * Return the defaults: ten seconds, existing ids are errors, the others continue.
+	 * Return the default options: a timeout of ten seconds, existing ids are errors, and
+	 * {@link OnFailure#CONTINUE}.
 	 * @return the default options
 	 */
 	public static StartOptions defaults() {
@@ -57,7 +59,7 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 	}
 
 	/**
-	 * Return a copy with another timeout.
+	 * Return a copy with the given timeout.
 	 * @param timeout how long the start may take
 	 * @return the changed copy
 	 */
@@ -67,8 +69,8 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 	}
 
 	/**
-	 * Return a copy with another treatment of existing ids.
-	 * @param checkExisting whether an id that exists already is an error
+	 * Return a copy that rejects or accepts existing ids.
+	 * @param checkExisting whether an id that already exists is an error
 	 * @return the changed copy
 	 */
 	public StartOptions withCheckExisting(boolean checkExisting) {
@@ -77,8 +79,8 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 	}
 
 	/**
-	 * Return a copy with another treatment of failures.
-	 * @param onFailure what happens to the others when some could not be started
+	 * Return a copy with the given policy for partial failures.
+	 * @param onFailure how to treat the started processes if others fail to start
 	 * @return the changed copy
 	 */
 	public StartOptions withOnFailure(OnFailure onFailure) {
@@ -87,8 +89,8 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 	}
 
 	/**
-	 * Return a copy with other metadata.
-	 * @param metadata string pairs that are added to the metadata of every spec
+	 * Return a copy with the given metadata.
+	 * @param metadata key-value pairs that are added to the metadata of every spec
 	 * @return the changed copy
 	 */
 	public StartOptions withMetadata(Map<String, String> metadata) {
@@ -97,7 +99,7 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 	}
 
 	/**
-	 * Return a copy with another mapping of ids to nodes.
+	 * Return a copy with the given mapping of ids to nodes.
 	 * @param childMapping the names of the nodes to start on, by process id
 	 * @return the changed copy
 	 */
@@ -108,7 +110,7 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 
 	/**
 	 * Return a copy with logging on or off.
-	 * @param disableLogging whether the start is not to be logged
+	 * @param disableLogging whether to suppress the log message for the start
 	 * @return the changed copy
 	 */
 	public StartOptions withDisableLogging(boolean disableLogging) {
@@ -117,17 +119,17 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 	}
 
 	/**
-	 * What happens to the others when some processes could not be started.
+	 * How to treat the started processes if others in the same request fail to start.
 	 */
 	public enum OnFailure {
 
 		/**
-		 * They run.
+		 * Keep the started processes running.
 		 */
 		CONTINUE,
 
 		/**
-		 * They are stopped again.
+		 * Stop the started processes again.
 		 */
 		ROLLBACK
 

@@ -15,15 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The result of a start, for each process. Call {@link #orThrow()} if all of them must
- * run; the methods that return the first one fail if there is none.
+ * The outcome of a start request for each process. Call {@link #orThrow()} to treat any
+ * error as a failure. The methods that refer to the first process throw an exception if
+ * no process was started.
  *
  * @param hub the id of the hub
  * @param status the overall result
- * @param started references to what was started, by process id and node
- * @param errors what was not started, and why
- * @param rolledBack whether what had been started was stopped again
- * @param withdrawn the ids of what had been started and was stopped again
+ * @param started references to the started instances, by process id and node
+ * @param errors the processes that were not started, with the reasons
+ * @param rolledBack whether the started processes were stopped again because others
+ * failed
+ * @param withdrawn the ids of the processes that were started and then stopped again
  * @since 0.1.0
  */
 public record StartResult(String hub, Status status, Map<String, Map<HubNode, ProcessReference>> started,
@@ -36,12 +38,13 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	}
 
 	/**
-	 * Create the result of a start of which nothing was stopped again.
+	 * Create a result without {@linkplain #withdrawn() withdrawn} processes.
 	 * @param hub the id of the hub
 	 * @param status the overall result
-	 * @param started references to what was started, by process id and node
-	 * @param errors what was not started, and why
-	 * @param rolledBack whether what had been started was stopped again
+	 * @param started references to the started instances, by process id and node
+	 * @param errors the processes that were not started, with the reasons
+	 * @param rolledBack whether the started processes were stopped again because others
+	 * failed
 	 */
 	public StartResult(String hub, Status status, Map<String, Map<HubNode, ProcessReference>> started,
 			List<ProcessError> errors, boolean rolledBack) {
@@ -61,8 +64,9 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	}
 
 	/**
-	 * Return the errors as one exception, with the type and the process of the first one.
-	 * @return the exception, or nothing if there are no errors
+	 * Return the errors as a single exception, whose type and process id are those of the
+	 * first error.
+	 * @return the exception, or an empty optional if there are no errors
 	 */
 	public Optional<ProcessHubException> failure() {
 		return ProcessError.asException(this.hub, "started", this.errors);
@@ -79,7 +83,8 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	/**
 	 * Return the id of the first process that was started.
 	 * @return the id
-	 * @throws ProcessHubException if none was, as returned by {@link #failure()}
+	 * @throws ProcessHubException if no process was started, as returned by
+	 * {@link #failure()}
 	 */
 	public String first() {
 		return firstEntry().getKey();
@@ -88,7 +93,8 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	/**
 	 * Return the node that the first process was started on.
 	 * @return the node
-	 * @throws ProcessHubException if none was, as returned by {@link #failure()}
+	 * @throws ProcessHubException if no process was started, as returned by
+	 * {@link #failure()}
 	 */
 	public HubNode node() {
 		return firstEntry().getValue().keySet().iterator().next();
@@ -107,7 +113,8 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	/**
 	 * Return a reference to the first process that was started.
 	 * @return the reference
-	 * @throws ProcessHubException if none was, as returned by {@link #failure()}
+	 * @throws ProcessHubException if no process was started, as returned by
+	 * {@link #failure()}
 	 */
 	public ProcessReference reference() {
 		return firstEntry().getValue().values().iterator().next();
@@ -137,12 +144,12 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	public enum Status {
 
 		/**
-		 * All processes run.
+		 * All processes were started.
 		 */
 		STARTED,
 
 		/**
-		 * Some processes run, others do not.
+		 * Some processes were started, and others failed to start.
 		 */
 		PARTIAL,
 
@@ -152,7 +159,7 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 		FAILED,
 
 		/**
-		 * Some could not be started, so the others were stopped again.
+		 * Some processes failed to start, so the others were stopped again.
 		 */
 		ROLLED_BACK
 

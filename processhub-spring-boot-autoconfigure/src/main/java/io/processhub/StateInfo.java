@@ -8,12 +8,14 @@ package io.processhub;
 import java.time.Duration;
 
 /**
- * What is known of the saved state of a process: that which survives the loss of its
- * node.
+ * Information about the saved state of a process, which is the state that survives the
+ * loss of its node.
  *
- * @param saves how often the present node of the process has saved its state
+ * @param saves the number of times that the current node of the process has saved the
+ * state
  * @param size the size of the state in bytes
- * @param age how long ago it was saved; it may still be the latest
+ * @param age the time since the last save. An old save is still current if the state has
+ * not changed
  * @since 0.1.0
  */
 public record StateInfo(long saves, int size, Duration age) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * The processes of one node whose state cannot be handed over to another node. Such a
- * process does not move while the move can wait.
+ * process is moved only if the move cannot be postponed.
  *
  * @param unserializable the number of processes whose state this node cannot serialize or
  * read back. Their changes are lost when this node stops
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * failed to restore
  * @param reasons the reasons by process id, for at most {@value #MAX_REASONS} processes
  * @since 0.1.0
- * @see ProcessHubOperations#stateProblems()
+ * @see QueryOperations#stateProblems()
  */
 public record StateProblems(int unserializable, int unreadable, Map<String, String> reasons) {
 

@@ -8,9 +8,9 @@ package io.processhub;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The result of a stop that is under way. {@link #join()} returns a {@link StopResult}
- * once each process has stopped or failed to stop. It throws an exception only if the hub
- * has refused the request as a whole.
+ * The pending result of a stop request. {@link #join()} returns a {@link StopResult} once
+ * each process has stopped or failed to stop. It throws an exception only if the hub
+ * rejected the request as a whole.
  *
  * @since 0.1.0
  */

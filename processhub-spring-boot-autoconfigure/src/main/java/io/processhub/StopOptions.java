@@ -12,10 +12,10 @@ import org.springframework.util.Assert;
 import io.processhub.time.Durations;
 
 /**
- * How processes are to be stopped.
+ * Options for stopping processes.
  *
  * @param timeout how long to wait for the processes to stop
- * @param disableLogging whether the stop is not to be logged
+ * @param disableLogging whether to suppress the log message for the stop
  * @since 0.1.0
  */
 public record StopOptions(Duration timeout, boolean disableLogging) {
@@ -29,7 +29,7 @@ public record StopOptions(Duration timeout, boolean disableLogging) {
 	}
 
 	/**
-	 * Return the defaults: ten seconds.
+	 * Return the default options: a timeout of ten seconds, with logging.
 	 * @return the default options
 	 */
 	public static StopOptions defaults() {
@@ -37,7 +37,7 @@ public record StopOptions(Duration timeout, boolean disableLogging) {
 	}
 
 	/**
-	 * Return a copy with another timeout.
+	 * Return a copy with the given timeout.
 	 * @param timeout how long to wait for the processes to stop
 	 * @return the changed copy
 	 */
@@ -47,7 +47,7 @@ public record StopOptions(Duration timeout, boolean disableLogging) {
 
 	/**
 	 * Return a copy with logging on or off.
-	 * @param disableLogging whether the stop is not to be logged
+	 * @param disableLogging whether to suppress the log message for the stop
 	 * @return the changed copy
 	 */
 	public StopOptions withDisableLogging(boolean disableLogging) {

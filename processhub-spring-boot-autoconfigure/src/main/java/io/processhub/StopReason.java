@@ -6,41 +6,43 @@
 package io.processhub;
 
 /**
- * Why an instance of a process stops.
+ * The reason why an instance of a process stops.
  *
  * @since 0.1.0
  */
 public enum StopReason {
 
 	/**
-	 * The process was stopped by request, its own included, or ended by itself.
+	 * The process was stopped on request, stopped itself, or ended normally.
 	 */
 	STOPPED,
 
 	/**
-	 * The process continues in another instance: on another node or, after the rollback
-	 * of a handler's transaction, on the same one.
+	 * The process continues in a new instance, either on another node or, after the
+	 * transaction of a handler was rolled back, on the same node.
 	 */
 	MIGRATED,
 
 	/**
-	 * The instance crashed and is replaced by a new one, or given up.
+	 * The instance crashed. It is replaced by a new instance unless the process has
+	 * failed permanently.
 	 */
 	CRASHED,
 
 	/**
-	 * The hub stops on this node.
+	 * The hub is stopping on this node.
 	 */
 	SHUTDOWN,
 
 	/**
-	 * The assignment of the instance is gone: another node has taken the process over.
+	 * The instance lost its assignment because another node has taken over the process.
 	 */
 	FENCED,
 
 	/**
-	 * This side of the cluster has no quorum. When it has one again, the process
-	 * continues here with its state, unless another node has taken it over.
+	 * This node is on a side of a network partition that has no quorum. When the quorum
+	 * is restored, the process continues here with its state, unless another node has
+	 * taken it over.
 	 */
 	PARTITIONED
 

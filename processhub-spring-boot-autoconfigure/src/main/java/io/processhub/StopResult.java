@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The result of a stop, for each process. Call {@link #orThrow()} if all of them must
- * have been stopped.
+ * The outcome of a stop request for each process. Call {@link #orThrow()} to treat any
+ * error as a failure.
  *
  * @param hub the id of the hub
  * @param stopped the ids of the processes that were stopped
- * @param errors what was not stopped, and why
+ * @param errors the processes that were not stopped, with the reasons
  * @since 0.1.0
  */
 public record StopResult(String hub, Set<String> stopped, List<ProcessError> errors) {
@@ -39,8 +39,9 @@ public record StopResult(String hub, Set<String> stopped, List<ProcessError> err
 	}
 
 	/**
-	 * Return the errors as one exception, with the type and the process of the first one.
-	 * @return the exception, or nothing if there are no errors
+	 * Return the errors as a single exception, whose type and process id are those of the
+	 * first error.
+	 * @return the exception, or an empty optional if there are no errors
 	 */
 	public Optional<ProcessHubException> failure() {
 		return ProcessError.asException(this.hub, "stopped", this.errors);

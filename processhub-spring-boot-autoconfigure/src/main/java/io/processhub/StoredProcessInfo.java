@@ -10,15 +10,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process in the store.
+ * A description of a process, as recorded in the store.
  *
  * @param id the process id
- * @param type the name of its type
- * @param tag its tag, or {@code null} if it has none
- * @param asleep whether it sleeps
- * @param node the name of the node that it last started on
- * @param nextReminder when its next reminder is due, or {@code null} if it has none
- * @param changedAt when it last saved its state, started or fell asleep
+ * @param type the name of the process type
+ * @param tag the tag, or {@code null} if the process has none
+ * @param asleep whether the process is passivated
+ * @param node the name of the node on which the process last started
+ * @param nextReminder when the next reminder is due, or {@code null} if the process has
+ * none
+ * @param changedAt when the process last saved its state, started or was passivated
  * @since 0.1.0
  */
 public record StoredProcessInfo(String id, String type, @Nullable String tag, boolean asleep, String node,

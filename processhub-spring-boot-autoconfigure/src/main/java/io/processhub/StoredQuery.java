@@ -10,15 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Which processes of the store to list.
+ * The filter and page for {@linkplain StoreOperations#stored listing stored processes}.
  *
- * @param type their type, or {@code null} for any
- * @param idPrefix what their ids begin with, or {@code null} for anything
- * @param tag their tag, or {@code null} for any
- * @param asleep whether they sleep, or {@code null} for both
- * @param cursor the {@link StoredPage#next()} of the page before, or {@code null} for the
- * first page
- * @param limit the most items on a page
+ * @param type the process type, or {@code null} for any type
+ * @param idPrefix the prefix of the ids, or {@code null} for any id
+ * @param tag the tag, or {@code null} for any tag
+ * @param asleep {@code true} for passivated processes, {@code false} for active ones, or
+ * {@code null} for both
+ * @param cursor the {@link StoredPage#next()} of the previous page, or {@code null} for
+ * the first page
+ * @param limit the maximum number of items on the page
  * @since 0.1.0
  */
 public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nullable String tag,
@@ -39,8 +40,8 @@ public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nul
 	}
 
 	/**
-	 * Return a query with another {@link #type()}.
-	 * @param type their type, or {@code null} for any
+	 * Return a copy that filters by process type.
+	 * @param type the process type, or {@code null} for any type
 	 * @return the query
 	 */
 	public StoredQuery withType(@Nullable String type) {
@@ -48,8 +49,8 @@ public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nul
 	}
 
 	/**
-	 * Return a query with another {@link #idPrefix()}.
-	 * @param idPrefix what their ids begin with, or {@code null} for anything
+	 * Return a copy that filters by id prefix.
+	 * @param idPrefix the prefix of the ids, or {@code null} for any id
 	 * @return the query
 	 */
 	public StoredQuery withIdPrefix(@Nullable String idPrefix) {
@@ -57,8 +58,8 @@ public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nul
 	}
 
 	/**
-	 * Return a query with another {@link #tag()}.
-	 * @param tag their tag, or {@code null} for any
+	 * Return a copy that filters by tag.
+	 * @param tag the tag, or {@code null} for any tag
 	 * @return the query
 	 */
 	public StoredQuery withTag(@Nullable String tag) {
@@ -66,8 +67,9 @@ public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nul
 	}
 
 	/**
-	 * Return a query with another {@link #asleep()}.
-	 * @param asleep whether they sleep, or {@code null} for both
+	 * Return a copy that selects passivated or active processes.
+	 * @param asleep {@code true} for passivated processes, {@code false} for active ones,
+	 * or {@code null} for both
 	 * @return the query
 	 */
 	public StoredQuery withAsleep(@Nullable Boolean asleep) {
@@ -75,9 +77,9 @@ public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nul
 	}
 
 	/**
-	 * Return a query with another {@link #cursor()}.
-	 * @param cursor the {@link StoredPage#next()} of the page before, or {@code null} for
-	 * the first page
+	 * Return a copy that selects the page after a cursor.
+	 * @param cursor the {@link StoredPage#next()} of the previous page, or {@code null}
+	 * for the first page
 	 * @return the query
 	 */
 	public StoredQuery after(@Nullable String cursor) {
@@ -85,8 +87,8 @@ public record StoredQuery(@Nullable String type, @Nullable String idPrefix, @Nul
 	}
 
 	/**
-	 * Return a query with another {@link #limit()}.
-	 * @param limit the most items on a page
+	 * Return a copy with the given page size.
+	 * @param limit the maximum number of items on the page
 	 * @return the query
 	 */
 	public StoredQuery withLimit(int limit) {

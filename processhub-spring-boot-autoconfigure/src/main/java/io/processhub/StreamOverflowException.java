@@ -6,7 +6,8 @@
 package io.processhub;
 
 /**
- * Ends a stream whose subscriber has fallen behind by more than its buffer.
+ * Terminates a stream whose subscriber has fallen so far behind that its buffer
+ * overflowed.
  *
  * @since 0.1.0
  * @see io.processhub.annotation.OnOverflow
@@ -19,7 +20,7 @@ public class StreamOverflowException extends ProcessHubException {
 	 * Create a new {@code StreamOverflowException}.
 	 * @param hub the hub id
 	 * @param processId the id of the process that the items came from
-	 * @param message what happened and what to do
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public StreamOverflowException(String hub, String processId, String message) {
 		super(hub, processId, message);

@@ -8,7 +8,7 @@ package io.processhub;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the hub has no process type of that name.
+ * Thrown when the hub has no process type with the requested name.
  *
  * @since 0.1.0
  */
@@ -19,8 +19,8 @@ public class UnknownProcessTypeException extends ProcessHubException {
 	/**
 	 * Create a new {@code UnknownProcessTypeException}.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 */
 	public UnknownProcessTypeException(String hub, @Nullable String processId, String message) {
 		super(hub, processId, message);
@@ -29,8 +29,8 @@ public class UnknownProcessTypeException extends ProcessHubException {
 	/**
 	 * Create a new {@code UnknownProcessTypeException} with a cause.
 	 * @param hub the hub id
-	 * @param processId the process id, or {@code null} if it is about no single process
-	 * @param message what happened and what to do
+	 * @param processId the process id, or {@code null} if no single process is affected
+	 * @param message the detail message, which describes the problem and its remedy
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public UnknownProcessTypeException(String hub, @Nullable String processId, String message,

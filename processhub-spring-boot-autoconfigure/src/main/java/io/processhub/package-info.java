@@ -4,7 +4,8 @@
  */
 
 /**
- * What an application uses to start, find and talk to distributed processes.
+ * The API for starting, finding and calling processes, which are actors distributed over
+ * the nodes of a cluster. The entry point is {@link io.processhub.ProcessHubOperations}.
  */
 @NullMarked
 package io.processhub;

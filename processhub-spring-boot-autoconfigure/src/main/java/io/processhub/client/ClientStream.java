@@ -14,11 +14,12 @@ import org.springframework.core.ResolvableType;
 import io.processhub.supervisor.handler.DeclaredCollections;
 
 /**
- * A stream from a process as a client shows it.
+ * The publisher that a client returns from a streaming method. It converts items to the
+ * declared type, and unwraps the exceptions of the process.
  *
- * @param items the items as they come
- * @param type the type of the items that the method declares
- * @param thrown turns a failure into what the process has thrown
+ * @param items the items as received from the process
+ * @param type the item type that the method declares
+ * @param thrown converts a failure to the exception that the process threw
  */
 record ClientStream(Flow.Publisher<Object> items, ResolvableType type,
 		UnaryOperator<Throwable> thrown) implements Flow.Publisher<Object> {

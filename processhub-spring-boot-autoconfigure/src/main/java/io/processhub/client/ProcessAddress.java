@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessSpec;
 
 /**
- * What a client needs to call a process from any node of its hub.
+ * The information that a client needs to call a process from any node of its hub.
  *
  * @param id the process id
- * @param replica the number of the instance, or {@code null} for any
- * @param creation what to start if there is no such process, or {@code null} for nothing
- * @param timeout how long to wait for a reply, or {@code null} for the hub's timeout
+ * @param replica the number of the instance, or {@code null} for any instance
+ * @param creation the spec to start if the process does not exist, or {@code null} to
+ * start nothing
+ * @param timeout how long to wait for a reply, or {@code null} for the call timeout of
+ * the hub
  * @since 0.1.0
  */
 public record ProcessAddress(String id, @Nullable Integer replica, @Nullable ProcessSpec creation,

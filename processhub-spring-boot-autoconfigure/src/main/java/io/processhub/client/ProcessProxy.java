@@ -47,7 +47,8 @@ public final class ProcessProxy implements InvocationHandler {
 			"org.reactivestreams.Publisher", "java.util.stream.BaseStream", "java.util.Iterator");
 
 	/**
-	 * Why the methods of an interface cannot all be messages, or an empty text.
+	 * Caches for each interface the reason why it cannot be used for a client, or an
+	 * empty string if it can.
 	 */
 	private static final ClassValue<String> PROBLEMS = new ClassValue<>() {
 
@@ -59,7 +60,7 @@ public final class ProcessProxy implements InvocationHandler {
 	};
 
 	/**
-	 * The methods that were called, by their interface.
+	 * Caches the metadata of the invoked methods of each interface.
 	 */
 	private static final ClassValue<ConcurrentMap<Method, Called>> CALLED = new ClassValue<>() {
 
@@ -132,16 +133,16 @@ public final class ProcessProxy implements InvocationHandler {
 			Class<?> returned = method.getReturnType();
 			Class<?>[] types = method.getParameterTypes();
 			if (types.length > 0 && types[types.length - 1].getName().equals("kotlin.coroutines.Continuation")) {
-				return "%s cannot be called through %s: let it be an ordinary function, not one that suspends"
+				return "%s cannot be called through %s: suspending functions are not supported"
 					.formatted(method.getName(), type.getName());
 			}
 			if (Modifier.isAbstract(method.getModifiers()) && Future.class.isAssignableFrom(returned)
 					&& returned != CompletableFuture.class) {
-				return "%s cannot be called through %s: let it return a CompletableFuture, not a %s"
+				return "%s cannot be called through %s: it must return a CompletableFuture, not a %s"
 					.formatted(method.getName(), type.getName(), returned.getSimpleName());
 			}
 			if (Modifier.isAbstract(method.getModifiers()) && isStream(returned) && !Publishers.isStream(returned)) {
-				return ("%s cannot be called through %s, for a %s cannot be sent: let it return a value, a "
+				return ("%s cannot be called through %s, because a %s cannot be sent: it must return a value, a "
 						+ "CompletableFuture, a Flux or a Flow.Publisher")
 					.formatted(method.getName(), type.getName(), returned.getSimpleName());
 			}
@@ -201,8 +202,8 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Return what a method may throw: a checked exception that it does not declare is the
-	 * cause of another one.
+	 * Return the exception to throw from a proxy method. A checked exception that the
+	 * method does not declare stays wrapped in its {@link ProcessHubException}.
 	 */
 	private static Throwable allowed(Throwable thrown, Throwable failure, Method method) {
 		boolean checked = !(thrown instanceof RuntimeException) && !(thrown instanceof Error);
@@ -211,8 +212,8 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Add the stack of the caller to an exception from another thread, unless it has come
-	 * with it.
+	 * Append the stack trace of the caller to an exception from another thread, unless
+	 * the exception already contains it.
 	 */
 	private static Throwable here(Throwable thrown) {
 		StackTraceElement[] there = thrown.getStackTrace();
@@ -225,8 +226,9 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Return what the caller gets: from a client the exception of the process itself, but
-	 * for an error, which would say something of this node.
+	 * Unwrap a failure for the caller. A client rethrows the exception of the process
+	 * itself. An {@link Error} stays wrapped, because it would look like a problem of the
+	 * calling JVM.
 	 */
 	private Throwable thrown(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
@@ -238,7 +240,7 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Return whether the process is known to have its own form of a default method.
+	 * Return whether this node knows that the process class overrides a default method.
 	 */
 	private boolean isOverridden(Method method) {
 		ProcessType processType = this.target.type();
@@ -268,11 +270,12 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * What all calls of a method have in common.
+	 * The metadata that all invocations of a method share.
 	 *
-	 * @param invocation an invocation to make others from
-	 * @param returned the return type, with the type arguments of the interface
-	 * @param streams whether that is a stream
+	 * @param invocation a template for invocations, without arguments
+	 * @param returned the return type, resolved against the type arguments of the
+	 * interface
+	 * @param streams whether the return type is a stream
 	 */
 	private record Called(MethodInvocation invocation, ResolvableType returned, boolean streams) {
 
@@ -308,19 +311,13 @@ public final class ProcessProxy implements InvocationHandler {
 	 */
 	public interface Target {
 
-		/**
-		 * Return the process id.
-		 */
 		String id();
 
-		/**
-		 * Return the hub id.
-		 */
 		String hub();
 
 		/**
-		 * Return how another node can call the process in the same way, or {@code null}
-		 * if it cannot.
+		 * Return the address with which another node can create an equivalent proxy, or
+		 * {@code null} if the proxy cannot be sent to another node.
 		 */
 		default @Nullable ProcessAddress address() {
 			return null;
@@ -333,20 +330,19 @@ public final class ProcessProxy implements InvocationHandler {
 
 		/**
 		 * Call the process.
-		 * @param message the message
-		 * @param answerType the type of the answer, or {@code null} for any
+		 * @param answerType the expected type of the reply, or {@code null} for any type
 		 */
 		CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType);
 
 		/**
-		 * Return the items of a method that streams, which is called for each subscriber.
+		 * Return a publisher that invokes a streaming method once for each subscriber.
 		 */
 		default Flow.Publisher<Object> stream(MethodInvocation message) {
-			throw new UnsupportedOperationException(message + " streams: call it through a client");
+			throw new UnsupportedOperationException(message + " returns a stream: call it through a client");
 		}
 
 		/**
-		 * Send the process a message.
+		 * Send a one-way message to the process.
 		 */
 		void send(Object message);
 

@@ -4,7 +4,8 @@
  */
 
 /**
- * Interfaces through which others call processes.
+ * Internal implementation of process references, and of the JDK proxies that call a
+ * process through an interface.
  */
 @NullMarked
 package io.processhub.client;

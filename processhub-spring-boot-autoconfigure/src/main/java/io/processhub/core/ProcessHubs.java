@@ -10,7 +10,7 @@ import java.util.Set;
 import io.processhub.HubNotFoundException;
 
 /**
- * The hubs of this application. Thread-safe.
+ * Provides access to all hubs of the application, and starts and stops them. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -23,16 +23,17 @@ public interface ProcessHubs {
 	Set<String> ids();
 
 	/**
-	 * Return a hub.
+	 * Return the operations of a hub. They can be obtained before the hub is running.
 	 * @param hubId the hub id
-	 * @return its operations, which are available before it runs
+	 * @return the operations of the hub
 	 * @throws HubNotFoundException if there is no such hub
 	 */
 	ProcessHubTemplate get(String hubId);
 
 	/**
-	 * Return the primary hub.
-	 * @return its operations
+	 * Return the operations of the primary hub, which is the one that is injected without
+	 * a qualifier.
+	 * @return the operations of the primary hub
 	 */
 	ProcessHubTemplate primary();
 
@@ -44,8 +45,8 @@ public interface ProcessHubs {
 	void start(String hubId);
 
 	/**
-	 * Stop a hub on this node: its processes move to the other nodes. Waits until that is
-	 * done.
+	 * Stop a hub on this node, and wait until its processes have moved to the other
+	 * nodes.
 	 * @param hubId the hub id
 	 * @throws HubNotFoundException if there is no such hub
 	 */

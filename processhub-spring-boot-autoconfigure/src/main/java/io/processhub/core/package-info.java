@@ -4,7 +4,8 @@
  */
 
 /**
- * The operations of hubs, as an application uses them.
+ * The template that implements the operations of a hub, and access to all hubs of an
+ * application.
  */
 @NullMarked
 package io.processhub.core;
