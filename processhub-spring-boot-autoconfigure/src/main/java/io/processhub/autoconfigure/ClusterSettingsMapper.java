@@ -47,10 +47,10 @@ final class ClusterSettingsMapper {
 	static ClusterSettings map(ClusterProperties properties, @Nullable String nodeName,
 			Collection<String> applicationPackages, @Nullable String application) {
 		String name = (properties.name() != null) ? properties.name().strip() : DEFAULT_NAME;
-		Checks.hasText(PREFIX + "name", name);
-		Checks.between(PREFIX + "port", properties.port(), 1, 65_535);
-		Checks.atLeast(PREFIX + "port-count", properties.portCount(), 1);
-		Checks.between(PREFIX + "backup-count", properties.backupCount(), 0, 6);
+		PropertyChecks.hasText(PREFIX + "name", name);
+		PropertyChecks.between(PREFIX + "port", properties.port(), 1, 65_535);
+		PropertyChecks.atLeast(PREFIX + "port-count", properties.portCount(), 1);
+		PropertyChecks.between(PREFIX + "backup-count", properties.backupCount(), 0, 6);
 		for (int i = 0; i < properties.members().size(); i++) {
 			member(PREFIX + "members[" + i + "]", properties.members().get(i));
 		}
@@ -111,12 +111,12 @@ final class ClusterSettingsMapper {
 
 	private static ClusterSettings.Detection detection(ClusterProperties.Detection properties) {
 		String prefix = PREFIX + "failure-detection.";
-		Checks.positive(prefix + "heartbeat-interval", properties.heartbeatInterval());
-		Checks.positive(prefix + "max-no-heartbeat", properties.maxNoHeartbeat());
-		Checks.positive(prefix + "connection-monitor-interval", properties.connectionMonitorInterval());
-		Checks.atLeast(prefix + "connection-monitor-max-faults", properties.connectionMonitorMaxFaults(), 0);
-		Checks.positive(prefix + "merge-first-run-delay", properties.mergeFirstRunDelay());
-		Checks.positive(prefix + "merge-next-run-delay", properties.mergeNextRunDelay());
+		PropertyChecks.positive(prefix + "heartbeat-interval", properties.heartbeatInterval());
+		PropertyChecks.positive(prefix + "max-no-heartbeat", properties.maxNoHeartbeat());
+		PropertyChecks.positive(prefix + "connection-monitor-interval", properties.connectionMonitorInterval());
+		PropertyChecks.atLeast(prefix + "connection-monitor-max-faults", properties.connectionMonitorMaxFaults(), 0);
+		PropertyChecks.positive(prefix + "merge-first-run-delay", properties.mergeFirstRunDelay());
+		PropertyChecks.positive(prefix + "merge-next-run-delay", properties.mergeNextRunDelay());
 		ClusterSettings.Detection detection = ClusterSettings.Detection.of(properties.preset(),
 				properties.heartbeatInterval(), properties.maxNoHeartbeat(), properties.connectionMonitorInterval(),
 				properties.connectionMonitorMaxFaults(), properties.mergeFirstRunDelay(),
@@ -132,11 +132,11 @@ final class ClusterSettingsMapper {
 
 	private static ClusterSettings.Threads threads(ClusterProperties.Threads properties) {
 		String prefix = PREFIX + "threads.";
-		Checks.atLeast(prefix + "control", properties.control(), 1);
-		Checks.atLeast(prefix + "messages", properties.messages(), 1);
-		Checks.atLeast(prefix + "io", properties.io(), 1);
-		Checks.atLeast(prefix + "operations", properties.operations(), 1);
-		Checks.atLeast(prefix + "generic", properties.generic(), 1);
+		PropertyChecks.atLeast(prefix + "control", properties.control(), 1);
+		PropertyChecks.atLeast(prefix + "messages", properties.messages(), 1);
+		PropertyChecks.atLeast(prefix + "io", properties.io(), 1);
+		PropertyChecks.atLeast(prefix + "operations", properties.operations(), 1);
+		PropertyChecks.atLeast(prefix + "generic", properties.generic(), 1);
 		return new ClusterSettings.Threads(properties.control(), properties.messages(), properties.io(),
 				properties.operations(), properties.generic());
 	}

@@ -55,7 +55,7 @@ final class ClusterStartFailures {
 		return new HubConfigurationException("", String.valueOf(failure.getMessage()),
 				("If that is the cluster of another application, set 'processhub.cluster.name' for this one. Otherwise do "
 						+ "one of these:%n%n")
-					.formatted() + waysOut("Hazelcast " + failure.getClusterVersion()),
+					.formatted() + remedies("Hazelcast " + failure.getClusterVersion()),
 				failure);
 	}
 
@@ -63,7 +63,7 @@ final class ClusterStartFailures {
 	 * Return the list of remedies to suggest when the cluster runs a different minor
 	 * version of Hazelcast.
 	 */
-	static String waysOut(String version) {
+	static String remedies(String version) {
 		return """
 				    - Keep this node at %s ('hazelcast.version' in the build) until the whole cluster is replaced.
 				    - Stop all nodes of the cluster, and then start the new ones.

@@ -27,7 +27,7 @@ import org.springframework.boot.ssl.SslStoreBundle;
 import io.processhub.autoconfigure.ClusterProperties.Ssl;
 import io.processhub.cluster.tls.NodeCredentials;
 import io.processhub.cluster.tls.NodeTls;
-import io.processhub.cluster.tls.PeerNames;
+import io.processhub.cluster.tls.PeerNameTrustManager;
 import io.processhub.cluster.tls.TlsMode;
 import io.processhub.time.HubScheduler;
 
@@ -46,7 +46,7 @@ final class ClusterTls {
 	 * valid yet according to this node's clock, and no further update would be triggered
 	 * because its file does not change again.
 	 */
-	private static final Duration RETRY = Duration.ofMinutes(1);
+	private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
 	private final String name;
 
@@ -54,15 +54,15 @@ final class ClusterTls {
 
 	private final SslBundles bundles;
 
-	private final Executor later;
+	private final Executor retryExecutor;
 
 	private final NodeTls tls;
 
-	private ClusterTls(String name, Ssl properties, SslBundles bundles, Executor later) {
+	private ClusterTls(String name, Ssl properties, SslBundles bundles, Executor retryExecutor) {
 		this.name = name;
 		this.peerName = properties.peerName();
 		this.bundles = bundles;
-		this.later = later;
+		this.retryExecutor = retryExecutor;
 		this.tls = new NodeTls(credentials(bundles.getBundle(name)),
 				Objects.requireNonNullElse(properties.mode(), TlsMode.REQUIRE));
 	}
@@ -93,7 +93,7 @@ final class ClusterTls {
 					null);
 		}
 		ClusterTls cluster = new ClusterTls(name, properties, bundles,
-				(task) -> scheduler.schedule(RETRY, () -> background.execute(task)));
+				(task) -> scheduler.schedule(RETRY_DELAY, () -> background.execute(task)));
 		bundles.addBundleUpdateHandler(name, cluster::update);
 		cluster.logStart();
 		return cluster.tls;
@@ -103,7 +103,7 @@ final class ClusterTls {
 	 * Return the exception to throw when TLS is configured but the hubs would use the
 	 * application's Hazelcast instance, which is not encrypted.
 	 */
-	static InvalidHubPropertyException foreignInstance(String instance) {
+	static InvalidHubPropertyException unencryptedInstanceFailure(String instance) {
 		return invalid(
 				"'%s' is set, but the hubs would use the application's Hazelcast instance '%s', which has no TLS."
 					.formatted(BUNDLE, instance),
@@ -135,7 +135,7 @@ final class ClusterTls {
 		}
 		catch (InvalidHubPropertyException ex) {
 			logger.error("%s This node keeps the certificate %s".formatted(ex.getMessage(), this.tls.credentials()));
-			this.later.execute(() -> update(bundle));
+			this.retryExecutor.execute(() -> update(bundle));
 		}
 	}
 
@@ -145,7 +145,7 @@ final class ClusterTls {
 			TrustManager[] trust = bundle.getManagers().getTrustManagers();
 			SSLContext context = SSLContext.getInstance(bundle.getProtocol());
 			context.init(bundle.getManagers().getKeyManagers(),
-					(this.peerName != null) ? PeerNames.require(this.peerName, trust) : trust, null);
+					(this.peerName != null) ? PeerNameTrustManager.require(this.peerName, trust) : trust, null);
 			return new NodeCredentials(context, bundle.getOptions().getEnabledProtocols(),
 					bundle.getOptions().getCiphers());
 		}

@@ -42,7 +42,7 @@ final class ConfiguredHub implements ManagedHub {
 
 	private final HubScheduler scheduler;
 
-	private final Duration patience;
+	private final Duration stopTimeout;
 
 	private final String description;
 
@@ -52,17 +52,17 @@ final class ConfiguredHub implements ManagedHub {
 	 * Create a hub without starting it.
 	 * @param properties the properties of the hub, which are only used in the startup log
 	 * message
-	 * @param patience how long the hub may spend moving its processes to other nodes when
-	 * it stops
+	 * @param stopTimeout how long the hub may spend moving its processes to other nodes
+	 * when it stops
 	 * @param acceptsProcesses whether the node accepts processes as soon as the hub
 	 * starts, rather than after {@link #takeProcesses()}
 	 */
 	ConfiguredHub(HubEngine engine, HubProperties properties, Map<String, ProcessType> types, HubScheduler scheduler,
-			Duration patience, boolean acceptsProcesses) {
+			Duration stopTimeout, boolean acceptsProcesses) {
 		this.engine = engine;
 		this.template = new ProcessHubTemplate(engine);
 		this.scheduler = scheduler;
-		this.patience = patience;
+		this.stopTimeout = stopTimeout;
 		this.acceptsProcesses = acceptsProcesses;
 		this.description = ("types %s; distribution %s, redundancy %s, migration %s, synchronization %s, "
 				+ "partition-tolerance %s")
@@ -73,7 +73,7 @@ final class ConfiguredHub implements ManagedHub {
 
 	// Stopping the hub gets two thirds of Spring's shutdown phase timeout. The remaining
 	// third is for moving processes to other nodes before any bean is stopped.
-	static Duration patience(Environment environment) {
+	static Duration stopTimeout(Environment environment) {
 		Duration phase = Binder.get(environment)
 			.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
 			.orElse(DEFAULT_SHUTDOWN_PHASE);
@@ -92,14 +92,15 @@ final class ConfiguredHub implements ManagedHub {
 
 	@Override
 	public CompletionStage<Void> start() {
-		long from = this.scheduler.nanoTime();
-		return this.engine.start(this.acceptsProcesses).thenRun(() -> view().ifPresent((view) -> logStart(view, from)));
+		long startNanos = this.scheduler.nanoTime();
+		return this.engine.start(this.acceptsProcesses)
+			.thenRun(() -> view().ifPresent((view) -> logStart(view, startNanos)));
 	}
 
-	private void logStart(HubView view, long from) {
+	private void logStart(HubView view, long startNanos) {
 		int nodes = view.nodes().size();
 		logger.info("Hub '%s' started on %s in %d ms: %d %s, %s".formatted(this.engine.hubId(), view.local(),
-				(this.scheduler.nanoTime() - from) / 1_000_000, nodes, (nodes == 1) ? "node" : "nodes",
+				(this.scheduler.nanoTime() - startNanos) / 1_000_000, nodes, (nodes == 1) ? "node" : "nodes",
 				this.description));
 	}
 
@@ -111,7 +112,7 @@ final class ConfiguredHub implements ManagedHub {
 
 	@Override
 	public CompletionStage<Void> stepAside() {
-		return this.engine.stepAside(this.patience.dividedBy(2));
+		return this.engine.stepAside(this.stopTimeout.dividedBy(2));
 	}
 
 	@Override
@@ -126,7 +127,7 @@ final class ConfiguredHub implements ManagedHub {
 
 	@Override
 	public CompletionStage<Void> stop() {
-		return this.engine.stop(this.patience);
+		return this.engine.stop(this.stopTimeout);
 	}
 
 }

@@ -59,7 +59,7 @@ record ConfiguredHubs(Map<String, HubProperties> hubs, String primary) {
 		if (!StringUtils.hasText(id)) {
 			throw new InvalidHubPropertyException("processhub.hubs", "A hub has an empty id.", "Give it an id.", null);
 		}
-		Checks.noOuterBlanks("processhub.hubs", id);
+		PropertyChecks.noSurroundingWhitespace("processhub.hubs", id);
 		if (id.contains("/")) {
 			throw new InvalidHubPropertyException("processhub.hubs", id,
 					"Use an id without a slash: it is a part of paths, such as those of the actuator.");

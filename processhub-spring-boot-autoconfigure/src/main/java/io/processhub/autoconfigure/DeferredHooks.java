@@ -31,9 +31,9 @@ final class DeferredHooks implements HookOperations {
 	 * Replay the buffered registrations on the hub's hooks, and delegate to those from
 	 * now on.
 	 */
-	synchronized void attach(HookOperations made) {
-		this.hooks = made;
-		this.deferred.forEach((each) -> each.registration().accept(made));
+	synchronized void attach(HookOperations hubHooks) {
+		this.hooks = hubHooks;
+		this.deferred.forEach((each) -> each.registration().accept(hubHooks));
 		this.deferred.clear();
 	}
 
@@ -41,12 +41,13 @@ final class DeferredHooks implements HookOperations {
 	public <P extends HookPayload> void registerHook(Class<P> payloadType, String handlerId, int priority,
 			HookHandler<? super P> handler) {
 		register(HookKey.of(payloadType), handlerId,
-				(made) -> made.registerHook(payloadType, handlerId, priority, handler));
+				(hubHooks) -> hubHooks.registerHook(payloadType, handlerId, priority, handler));
 	}
 
 	@Override
 	public void registerHook(String handlerId, int priority, ChildDataAlterer alterer) {
-		register(HookKey.CHILD_DATA_ALTER, handlerId, (made) -> made.registerHook(handlerId, priority, alterer));
+		register(HookKey.CHILD_DATA_ALTER, handlerId,
+				(hubHooks) -> hubHooks.registerHook(handlerId, priority, alterer));
 	}
 
 	private synchronized void register(HookKey key, String handlerId, Consumer<HookOperations> registration) {

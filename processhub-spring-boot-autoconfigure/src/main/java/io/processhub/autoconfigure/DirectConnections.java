@@ -36,9 +36,9 @@ final class DirectConnections {
 			HubScheduler scheduler, MemoryBudget memory) {
 		Integer port = properties.directPort();
 		if (port != null) {
-			Checks.between(PREFIX + "direct-port", port, 1, 65_535);
+			PropertyChecks.between(PREFIX + "direct-port", port, 1, 65_535);
 		}
-		Checks.atLeast(PREFIX + "threads.control", properties.threads().control(), 1);
+		PropertyChecks.atLeast(PREFIX + "threads.control", properties.threads().control(), 1);
 		if (!properties.directMessages() || !isPresent("io.netty.channel.nio.NioIoHandler")) {
 			return null;
 		}

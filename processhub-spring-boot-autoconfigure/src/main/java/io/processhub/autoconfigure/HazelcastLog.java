@@ -35,17 +35,18 @@ final class HazelcastLog {
 	 * Raise Hazelcast's log levels, unless the application has set a level for Hazelcast
 	 * or changed the root level from INFO.
 	 */
-	static void quieten(LoggingSystem system) {
+	static void reduceLogging(LoggingSystem system) {
 		LevelConfiguration root = level(system, LoggingSystem.ROOT_LOGGER_NAME, ConfigurationScope.INHERITED);
-		if (root != null && !root.isCustom() && root.getLevel() == LogLevel.INFO && !isChosen(system, FACTORY)) {
+		if (root != null && !root.isCustom() && root.getLevel() == LogLevel.INFO
+				&& !isLevelConfigured(system, FACTORY)) {
 			system.setLogLevel(HAZELCAST, LogLevel.WARN);
 			system.setLogLevel(FACTORY, LogLevel.ERROR);
 		}
 	}
 
-	private static boolean isChosen(LoggingSystem system, String logger) {
+	private static boolean isLevelConfigured(LoggingSystem system, String logger) {
 		return level(system, logger, ConfigurationScope.DIRECT) != null
-				|| (logger.indexOf('.') > 0 && isChosen(system, logger.substring(0, logger.lastIndexOf('.'))));
+				|| (logger.indexOf('.') > 0 && isLevelConfigured(system, logger.substring(0, logger.lastIndexOf('.'))));
 	}
 
 	private static @Nullable LevelConfiguration level(LoggingSystem system, String logger, ConfigurationScope scope) {

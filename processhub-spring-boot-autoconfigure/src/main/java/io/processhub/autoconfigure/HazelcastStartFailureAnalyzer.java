@@ -39,7 +39,7 @@ class HazelcastStartFailureAnalyzer extends AbstractFailureAnalyzer<IllegalState
 						If it is a configuration mismatch, another application may use the same cluster name. If there is \
 						no reason in the log, something listens on a port of the cluster and does not answer: a member \
 						that hangs, or another program."""
-					.formatted(ClusterStartFailures.waysOut("the version of the cluster")),
+					.formatted(ClusterStartFailures.remedies("the version of the cluster")),
 				cause);
 	}
 

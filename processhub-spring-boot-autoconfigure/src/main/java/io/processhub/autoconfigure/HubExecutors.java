@@ -33,13 +33,13 @@ final class HubExecutors implements AutoCloseable {
 	 */
 	static final int STORE_THREADS = 4;
 
-	private static final long STORE_PATIENCE_SECONDS = 2;
+	private static final long STORE_SHUTDOWN_TIMEOUT_SECONDS = 2;
 
 	private static final String WORKER = "processhub-worker-";
 
 	private static final String LOOP = "processhub-loop-";
 
-	private final Function<String, Executor> makeWorkers;
+	private final Function<String, Executor> executorFactory;
 
 	private final Map<String, Executor> workers = new ConcurrentHashMap<>();
 
@@ -53,14 +53,14 @@ final class HubExecutors implements AutoCloseable {
 
 	private final ThreadFactory loopThreads;
 
-	private HubExecutors(Function<String, Executor> makeWorkers, ThreadFactory loopThreads) {
-		this.makeWorkers = makeWorkers;
+	private HubExecutors(Function<String, Executor> executorFactory, ThreadFactory loopThreads) {
+		this.executorFactory = executorFactory;
 		this.background = threads(Math.max(2, Runtime.getRuntime().availableProcessors()), "processhub-background-");
 		this.loopThreads = loopThreads;
 	}
 
 	static HubExecutors platformThreads(int workerThreads, HubScheduler scheduler) {
-		ThreadBindings bindings = new ThreadBindings(Thread.currentThread().getContextClassLoader());
+		ThreadLocalCleaner bindings = new ThreadLocalCleaner(Thread.currentThread().getContextClassLoader());
 		return new HubExecutors((name) -> new WorkerPool(workerThreads, WORKER + name + "-", scheduler, bindings),
 				WorkerThreads.platform(LOOP));
 	}
@@ -77,7 +77,7 @@ final class HubExecutors implements AutoCloseable {
 	 * handlers in one hub cannot starve another hub.
 	 */
 	Executor workers(String hub) {
-		return this.workers.computeIfAbsent(hub, this.makeWorkers);
+		return this.workers.computeIfAbsent(hub, this.executorFactory);
 	}
 
 	/**
@@ -86,7 +86,7 @@ final class HubExecutors implements AutoCloseable {
 	 * blocked.
 	 */
 	Executor continuations(String hub) {
-		return this.continuations.computeIfAbsent(hub, (id) -> this.makeWorkers.apply(id + "-answers"));
+		return this.continuations.computeIfAbsent(hub, (id) -> this.executorFactory.apply(id + "-answers"));
 	}
 
 	/**
@@ -148,7 +148,7 @@ final class HubExecutors implements AutoCloseable {
 	 */
 	private void awaitStore() {
 		try {
-			this.store.awaitTermination(STORE_PATIENCE_SECONDS, TimeUnit.SECONDS);
+			this.store.awaitTermination(STORE_SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -137,7 +137,7 @@ class HubHazelcastConfiguration {
 		}
 		NodeTls tls = tls(beanFactory);
 		if (tls != null && !HazelcastClusterMember.isEncrypted(instance)) {
-			throw ClusterTls.foreignInstance(instance.getName());
+			throw ClusterTls.unencryptedInstanceFailure(instance.getName());
 		}
 		if (!"false".equals(instance.getConfig().getProperty(SHUTDOWN_HOOK))) {
 			logger.warn("The Hazelcast instance '" + instance.getName()
@@ -224,7 +224,7 @@ class HubHazelcastConfiguration {
 			.allMatch(MEMBER::equals)) {
 			// Hazelcast's logging can be reduced because the application has no other
 			// instance
-			beanFactory.getBeanProvider(LoggingSystem.class).ifAvailable(HazelcastLog::quieten);
+			beanFactory.getBeanProvider(LoggingSystem.class).ifAvailable(HazelcastLog::reduceLogging);
 		}
 		ProcessHubProperties properties = beanFactory.getBean(ProcessHubProperties.class);
 		ClusterSettings settings = ClusterSettingsMapper.map(properties.cluster(), properties.nodeName(),
@@ -239,7 +239,7 @@ class HubHazelcastConfiguration {
 			changes.accept(config);
 			HazelcastClusterConfig.check(config);
 			if (properties.cluster().name() == null) {
-				return findable(
+				return logMemberAddress(
 						join(beanFactory,
 								(refused) -> HazelcastClusterMember.start(config, settings, tls(beanFactory), refused)),
 						settings);
@@ -248,14 +248,14 @@ class HubHazelcastConfiguration {
 					(refused) -> HazelcastClusterMember.start(config, tls(beanFactory), refused));
 			logger.info("This node is in the cluster '%s', as 'processhub.cluster.name' says"
 				.formatted(config.getClusterName()));
-			return findable(member, settings);
+			return logMemberAddress(member, settings);
 		}
 		catch (RuntimeException ex) {
 			throw ClusterStartFailures.translate(ex, settings);
 		}
 	}
 
-	private static HazelcastInstance findable(HazelcastInstance member, ClusterSettings settings) {
+	private static HazelcastInstance logMemberAddress(HazelcastInstance member, ClusterSettings settings) {
 		logger.info(HazelcastClusterMember.describe(member));
 		int port = member.getCluster().getLocalMember().getAddress().getPort();
 		if (settings.discovery() == Discovery.KUBERNETES && port != settings.port()) {
@@ -267,7 +267,8 @@ class HubHazelcastConfiguration {
 	}
 
 	private static HazelcastInstance join(BeanFactory beanFactory, Function<Runnable, HazelcastInstance> member) {
-		try (JoinerLog log = new JoinerLog(beanFactory.getBeanProvider(LoggingSystem.class).getIfAvailable())) {
+		try (JoinLogSilencer log = new JoinLogSilencer(
+				beanFactory.getBeanProvider(LoggingSystem.class).getIfAvailable())) {
 			return member.apply(log::silence);
 		}
 		catch (HazelcastClusterVersionException ex) {

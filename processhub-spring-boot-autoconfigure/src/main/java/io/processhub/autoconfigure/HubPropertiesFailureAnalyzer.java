@@ -68,17 +68,17 @@ class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException
 		List<String> descriptions = new ArrayList<>();
 		List<String> actions = new ArrayList<>();
 		for (ConfigurationProperty property : unbound.getUnboundProperties()) {
-			PropertyNames names = PropertyNames.inPlaceOf(cause.getName(), cause.getTarget().getType(),
+			PropertyNames names = PropertyNames.alternativesTo(cause.getName(), cause.getTarget().getType(),
 					property.getName());
 			descriptions.add("There is no property '%s', which has the value '%s'.%s".formatted(property.getName(),
 					property.getValue(), origin(property)));
-			actions.add(instead(property.getName(), names));
+			actions.add(suggestAlternative(property.getName(), names));
 		}
 		return new FailureAnalysis(String.join("\n\n", descriptions),
 				String.join("\n\n", actions.stream().distinct().toList()), cause);
 	}
 
-	private static String instead(ConfigurationPropertyName unknown, PropertyNames names) {
+	private static String suggestAlternative(ConfigurationPropertyName unknown, PropertyNames names) {
 		int length = names.parent().getNumberOfElements();
 		if (names.list()) {
 			return "'%s' is a list: begin each of its entries in YAML with '- ', and not with a name."

@@ -54,25 +54,25 @@ final class HubSettingsMapper {
 	HubEngineSettings map(HubProperties properties, @Nullable String nodeName, ClusterProperties cluster,
 			HubProcesses beans) {
 		if (nodeName != null) {
-			Checks.resolved("processhub.node-name", Checks.hasText("processhub.node-name", nodeName));
+			PropertyChecks.resolved("processhub.node-name", PropertyChecks.hasText("processhub.node-name", nodeName));
 		}
-		Checks.positive(this.prefix + "call-timeout", properties.callTimeout());
-		Checks.positive(this.prefix + "discovery-interval", properties.discoveryInterval());
-		Checks.positive(this.prefix + "purge-interval", properties.purgeInterval());
-		Checks.positive(this.prefix + "migration-base-timeout", properties.migrationBaseTimeout());
-		Checks.positive(this.prefix + "deadlock-recovery-timeout", properties.deadlockRecoveryTimeout());
-		Checks.atLeast(this.prefix + "max-concurrent-migrations", properties.maxConcurrentMigrations(), 1);
+		PropertyChecks.positive(this.prefix + "call-timeout", properties.callTimeout());
+		PropertyChecks.positive(this.prefix + "discovery-interval", properties.discoveryInterval());
+		PropertyChecks.positive(this.prefix + "purge-interval", properties.purgeInterval());
+		PropertyChecks.positive(this.prefix + "migration-base-timeout", properties.migrationBaseTimeout());
+		PropertyChecks.positive(this.prefix + "deadlock-recovery-timeout", properties.deadlockRecoveryTimeout());
+		PropertyChecks.atLeast(this.prefix + "max-concurrent-migrations", properties.maxConcurrentMigrations(), 1);
 		return new HubEngineSettings(this.hub, nodeName, properties.discoveryInterval(), properties.purgeInterval(),
 				properties.callTimeout(), properties.migrationBaseTimeout(), properties.deadlockRecoveryTimeout(),
 				properties.maxConcurrentMigrations(), supervisor(properties), processes(properties, beans),
-				new StaticMapping(this.hub, this.guided).of(properties, beans), durability(properties.durability()),
-				placement(properties, cluster));
+				new StaticProcessNodes(this.hub, this.guided).of(properties, beans),
+				durability(properties.durability()), placement(properties, cluster));
 	}
 
 	private HubEnginePlacement placement(HubProperties properties, ClusterProperties cluster) {
-		Checks.notNegative(this.prefix + "max-move-delay", properties.maxMoveDelay());
+		PropertyChecks.notNegative(this.prefix + "max-move-delay", properties.maxMoveDelay());
 		if (cluster.zone() != null) {
-			Checks.resolved("processhub.cluster.zone", cluster.zone());
+			PropertyChecks.resolved("processhub.cluster.zone", cluster.zone());
 		}
 		Map<String, String> labels = new HashMap<>();
 		cluster.labels().forEach((name, value) -> {
@@ -88,18 +88,18 @@ final class HubSettingsMapper {
 
 	private static void checkLabel(String property, String label) {
 		if (!Labels.isValid(label)) {
-			throw new InvalidHubPropertyException(property, label, Labels.FORM + ".");
+			throw new InvalidHubPropertyException(property, label, Labels.SYNTAX_HINT + ".");
 		}
 	}
 
 	private HubEngineDurability durability(DurabilityProperties durability) {
 		String durabilityPrefix = this.prefix + "durability.";
-		Checks.positive(durabilityPrefix + "checkpoint-interval", durability.checkpointInterval());
-		Checks.atLeast(durabilityPrefix + "start-with-nodes", durability.startWithNodes(), 1);
-		Checks.notNegative(durabilityPrefix + "start-patience", durability.startPatience());
-		Checks.atLeast(durabilityPrefix + "batch-size", durability.batchSize(), 1);
-		Checks.between(durabilityPrefix + "writers", durability.writers(), 1, HubExecutors.STORE_THREADS);
-		Checks.positive(durabilityPrefix + "keep-removed", durability.keepRemoved());
+		PropertyChecks.positive(durabilityPrefix + "checkpoint-interval", durability.checkpointInterval());
+		PropertyChecks.atLeast(durabilityPrefix + "start-with-nodes", durability.startWithNodes(), 1);
+		PropertyChecks.notNegative(durabilityPrefix + "start-patience", durability.startPatience());
+		PropertyChecks.atLeast(durabilityPrefix + "batch-size", durability.batchSize(), 1);
+		PropertyChecks.between(durabilityPrefix + "writers", durability.writers(), 1, HubExecutors.STORE_THREADS);
+		PropertyChecks.positive(durabilityPrefix + "keep-removed", durability.keepRemoved());
 		return new HubEngineDurability(durability.checkpointInterval(), durability.startWithNodes(),
 				durability.startPatience(), durability.whenStoreFails() == WhenStoreFails.CLUSTER,
 				durability.batchSize(), durability.writers(), durability.keepRemoved());
@@ -107,11 +107,11 @@ final class HubSettingsMapper {
 
 	private SupervisorSettings supervisor(HubProperties properties) {
 		SupervisorProperties supervisor = properties.supervisor();
-		Checks.atLeast(this.prefix + "mailbox-capacity", properties.mailboxCapacity(), 1);
-		Checks.atLeast(this.prefix + "max-concurrent-starts", properties.maxConcurrentStarts(), 1);
-		Checks.atLeast(this.prefix + "supervisor.max-restarts", supervisor.maxRestarts(), 0);
-		Checks.positive(this.prefix + "supervisor.restart-window", supervisor.restartWindow());
-		Checks.notNegative(this.prefix + "supervisor.shutdown-timeout", supervisor.shutdownTimeout());
+		PropertyChecks.atLeast(this.prefix + "mailbox-capacity", properties.mailboxCapacity(), 1);
+		PropertyChecks.atLeast(this.prefix + "max-concurrent-starts", properties.maxConcurrentStarts(), 1);
+		PropertyChecks.atLeast(this.prefix + "supervisor.max-restarts", supervisor.maxRestarts(), 0);
+		PropertyChecks.positive(this.prefix + "supervisor.restart-window", supervisor.restartWindow());
+		PropertyChecks.notNegative(this.prefix + "supervisor.shutdown-timeout", supervisor.shutdownTimeout());
 		return new SupervisorSettings(supervisor.maxRestarts(), supervisor.restartWindow(),
 				backoff(supervisor.backoff()), supervisor.shutdownTimeout(), properties.mailboxCapacity(),
 				properties.maxConcurrentStarts());
@@ -119,10 +119,10 @@ final class HubSettingsMapper {
 
 	private SupervisorSettings.Backoff backoff(SupervisorProperties.Backoff backoff) {
 		String backoffPrefix = this.prefix + "supervisor.backoff.";
-		Checks.notNegative(backoffPrefix + "initial-delay", backoff.initialDelay());
-		Checks.between(backoffPrefix + "multiplier", backoff.multiplier(), 1, 1000);
-		Checks.between(backoffPrefix + "jitter", backoff.jitter(), 0, 1);
-		Checks.notNegative(backoffPrefix + "max-delay", backoff.maxDelay());
+		PropertyChecks.notNegative(backoffPrefix + "initial-delay", backoff.initialDelay());
+		PropertyChecks.between(backoffPrefix + "multiplier", backoff.multiplier(), 1, 1000);
+		PropertyChecks.between(backoffPrefix + "jitter", backoff.jitter(), 0, 1);
+		PropertyChecks.notNegative(backoffPrefix + "max-delay", backoff.maxDelay());
 		if (backoff.maxDelay().compareTo(backoff.initialDelay()) < 0) {
 			throw new InvalidHubPropertyException(backoffPrefix + "max-delay",
 					"The property '%1$smax-delay' is shorter than '%1$sinitial-delay'.".formatted(backoffPrefix),
@@ -153,20 +153,21 @@ final class HubSettingsMapper {
 
 	private ProcessSpec spec(int index, HubProperties.StaticProcess process, HubProcesses beans) {
 		String specPrefix = this.prefix + "processes[" + index + "].";
-		String id = Checks.hasText(specPrefix + "id", process.id());
-		Checks.noOuterBlanks(specPrefix + "id", id);
+		String id = PropertyChecks.hasText(specPrefix + "id", process.id());
+		PropertyChecks.noSurroundingWhitespace(specPrefix + "id", id);
 		if (id.length() > ProcessSpec.MAX_ID_LENGTH) {
 			throw new InvalidHubPropertyException(specPrefix + "id", id,
 					"Use an id of %d characters at most.".formatted(ProcessSpec.MAX_ID_LENGTH));
 		}
 		Set<String> known = beans.types().keySet();
-		String type = Checks.present(specPrefix + "type", StringUtils.hasText(process.type()) ? process.type() : null,
+		String type = PropertyChecks.present(specPrefix + "type",
+				StringUtils.hasText(process.type()) ? process.type() : null,
 				"Use one of %s.".formatted(Suggestions.list(known)));
 		if (!known.contains(type)) {
 			throw new InvalidHubPropertyException(specPrefix + "type", type, Suggestions.didYouMean(type, known)
 					+ "The process types of hub '%s' are %s.".formatted(this.hub, Suggestions.list(known)));
 		}
-		Checks.notNegative(specPrefix + "shutdown-timeout", process.shutdownTimeout());
+		PropertyChecks.notNegative(specPrefix + "shutdown-timeout", process.shutdownTimeout());
 		process.labels().forEach((label) -> checkLabel(specPrefix + "labels", label));
 		Object argument = this.arguments.bind(index, argumentType(beans, type));
 		return new ProcessSpec(id, type, argument, process.restart(), process.shutdownTimeout(), process.tag(),

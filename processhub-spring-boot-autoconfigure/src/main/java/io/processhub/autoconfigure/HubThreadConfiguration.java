@@ -24,7 +24,7 @@ class HubThreadConfiguration {
 	@ConditionalOnMissingBean(HubExecutors.class)
 	HubExecutors processHubExecutors(ProcessHubProperties properties, HubScheduler scheduler) {
 		Integer workerThreads = properties.executor().workerThreads();
-		Checks.atLeast("processhub.executor.worker-threads", workerThreads, 1);
+		PropertyChecks.atLeast("processhub.executor.worker-threads", workerThreads, 1);
 		int processors = Runtime.getRuntime().availableProcessors();
 		return HubExecutors.platformThreads((workerThreads != null) ? workerThreads : Math.max(16, 4 * processors),
 				scheduler);

@@ -21,20 +21,20 @@ final class JvmLoadSource implements LoadSource {
 	public double cpu() {
 		double cpu = (this.system instanceof com.sun.management.OperatingSystemMXBean known) ? known.getProcessCpuLoad()
 				: 0;
-		return within(cpu);
+		return clamp(cpu);
 	}
 
 	@Override
 	public double heap() {
 		Runtime runtime = Runtime.getRuntime();
-		return within((double) (runtime.totalMemory() - runtime.freeMemory()) / runtime.maxMemory());
+		return clamp((double) (runtime.totalMemory() - runtime.freeMemory()) / runtime.maxMemory());
 	}
 
 	/**
 	 * Clamp a value to the range from 0 to 1. The JVM reports NaN or a negative value
 	 * until it has a measurement.
 	 */
-	private static double within(double value) {
+	private static double clamp(double value) {
 		return (value > 0) ? Math.min(1, value) : 0;
 	}
 

@@ -41,15 +41,15 @@ class MissingHubFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchB
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, NoSuchBeanDefinitionException cause,
 			@Nullable String description) {
 		ResolvableType type = cause.getResolvableType();
-		if (type == null || !isOfAHub(type.toClass())) {
+		if (type == null || !isHubType(type.toClass())) {
 			return null;
 		}
-		String who = (description != null) ? description : "The application";
+		String requester = (description != null) ? description : "The application";
 		String wanted = type.toClass().getSimpleName();
 		if (!this.environment.getProperty(ENABLED, Boolean.class, true)) {
 			return new FailureAnalysis(
-					"%s needs a %s, but there are no hubs, as the property '%s' is 'false'.".formatted(who, wanted,
-							ENABLED),
+					"%s needs a %s, but there are no hubs, as the property '%s' is 'false'.".formatted(requester,
+							wanted, ENABLED),
 					"Set '%1$s' to 'true', or inject an ObjectProvider<%2$s>, which may be empty.".formatted(ENABLED,
 							wanted),
 					cause);
@@ -58,8 +58,8 @@ class MissingHubFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchB
 		String hub = qualifier(rootFailure);
 		if (hub != null && !hubs.contains(hub)) {
 			return new FailureAnalysis(
-					"%s needs the %s of hub '%s', but the application has no hub of this id.".formatted(who, wanted,
-							hub),
+					"%s needs the %s of hub '%s', but the application has no hub of this id.".formatted(requester,
+							wanted, hub),
 					Suggestions.didYouMean(hub, hubs)
 							+ "Use one of %s in the @Qualifier, or configure the hub with 'processhub.hubs.%s'."
 								.formatted(Suggestions.list(hubs), hub),
@@ -68,7 +68,7 @@ class MissingHubFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchB
 		return null;
 	}
 
-	private static boolean isOfAHub(Class<?> type) {
+	private static boolean isHubType(Class<?> type) {
 		return type != Object.class && (ProcessHubOperations.class.isAssignableFrom(type)
 				|| type.isAssignableFrom(ProcessHubOperations.class) || type == ProcessHubs.class);
 	}

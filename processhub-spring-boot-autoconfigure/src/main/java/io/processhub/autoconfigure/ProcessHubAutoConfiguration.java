@@ -81,15 +81,15 @@ public final class ProcessHubAutoConfiguration {
 	ManagedProcessHubs processHubs(ProcessHubProperties properties, ConfigurableListableBeanFactory beanFactory,
 			Environment environment, ObjectProvider<HubEngineFactory> factories,
 			ObjectProvider<HubScheduler> schedulers, ObjectProvider<StoreCodec> codecs) {
-		ShortenedKeys.warn(environment);
-		HubsOfVariables.check(environment, properties.hubs().keySet());
+		MapKeyWarnings.warn(environment);
+		EnvironmentVariableHubCheck.check(environment, properties.hubs().keySet());
 		ConfiguredHubs configured = ConfiguredHubs.of(properties.hubs());
 		Map<String, HubProcesses> found = HubProcessScanner.scan(beanFactory, configured.ids(), configured.primary(),
 				DurationStyle::detectAndParse);
 		TypedBinder typedBinder = new TypedBinder(beanFactory);
 		StrategyBeans strategyBeans = new StrategyBeans(beanFactory, environment);
 		StrategyResolver strategies = new StrategyResolver(strategyBeans, new StrategyOptions(environment));
-		Map<String, Checked> checked = new LinkedHashMap<>();
+		Map<String, ValidatedHub> checked = new LinkedHashMap<>();
 		boolean stored = hasStore(beanFactory);
 		configured.hubs().forEach((id, hub) -> {
 			HubProcesses beans = found.getOrDefault(id, HubProcesses.NONE);
@@ -98,7 +98,7 @@ public final class ProcessHubAutoConfiguration {
 			HubEngineSettings settings = new HubSettingsMapper(id, resolved.distribution().isGuided(),
 					new StaticArguments(typedBinder, environment, id))
 				.map(hub, properties.nodeName(), properties.cluster(), beans);
-			checked.put(id, new Checked(hub, settings, resolved, beans));
+			checked.put(id, new ValidatedHub(hub, settings, resolved, beans));
 		});
 		// Obtaining the factory joins the cluster, so do it only after all hubs have been
 		// validated
@@ -108,13 +108,14 @@ public final class ProcessHubAutoConfiguration {
 			// must be destroyed after the hubs
 			beanFactory.registerDependentBean(name, HUBS);
 		}
-		Duration patience = ConfiguredHub.patience(environment);
+		Duration stopTimeout = ConfiguredHub.stopTimeout(environment);
 		boolean acceptsProcesses = properties.acceptProcesses() == AcceptProcesses.HUB_STARTED;
 		Map<String, ManagedHub> hubs = new LinkedHashMap<>();
 		checked.forEach((id, hub) -> {
-			Map<String, ProcessType> types = ProcessTypes.withForms(hub.beans(), codecs.getIfAvailable(), beanFactory);
+			Map<String, ProcessType> types = ProcessTypes.withSerializers(hub.beans(), codecs.getIfAvailable(),
+					beanFactory);
 			ManagedHub managed = new ConfiguredHub(engines.create(hub.settings(), hub.strategies(), types),
-					hub.properties(), types, schedulers.getObject(), patience, acceptsProcesses);
+					hub.properties(), types, schedulers.getObject(), stopTimeout, acceptsProcesses);
 			strategyBeans.attach(id, managed);
 			hubs.put(id, managed);
 		});
@@ -132,11 +133,11 @@ public final class ProcessHubAutoConfiguration {
 	MessagePolicy processHubMessagePolicy(ProcessHubProperties properties, StoreCodec codec) {
 		ProcessHubProperties.Retry retry = properties.messages().retry();
 		Duration keepKeys = properties.messages().keepKeys();
-		Checks.atLeast("processhub.messages.retry.max-attempts", retry.maxAttempts(), 1);
-		Checks.positive("processhub.messages.retry.initial-delay", retry.initialDelay());
-		Checks.between("processhub.messages.retry.multiplier", retry.multiplier(), 1.0, 100.0);
-		Checks.positive("processhub.messages.retry.max-delay", retry.maxDelay());
-		Checks.positive("processhub.messages.keep-keys", keepKeys);
+		PropertyChecks.atLeast("processhub.messages.retry.max-attempts", retry.maxAttempts(), 1);
+		PropertyChecks.positive("processhub.messages.retry.initial-delay", retry.initialDelay());
+		PropertyChecks.between("processhub.messages.retry.multiplier", retry.multiplier(), 1.0, 100.0);
+		PropertyChecks.positive("processhub.messages.retry.max-delay", retry.maxDelay());
+		PropertyChecks.positive("processhub.messages.keep-keys", keepKeys);
 		return new MessagePolicy(codec, retry.maxAttempts(), Durations.bounded(retry.initialDelay()),
 				retry.multiplier(), Durations.bounded(retry.maxDelay()), Durations.bounded(keepKeys));
 	}
@@ -196,8 +197,8 @@ public final class ProcessHubAutoConfiguration {
 
 	@Bean
 	@ConfigurationPropertiesBinding
-	static RawArgument.OfValue processHubRawArgumentConverter() {
-		return new RawArgument.OfValue();
+	static RawArgument.ScalarConverter processHubRawArgumentConverter() {
+		return new RawArgument.ScalarConverter();
 	}
 
 	@Bean
@@ -216,7 +217,7 @@ public final class ProcessHubAutoConfiguration {
 				HookEventPublisher.class, HubBeanOrder.class, InheritedHubsCheck.class);
 	}
 
-	private record Checked(HubProperties properties, HubEngineSettings settings, HubEngineStrategies strategies,
+	private record ValidatedHub(HubProperties properties, HubEngineSettings settings, HubEngineStrategies strategies,
 			HubProcesses beans) {
 	}
 

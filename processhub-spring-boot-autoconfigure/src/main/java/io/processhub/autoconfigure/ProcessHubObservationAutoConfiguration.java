@@ -39,7 +39,7 @@ import io.processhub.observation.OperationObservationConvention;
 		beforeName = "org.springframework.boot.micrometer.tracing.autoconfigure.NoopTracerAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "processhub.enabled", matchIfMissing = true)
 @ConditionalOnBean(ObservationRegistry.class)
-@Conditional(ProcessHubObservationAutoConfiguration.OnDemand.class)
+@Conditional(ProcessHubObservationAutoConfiguration.OnObservationsEnabledCondition.class)
 public final class ProcessHubObservationAutoConfiguration {
 
 	@Bean
@@ -59,9 +59,9 @@ public final class ProcessHubObservationAutoConfiguration {
 	 * Matches if observations are enabled explicitly, or if there is a tracer and they
 	 * are not disabled.
 	 */
-	static class OnDemand extends AnyNestedCondition {
+	static class OnObservationsEnabledCondition extends AnyNestedCondition {
 
-		OnDemand() {
+		OnObservationsEnabledCondition() {
 			super(ConfigurationPhase.REGISTER_BEAN);
 		}
 

@@ -40,13 +40,13 @@ final class ProcessTypes {
 	}
 
 	static void check(String hub, HubEngineStrategies strategies, Map<String, ProcessType> types, boolean store) {
-		List<String> savedFirst = names(types, (type) -> type.states().isWriteThrough());
-		if (!savedFirst.isEmpty() && strategies.redundancy() instanceof Replication) {
+		List<String> writeThrough = names(types, (type) -> type.states().isWriteThrough());
+		if (!writeThrough.isEmpty() && strategies.redundancy() instanceof Replication) {
 			String property = "processhub.hubs." + hub + ".redundancy.strategy";
 			throw new InvalidHubPropertyException(property,
 					("The property '%s' gives each process several instances, but the states of the types %s are saved "
 							+ "before replies are sent, which is possible with one instance only.")
-						.formatted(property, savedFirst),
+						.formatted(property, writeThrough),
 					"Use 'singularity', or move these types to another hub with 'hub' in the @HubProcess annotation.",
 					null);
 		}
@@ -81,14 +81,14 @@ final class ProcessTypes {
 	 * none
 	 * @param beanFactory the bean factory in which to look for {@link StateUpgrade} beans
 	 */
-	static Map<String, ProcessType> withForms(HubProcesses beans, @Nullable StoreCodec codec,
+	static Map<String, ProcessType> withSerializers(HubProcesses beans, @Nullable StoreCodec codec,
 			ListableBeanFactory beanFactory) {
 		Map<String, ProcessType> types = new LinkedHashMap<>(beans.types());
 		if (codec != null) {
 			beans.states()
 				.forEach(
 						(name, state) -> types.computeIfPresent(name,
-								(key, type) -> type.storedAs(new JsonStateSerializer(codec, state,
+								(key, type) -> type.withJsonSerializer(new JsonStateSerializer(codec, state,
 										beans.arguments().getOrDefault(name, Object.class),
 										upgrade(state, beanFactory)))));
 			types.values().forEach(ProcessTypes::checkJsonTypes);

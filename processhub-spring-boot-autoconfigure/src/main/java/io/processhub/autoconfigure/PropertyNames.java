@@ -38,7 +38,7 @@ record PropertyNames(ConfigurationPropertyName parent, Set<String> valid, boolea
 	 * @param type the class that is bound
 	 * @param unknown the name of the unknown property, which is below {@code root}
 	 */
-	static PropertyNames inPlaceOf(ConfigurationPropertyName root, ResolvableType type,
+	static PropertyNames alternativesTo(ConfigurationPropertyName root, ResolvableType type,
 			ConfigurationPropertyName unknown) {
 		ConfigurationPropertyName parent = root;
 		ResolvableType current = type;

@@ -26,7 +26,7 @@ public final class RawArgument extends LinkedHashMap<String, Object> {
 	 * bound later.
 	 */
 	@ConfigurationPropertiesBinding
-	static final class OfValue implements Converter<Object, RawArgument> {
+	static final class ScalarConverter implements Converter<Object, RawArgument> {
 
 		@Override
 		public RawArgument convert(Object value) {

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.json.JsonParseException;
 import org.springframework.boot.json.JsonParser;
 import org.springframework.boot.json.JsonParserFactory;
-import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
@@ -49,7 +49,7 @@ final class RequestedArgument {
 	 */
 	@Nullable Object bind(Class<?> type) {
 		try {
-			return new StaticArguments(this.typedBinder, new Request(properties(type)), HUB).bind(0, type);
+			return new StaticArguments(this.typedBinder, new RequestEnvironment(properties(type)), HUB).bind(0, type);
 		}
 		catch (BindException | JsonParseException ex) {
 			throw new IllegalArgumentException("The 'argument' does not fit %s: %s".formatted(type.getName(),
@@ -107,9 +107,9 @@ final class RequestedArgument {
 	/**
 	 * An environment whose only property source holds the values of the request.
 	 */
-	private static final class Request extends StandardEnvironment {
+	private static final class RequestEnvironment extends StandardEnvironment {
 
-		Request(Map<String, Object> properties) {
+		RequestEnvironment(Map<String, Object> properties) {
 			getPropertySources().addFirst(new MapPropertySource("request", properties));
 		}
 

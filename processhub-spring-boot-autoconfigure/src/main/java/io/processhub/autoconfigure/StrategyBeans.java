@@ -44,12 +44,12 @@ final class StrategyBeans {
 	<S> S find(String hub, String kind, String name, Class<S> type, Map<String, Supplier<S>> builtIn) {
 		StrategyProperties properties = new StrategyProperties(this.beanFactory, this.environment, hub, kind);
 		if (isBean(name, type)) {
-			refuse(properties, "the bean '%s' takes none".formatted(name),
+			rejectIfAnySet(properties, "the bean '%s' takes none".formatted(name),
 					"Remove them, or make the bean a StrategyFactory, which binds them.");
 			return this.beanFactory.getBean(name, type);
 		}
 		if (isBean(name, StrategyFactory.class)) {
-			return make(hub, kind, name, type, properties);
+			return createFromFactory(hub, kind, name, type, properties);
 		}
 		Supplier<S> supplier = builtIn.get(name);
 		if (supplier == null) {
@@ -60,7 +60,7 @@ final class StrategyBeans {
 					Suggestions.didYouMean(name, known)
 							+ "Use one of %s, or define a bean of this name.".formatted(Suggestions.list(known)));
 		}
-		refuse(properties, "'%s' takes none of them".formatted(name),
+		rejectIfAnySet(properties, "'%s' takes none of them".formatted(name),
 				"Remove them: the options of '%s' belong beside 'strategy', as in '%s'.".formatted(name,
 						properties.prefix().replaceFirst("properties$", "<option>")));
 		return supplier.get();
@@ -70,7 +70,7 @@ final class StrategyBeans {
 	 * Return whether the name refers to a custom strategy, that is, to a strategy bean or
 	 * a {@link StrategyFactory} bean.
 	 */
-	boolean isOwn(String name, Class<?> type) {
+	boolean isCustom(String name, Class<?> type) {
 		return isBean(name, type) || isBean(name, StrategyFactory.class);
 	}
 
@@ -78,7 +78,8 @@ final class StrategyBeans {
 		return this.beanFactory.containsBean(name) && this.beanFactory.isTypeMatch(name, type);
 	}
 
-	private <S> S make(String hub, String kind, String name, Class<S> type, StrategyProperties properties) {
+	private <S> S createFromFactory(String hub, String kind, String name, Class<S> type,
+			StrategyProperties properties) {
 		HubStrategyContext context = new HubStrategyContext(hub, properties);
 		Object strategy = this.beanFactory.getBean(name, StrategyFactory.class).create(context);
 		if (!type.isInstance(strategy)) {
@@ -90,14 +91,14 @@ final class StrategyBeans {
 							: "Use one of %s, or the name of a built-in strategy.".formatted(Suggestions.list(known)));
 		}
 		if (!context.isBound()) {
-			refuse(properties, "the StrategyFactory '%s' did not ask for any".formatted(name),
+			rejectIfAnySet(properties, "the StrategyFactory '%s' did not ask for any".formatted(name),
 					"Remove them, or bind them to a type with StrategyContext.bind.");
 		}
 		this.contexts.computeIfAbsent(hub, (id) -> new ArrayList<>()).add(context);
 		return type.cast(strategy);
 	}
 
-	private static void refuse(StrategyProperties properties, String why, String action) {
+	private static void rejectIfAnySet(StrategyProperties properties, String why, String action) {
 		Collection<String> names = properties.names();
 		if (!names.isEmpty()) {
 			throw new HubConfigurationException("",

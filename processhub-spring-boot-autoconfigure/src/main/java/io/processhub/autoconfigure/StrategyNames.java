@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class StrategyNames {
 
-	private static final Set<String> OWN = Set.of("consistent-hashing", "sticky", "guided", "load-balanced",
+	private static final Set<String> BUILT_IN = Set.of("consistent-hashing", "sticky", "guided", "load-balanced",
 			"singularity", "replication", "cold-swap", "hot-swap", "pubsub", "gossip", "replicated-map", "divergence",
 			"static-quorum", "dynamic-quorum", "majority-quorum");
 
@@ -26,9 +26,9 @@ final class StrategyNames {
 	 */
 	static String of(String name) {
 		String dashed = name.strip().replace('_', '-');
-		String small = dashed.toLowerCase(Locale.ROOT);
-		boolean likeEnum = dashed.equals(small) || dashed.equals(small.toUpperCase(Locale.ROOT));
-		return (likeEnum && OWN.contains(small)) ? small : name;
+		String lowerCase = dashed.toLowerCase(Locale.ROOT);
+		boolean likeEnum = dashed.equals(lowerCase) || dashed.equals(lowerCase.toUpperCase(Locale.ROOT));
+		return (likeEnum && BUILT_IN.contains(lowerCase)) ? lowerCase : name;
 	}
 
 }

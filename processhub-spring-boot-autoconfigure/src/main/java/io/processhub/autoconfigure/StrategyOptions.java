@@ -54,15 +54,15 @@ final class StrategyOptions {
 	 * Reject the options that are set but have no effect with the selected strategy.
 	 * @param kind the strategy kind, such as {@code distribution}
 	 * @param strategy the name of the selected strategy
-	 * @param own whether it is a custom strategy, which supports none of the built-in
+	 * @param custom whether it is a custom strategy, which supports none of the built-in
 	 * options
 	 */
-	void check(String hub, String kind, String strategy, boolean own) {
+	void check(String hub, String kind, String strategy, boolean custom) {
 		String prefix = "processhub.hubs." + hub + "." + kind + ".";
 		List<String> unused = new ArrayList<>();
 		List<String> actions = new ArrayList<>();
 		for (Group group : GROUPS) {
-			if (!group.kind().equals(kind) || (!own && group.strategies().contains(strategy))) {
+			if (!group.kind().equals(kind) || (!custom && group.strategies().contains(strategy))) {
 				continue;
 			}
 			for (String option : group.options()) {
@@ -70,7 +70,7 @@ final class StrategyOptions {
 				if (property != null) {
 					unused.add("The property '%s' is set, but has no effect with the strategy '%s'.%s"
 						.formatted(prefix + option, strategy, HubPropertiesFailureAnalyzer.origin(property)));
-					actions.add(own
+					actions.add(custom
 							? "Leave '%s' out: options of a bean belong in '%sproperties'.".formatted(option, prefix)
 							: "Choose %s as '%sstrategy', or leave '%s' out.".formatted(group.choices(), prefix,
 									option));

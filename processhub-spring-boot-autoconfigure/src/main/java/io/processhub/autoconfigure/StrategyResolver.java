@@ -79,10 +79,11 @@ final class StrategyResolver {
 	}
 
 	private DistributionStrategy distribution(String hub, HubProperties.Distribution properties) {
-		Checks.atLeast(property(hub, "distribution.virtual-nodes"), properties.virtualNodes(), 1);
-		Checks.positive(property(hub, "distribution.push-interval"), properties.pushInterval());
-		Checks.atLeast(property(hub, "distribution.max-history-size"), properties.maxHistorySize(), 1);
-		Checks.positivePart(property(hub, "distribution.weight-decay-factor"), properties.weightDecayFactor());
+		PropertyChecks.atLeast(property(hub, "distribution.virtual-nodes"), properties.virtualNodes(), 1);
+		PropertyChecks.positive(property(hub, "distribution.push-interval"), properties.pushInterval());
+		PropertyChecks.atLeast(property(hub, "distribution.max-history-size"), properties.maxHistorySize(), 1);
+		PropertyChecks.positiveFraction(property(hub, "distribution.weight-decay-factor"),
+				properties.weightDecayFactor());
 		return resolve(hub, "distribution", properties.strategy(), DistributionStrategy.class,
 				Map.of("consistent-hashing", () -> new ConsistentHashing(properties.virtualNodes()), "sticky",
 						() -> new Sticky(properties.virtualNodes()), "guided", Guided::new, "load-balanced",
@@ -122,9 +123,9 @@ final class StrategyResolver {
 	}
 
 	private MigrationStrategy migration(String hub, HubProperties.Migration properties) {
-		Checks.positive(property(hub, "migration.retention"), properties.retention());
-		Checks.positive(property(hub, "migration.handover-data-wait"), properties.handoverDataWait());
-		Checks.positive(property(hub, "migration.child-migration-timeout"), properties.childMigrationTimeout());
+		PropertyChecks.positive(property(hub, "migration.retention"), properties.retention());
+		PropertyChecks.positive(property(hub, "migration.handover-data-wait"), properties.handoverDataWait());
+		PropertyChecks.positive(property(hub, "migration.child-migration-timeout"), properties.childMigrationTimeout());
 		return resolve(hub, "migration", properties.strategy(), MigrationStrategy.class,
 				Map.of("cold-swap", ColdSwap::new, "hot-swap", () -> hotSwap(hub, properties)));
 	}
@@ -156,8 +157,8 @@ final class StrategyResolver {
 	}
 
 	private SynchronizationStrategy synchronization(String hub, HubProperties.Synchronization properties) {
-		Checks.positive(property(hub, "synchronization.sync-interval"), properties.syncInterval());
-		Checks.atLeast(property(hub, "synchronization.recipients"), properties.recipients(), 1);
+		PropertyChecks.positive(property(hub, "synchronization.sync-interval"), properties.syncInterval());
+		PropertyChecks.atLeast(property(hub, "synchronization.recipients"), properties.recipients(), 1);
 		return resolve(hub, "synchronization", properties.strategy(), SynchronizationStrategy.class,
 				Map.of("pubsub", () -> new PubSub(properties.syncInterval()), "gossip",
 						() -> new Gossip(properties.syncInterval(), properties.recipients(),
@@ -167,18 +168,19 @@ final class StrategyResolver {
 
 	private PartitionToleranceStrategy partitionTolerance(String hub, HubProperties.PartitionTolerance properties) {
 		String sizeProperty = property(hub, "partition-tolerance.quorum-size");
-		Checks.notNegative(property(hub, "partition-tolerance.threshold-time"), properties.thresholdTime());
-		Checks.atLeast(property(hub, "partition-tolerance.initial-cluster-size"), properties.initialClusterSize(), 1);
+		PropertyChecks.notNegative(property(hub, "partition-tolerance.threshold-time"), properties.thresholdTime());
+		PropertyChecks.atLeast(property(hub, "partition-tolerance.initial-cluster-size"),
+				properties.initialClusterSize(), 1);
 		Map<String, Supplier<PartitionToleranceStrategy>> builtIn = Map.of("divergence", Divergence::new,
 				"static-quorum", () -> {
-					int size = Checks.present(sizeProperty, properties.quorumSize(),
+					int size = PropertyChecks.present(sizeProperty, properties.quorumSize(),
 							"Set the number of nodes that a side of the cluster needs: more than half of all.");
-					Checks.atLeast(sizeProperty, size, 1);
+					PropertyChecks.atLeast(sizeProperty, size, 1);
 					return new StaticQuorum(size, properties.startupConfirm());
 				}, "dynamic-quorum", () -> {
-					int percent = Checks.present(sizeProperty, properties.quorumSize(),
+					int percent = PropertyChecks.present(sizeProperty, properties.quorumSize(),
 							"Set the percentage of nodes that a side of the cluster needs: more than 50.");
-					Checks.between(sizeProperty, percent, 1, 100);
+					PropertyChecks.between(sizeProperty, percent, 1, 100);
 					if (percent <= 50) {
 						logger
 							.warn(("The property '%s' is %d: with 50 percent or less both sides of a split cluster can "
@@ -193,7 +195,7 @@ final class StrategyResolver {
 
 	private <S> S resolve(String hub, String kind, String name, Class<S> type, Map<String, Supplier<S>> builtIn) {
 		S strategy = this.beans.find(hub, kind, name, type, builtIn);
-		this.options.check(hub, kind, name, this.beans.isOwn(name, type));
+		this.options.check(hub, kind, name, this.beans.isCustom(name, type));
 		return strategy;
 	}
 

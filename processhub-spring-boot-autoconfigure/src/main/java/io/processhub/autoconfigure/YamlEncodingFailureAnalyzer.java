@@ -20,7 +20,7 @@ class YamlEncodingFailureAnalyzer extends AbstractFailureAnalyzer<CharacterCodin
 
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, CharacterCodingException cause) {
-		if (!YamlSyntaxFailureAnalyzer.isOfConfiguration(rootFailure)) {
+		if (!YamlSyntaxFailureAnalyzer.isFromConfigurationLoader(rootFailure)) {
 			return null;
 		}
 		String file = Arrays.stream(rootFailure.getSuppressed())

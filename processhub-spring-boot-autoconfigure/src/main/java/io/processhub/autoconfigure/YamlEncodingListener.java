@@ -37,7 +37,8 @@ class YamlEncodingListener implements ApplicationListener<ApplicationFailedEvent
 	@Override
 	public void onApplicationEvent(ApplicationFailedEvent event) {
 		Throwable failure = event.getException();
-		if (failure != null && isAboutEncoding(failure) && YamlSyntaxFailureAnalyzer.isOfConfiguration(failure)) {
+		if (failure != null && isAboutEncoding(failure)
+				&& YamlSyntaxFailureAnalyzer.isFromConfigurationLoader(failure)) {
 			Resource file = find(event.getArgs());
 			if (file != null) {
 				failure.addSuppressed(new YamlFileNotInUtf8Exception(

@@ -25,7 +25,7 @@ class YamlSyntaxFailureAnalyzer extends AbstractFailureAnalyzer<MarkedYAMLExcept
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, MarkedYAMLException cause) {
 		Mark mark = cause.getProblemMark();
-		if (mark == null || !isOfConfiguration(cause)) {
+		if (mark == null || !isFromConfigurationLoader(cause)) {
 			return null;
 		}
 		return new FailureAnalysis(
@@ -34,7 +34,7 @@ class YamlSyntaxFailureAnalyzer extends AbstractFailureAnalyzer<MarkedYAMLExcept
 				"Check the indentation there, and look for a missing space after a colon or an unclosed quote.", cause);
 	}
 
-	static boolean isOfConfiguration(Throwable failure) {
+	static boolean isFromConfigurationLoader(Throwable failure) {
 		return Arrays.stream(failure.getStackTrace()).anyMatch((frame) -> frame.getClassName().equals(LOADER));
 	}
 

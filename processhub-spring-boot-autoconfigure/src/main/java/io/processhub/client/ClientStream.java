@@ -36,7 +36,7 @@ record ClientStream(Flow.Publisher<Object> items, ResolvableType type,
 
 			@Override
 			public void onNext(Object item) {
-				subscriber.onNext(Objects.requireNonNull(DeclaredCollections.fit(item, type())));
+				subscriber.onNext(Objects.requireNonNull(DeclaredCollections.convert(item, type())));
 			}
 
 			@Override

@@ -39,7 +39,7 @@ record DurableTarget(ReferenceTarget delegate, @Nullable Class<?> interfaceType,
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType) {
+	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> replyType) {
 		throw new UnsupportedOperationException(
 				"%s returns a value, but a durable message has no reply: call it through a client that is not durable"
 					.formatted(message));

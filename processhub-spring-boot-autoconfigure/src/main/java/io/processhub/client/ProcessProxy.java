@@ -54,7 +54,7 @@ public final class ProcessProxy implements InvocationHandler {
 
 		@Override
 		protected String computeValue(Class<?> type) {
-			return problem(type);
+			return findUnsupportedMethod(type);
 		}
 
 	};
@@ -62,10 +62,10 @@ public final class ProcessProxy implements InvocationHandler {
 	/**
 	 * Caches the metadata of the invoked methods of each interface.
 	 */
-	private static final ClassValue<ConcurrentMap<Method, Called>> CALLED = new ClassValue<>() {
+	private static final ClassValue<ConcurrentMap<Method, MethodMetadata>> METHOD_METADATA = new ClassValue<>() {
 
 		@Override
-		protected ConcurrentMap<Method, Called> computeValue(Class<?> type) {
+		protected ConcurrentMap<Method, MethodMetadata> computeValue(Class<?> type) {
 			return new ConcurrentHashMap<>();
 		}
 
@@ -128,7 +128,7 @@ public final class ProcessProxy implements InvocationHandler {
 		return this.mode != Mode.PLAIN;
 	}
 
-	private static String problem(Class<?> type) {
+	private static String findUnsupportedMethod(Class<?> type) {
 		for (Method method : type.getMethods()) {
 			Class<?> returned = method.getReturnType();
 			Class<?>[] types = method.getParameterTypes();
@@ -162,41 +162,41 @@ public final class ProcessProxy implements InvocationHandler {
 			return invokeDefault(proxy, method, arguments);
 		}
 		if (ReflectionUtils.isObjectMethod(method)) {
-			return ofObject(proxy, method, arguments);
+			return invokeObjectMethod(proxy, method, arguments);
 		}
-		Called called = CALLED.get(this.type)
-			.computeIfAbsent(method, (each) -> new Called(MethodInvocation.of(this.type, each, null),
+		MethodMetadata metadata = METHOD_METADATA.get(this.type)
+			.computeIfAbsent(method, (each) -> new MethodMetadata(MethodInvocation.of(this.type, each, null),
 					ResolvableType.forMethodReturnType(each, this.type), Publishers.isStream(each.getReturnType())));
-		MethodInvocation message = called.invocation().with(arguments);
+		MethodInvocation message = metadata.invocation().with(arguments);
 		Class<?> returned = method.getReturnType();
 		if (returned == void.class && this.mode != Mode.CLIENT) {
 			this.target.send(message);
 			return null;
 		}
 		if (returned == CompletableFuture.class || returned == CompletionStage.class) {
-			CompletableFuture<@Nullable Object> answer = this.target.call(message, null);
-			return isClient() ? asDeclared(answer, called.returned().getGeneric(0)) : answer;
+			CompletableFuture<@Nullable Object> reply = this.target.call(message, null);
+			return isClient() ? asDeclared(reply, metadata.returned().getGeneric(0)) : reply;
 		}
-		if (isClient() && called.streams()) {
+		if (isClient() && metadata.streams()) {
 			return Publishers.as(returned,
-					new ClientStream(this.target.stream(message), called.returned().getGeneric(0), this::thrown));
+					new ClientStream(this.target.stream(message), metadata.returned().getGeneric(0), this::unwrap));
 		}
-		boolean fitting = returned == void.class || DeclaredCollections.areFit(returned);
+		boolean fitting = returned == void.class || DeclaredCollections.needsConversion(returned);
 		try {
-			return DeclaredCollections.fit(this.target.call(message, fitting ? null : returned).join(),
-					called.returned());
+			return DeclaredCollections.convert(this.target.call(message, fitting ? null : returned).join(),
+					metadata.returned());
 		}
 		catch (CompletionException ex) {
-			throw here(allowed(thrown(ex), ex, method));
+			throw withCallerStack(throwableFor(unwrap(ex), ex, method));
 		}
 	}
 
-	private CompletableFuture<?> asDeclared(CompletableFuture<@Nullable Object> answer, ResolvableType type) {
-		CompletableFuture<?> declared = answer
-			.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(thrown(failure)))
-			.thenApply((value) -> DeclaredCollections.fit(value, type));
+	private CompletableFuture<?> asDeclared(CompletableFuture<@Nullable Object> reply, ResolvableType type) {
+		CompletableFuture<?> declared = reply
+			.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(unwrap(failure)))
+			.thenApply((value) -> DeclaredCollections.convert(value, type));
 		if (declared instanceof WorkerFuture<?> future) {
-			future.standFor(answer);
+			future.propagateCancellationTo(reply);
 		}
 		return declared;
 	}
@@ -205,7 +205,7 @@ public final class ProcessProxy implements InvocationHandler {
 	 * Return the exception to throw from a proxy method. A checked exception that the
 	 * method does not declare stays wrapped in its {@link ProcessHubException}.
 	 */
-	private static Throwable allowed(Throwable thrown, Throwable failure, Method method) {
+	private static Throwable throwableFor(Throwable thrown, Throwable failure, Method method) {
 		boolean checked = !(thrown instanceof RuntimeException) && !(thrown instanceof Error);
 		boolean declared = Arrays.stream(method.getExceptionTypes()).anyMatch((type) -> type.isInstance(thrown));
 		return (checked && !declared && failure.getCause() instanceof ProcessHubException known) ? known : thrown;
@@ -215,10 +215,11 @@ public final class ProcessProxy implements InvocationHandler {
 	 * Append the stack trace of the caller to an exception from another thread, unless
 	 * the exception already contains it.
 	 */
-	private static Throwable here(Throwable thrown) {
-		StackTraceElement[] there = thrown.getStackTrace();
-		if (Arrays.stream(there).noneMatch((line) -> line.getClassName().equals(ProcessProxy.class.getName()))) {
-			thrown.setStackTrace(Stream.of(there, new Throwable().getStackTrace())
+	private static Throwable withCallerStack(Throwable thrown) {
+		StackTraceElement[] originalStack = thrown.getStackTrace();
+		if (Arrays.stream(originalStack)
+			.noneMatch((line) -> line.getClassName().equals(ProcessProxy.class.getName()))) {
+			thrown.setStackTrace(Stream.of(originalStack, new Throwable().getStackTrace())
 				.flatMap(Arrays::stream)
 				.toArray(StackTraceElement[]::new));
 		}
@@ -230,7 +231,7 @@ public final class ProcessProxy implements InvocationHandler {
 	 * itself. An {@link Error} stays wrapped, because it would look like a problem of the
 	 * calling JVM.
 	 */
-	private Throwable thrown(Throwable failure) {
+	private Throwable unwrap(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
 		if (isClient() && cause instanceof ProcessCallException && cause.getCause() instanceof Exception thrown) {
@@ -260,7 +261,7 @@ public final class ProcessProxy implements InvocationHandler {
 			.invokeWithArguments((arguments != null) ? arguments : new Object[0]);
 	}
 
-	private Object ofObject(Object proxy, Method method, @Nullable Object @Nullable [] arguments) {
+	private Object invokeObjectMethod(Object proxy, Method method, @Nullable Object @Nullable [] arguments) {
 		return switch (method.getName()) {
 			case "equals" -> arguments != null && arguments[0] == proxy;
 			case "hashCode" -> Arrays.asList(this.type, this.target.id()).hashCode();
@@ -277,7 +278,7 @@ public final class ProcessProxy implements InvocationHandler {
 	 * interface
 	 * @param streams whether the return type is a stream
 	 */
-	private record Called(MethodInvocation invocation, ResolvableType returned, boolean streams) {
+	private record MethodMetadata(MethodInvocation invocation, ResolvableType returned, boolean streams) {
 
 	}
 
@@ -330,9 +331,9 @@ public final class ProcessProxy implements InvocationHandler {
 
 		/**
 		 * Call the process.
-		 * @param answerType the expected type of the reply, or {@code null} for any type
+		 * @param replyType the expected type of the reply, or {@code null} for any type
 		 */
-		CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType);
+		CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> replyType);
 
 		/**
 		 * Return a publisher that invokes a streaming method once for each subscriber.

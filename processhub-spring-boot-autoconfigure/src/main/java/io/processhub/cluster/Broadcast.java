@@ -17,30 +17,30 @@ public interface Broadcast {
 	/**
 	 * Publish a message to the hub on all other members that have registered a handler.
 	 * Never blocks.
-	 * @param news the message, which must not be modified afterwards
+	 * @param message the message, which must not be modified afterwards
 	 * @throws io.processhub.ProcessUnavailableException if too many messages are waiting
 	 * to be published
 	 */
-	void tell(byte[] news);
+	void publish(byte[] message);
 
 	/**
 	 * Register the handler for the messages of other members. Only one handler can be
 	 * registered at a time. May block briefly.
 	 * @return a registration that removes the handler when it is closed
 	 */
-	Registration receive(NewsReceiver handler);
+	Registration receive(BroadcastReceiver handler);
 
 	/**
 	 * Callback for incoming broadcast messages.
 	 */
 	@FunctionalInterface
-	interface NewsReceiver {
+	interface BroadcastReceiver {
 
 		/**
 		 * Handle a broadcast message. Must not throw an exception.
 		 * @param member the sender, which is currently a member of the cluster
 		 */
-		void receive(String member, byte[] news);
+		void receive(String member, byte[] message);
 
 	}
 

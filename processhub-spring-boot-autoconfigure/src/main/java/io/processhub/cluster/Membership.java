@@ -61,7 +61,7 @@ public interface Membership {
 	/**
 	 * Return the time without a heartbeat after which a member is declared dead.
 	 */
-	Duration maxSilence();
+	Duration heartbeatTimeout();
 
 	/**
 	 * Leave the cluster and join it again under a new name, in the background. The other

@@ -125,7 +125,7 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	 * Reject passivation for a process that would lose its state, and for a background
 	 * process, whose work it would interrupt.
 	 */
-	void checkSleep(String hub, Durability durability, @Nullable StateFields fields) {
+	void checkPassivation(String hub, Durability durability, @Nullable StateFields fields) {
 		if (HubRunnable.class.isAssignableFrom(this.userClass)) {
 			throw new HubConfigurationException(hub,
 					"The @HubProcess bean '%s' sets 'idle', but is a HubRunnable, which is never idle.".formatted(

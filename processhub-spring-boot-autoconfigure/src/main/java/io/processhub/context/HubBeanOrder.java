@@ -45,9 +45,9 @@ public final class HubBeanOrder
 	 * the web server has completed its last request, and stopping the processes first
 	 * would fail the requests that call them.
 	 */
-	private static final int WEB_SERVERS = SmartLifecycle.DEFAULT_PHASE - 4096;
+	private static final int WEB_SERVER_PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
-	private static final String LAST = "processHubsDestruction";
+	private static final String DESTRUCTION_CALLBACK_NAME = "processHubsDestruction";
 
 	private final DefaultListableBeanFactory beanFactory;
 
@@ -87,8 +87,8 @@ public final class HubBeanOrder
 			orderLifecycles(Lifecycle::isRunning);
 			// Disposable beans are destroyed in reverse order of registration, so this
 			// callback runs first
-			this.beanFactory.registerDisposableBean(LAST, this::destroyHubs);
-			this.hubs.end();
+			this.beanFactory.registerDisposableBean(DESTRUCTION_CALLBACK_NAME, this::destroyHubs);
+			this.hubs.beginShutdown();
 		}
 	}
 
@@ -101,9 +101,9 @@ public final class HubBeanOrder
 		String name = this.relations.hubs();
 		Set<String> users = this.relations.users();
 		List<Lifecycle> needed = new ArrayList<>();
-		this.relations.needs().forEach((bean) -> {
+		this.relations.dependencies().forEach((bean) -> {
 			if (!users.contains(bean) && this.beanFactory.getSingleton(bean) instanceof Lifecycle lifecycle
-					&& !(lifecycle instanceof Executor) && phase(lifecycle) < WEB_SERVERS
+					&& !(lifecycle instanceof Executor) && phase(lifecycle) < WEB_SERVER_PHASE
 					&& concerned.test(lifecycle)) {
 				this.beanFactory.registerDependentBean(bean, name);
 				needed.add(lifecycle);
@@ -127,9 +127,9 @@ public final class HubBeanOrder
 	 * that processes depend on afterwards.
 	 */
 	private void destroyHubs() {
-		Set<String> needs = this.relations.needs();
+		Set<String> needs = this.relations.dependencies();
 		Set<String> users = new HashSet<>(this.relations.users());
-		users.addAll(this.relations.lateUsers());
+		users.addAll(this.relations.lazyUsers());
 		Collections.addAll(users, this.beanFactory.getBeanNamesForType(Executor.class, false, false));
 		users.removeAll(needs);
 		latestFirst(users).forEach(this.beanFactory::destroySingleton);

@@ -62,7 +62,7 @@ final class HubBeanRelations {
 	 * includes lazy ones such as an {@code ObjectProvider}, for which Spring records no
 	 * dependency.
 	 */
-	List<String> lateUsers() {
+	List<String> lazyUsers() {
 		return Arrays.stream(this.beanFactory.getSingletonNames())
 			.filter((bean) -> this.beanFactory.containsBeanDefinition(bean)
 					&& this.injected.types(bean).stream().anyMatch(HubBeanRelations::isHub))
@@ -83,7 +83,7 @@ final class HubBeanRelations {
 	 * Return the names of the beans that the processes or the hubs depend on, directly or
 	 * transitively.
 	 */
-	Set<String> needs() {
+	Set<String> dependencies() {
 		String hubs = hubs();
 		List<String> processes = processes(this.beanFactory);
 		List<String> needing = new ArrayList<>(processes);

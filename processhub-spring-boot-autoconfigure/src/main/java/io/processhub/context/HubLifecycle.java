@@ -18,7 +18,7 @@ final class HubLifecycle {
 
 	private final ManagedHub hub;
 
-	private final AtomicReference<CompletableFuture<Void>> last = new AtomicReference<>(nothing());
+	private final AtomicReference<CompletableFuture<Void>> last = new AtomicReference<>(completed());
 
 	private volatile boolean running;
 
@@ -35,30 +35,30 @@ final class HubLifecycle {
 	}
 
 	CompletableFuture<Void> start() {
-		return next(() -> this.running ? nothing() : this.hub.start().thenRun(() -> this.running = true));
+		return enqueue(() -> this.running ? completed() : this.hub.start().thenRun(() -> this.running = true));
 	}
 
 	CompletableFuture<Void> takeProcesses() {
-		return next(this.hub::takeProcesses);
+		return enqueue(this.hub::takeProcesses);
 	}
 
 	CompletableFuture<Void> stepAside() {
-		return next(() -> this.running ? this.hub.stepAside() : nothing());
+		return enqueue(() -> this.running ? this.hub.stepAside() : completed());
 	}
 
 	CompletableFuture<Void> stop() {
-		return next(() -> this.running ? this.hub.stop().whenComplete((stopped, error) -> this.running = false)
-				: nothing());
+		return enqueue(() -> this.running ? this.hub.stop().whenComplete((stopped, error) -> this.running = false)
+				: completed());
 	}
 
-	private CompletableFuture<Void> next(Supplier<CompletionStage<Void>> step) {
-		CompletableFuture<Void> turn = new CompletableFuture<>();
-		CompletableFuture<Void> result = turn.thenCompose((begin) -> step.get());
-		this.last.getAndSet(result).whenComplete((done, error) -> turn.complete(null));
+	private CompletableFuture<Void> enqueue(Supplier<CompletionStage<Void>> step) {
+		CompletableFuture<Void> trigger = new CompletableFuture<>();
+		CompletableFuture<Void> result = trigger.thenCompose((begin) -> step.get());
+		this.last.getAndSet(result).whenComplete((done, error) -> trigger.complete(null));
 		return result;
 	}
 
-	private static CompletableFuture<Void> nothing() {
+	private static CompletableFuture<Void> completed() {
 		return CompletableFuture.completedFuture(null);
 	}
 

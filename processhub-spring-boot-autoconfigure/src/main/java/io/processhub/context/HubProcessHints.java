@@ -54,7 +54,7 @@ final class HubProcessHints {
 		ResolvableType process = ResolvableType.forClass(userClass);
 		this.payloads.register(process.as(HandoverAware.class).getGeneric(0));
 		this.payloads.register(process.as(ConflictAware.class).getGeneric(0));
-		for (Field field : StateFields.marked(userClass)) {
+		for (Field field : StateFields.annotatedFields(userClass)) {
 			this.hints.reflection().registerField(field);
 			this.payloads.register(ResolvableType.forField(field, userClass));
 		}

@@ -27,8 +27,8 @@ import org.springframework.util.StringUtils;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
+import io.processhub.directory.Ids;
 import io.processhub.directory.Labels;
-import io.processhub.directory.OuterBlanks;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessType;
@@ -85,12 +85,12 @@ public final class HubProcessScanner {
 		prepare(beanFactory);
 		HubProcessScanner scanner = new HubProcessScanner(beanFactory, hubIds, primary, durationParser);
 		for (String beanName : beanFactory.getBeanDefinitionNames()) {
-			scanner.take(beanName);
+			scanner.scanBean(beanName);
 		}
 		return scanner.results();
 	}
 
-	private void take(String beanName) {
+	private void scanBean(String beanName) {
 		BeanDefinition definition = this.beanFactory.getMergedBeanDefinition(beanName);
 		if (definition.isAbstract()) {
 			return;
@@ -105,7 +105,7 @@ public final class HubProcessScanner {
 		}
 		String type = StringUtils.hasText(annotation.value()) ? annotation.value() : beanName;
 		String id = resolve(annotation.id());
-		if (id != null && OuterBlanks.areAround(id)) {
+		if (id != null && Ids.hasSurroundingWhitespace(id)) {
 			throw new HubConfigurationException(hub,
 					"The id '%s' of the @HubProcess bean '%s' begins or ends with a blank.".formatted(id, beanName),
 					"Remove the blank, because the id would look like another one.");
@@ -159,14 +159,14 @@ public final class HubProcessScanner {
 				new PrototypeInstanceFactory(this.beanFactory, beanName, targets,
 						SendableTypes.ofInstances(annotation, methods.stateType(fields))),
 				methods.handlers(targets, hub, type))
-			.continuing(annotation.onError());
-		ProcessType processType = annotation.callerRuns() ? onWorkers.runByCallers() : onWorkers;
+			.withErrorPolicy(annotation.onError());
+		ProcessType processType = annotation.callerRuns() ? onWorkers.withCallerRuns() : onWorkers;
 		Durability durability = methods.durability(hub, annotation.durable(), fields);
 		return processType
-			.keeping(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields))
-			.startedBy(onDemand(methods, annotation, hub, durability, fields))
-			.needing(labels(beanName, annotation, hub))
-			.limitedTo(maxConcurrency(beanName, annotation, hub));
+			.withPersistence(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields))
+			.withOnDemand(onDemand(methods, annotation, hub, durability, fields))
+			.withLabels(labels(beanName, annotation, hub))
+			.withMaxConcurrency(maxConcurrency(beanName, annotation, hub));
 	}
 
 	private int maxConcurrency(String beanName, HubProcess annotation, String hub) {
@@ -185,7 +185,7 @@ public final class HubProcessScanner {
 			if (!Labels.isValid(label)) {
 				throw new HubConfigurationException(hub,
 						"The label '%s' of the @HubProcess bean '%s' is not valid.".formatted(label, beanName),
-						Labels.FORM + ".");
+						Labels.SYNTAX_HINT + ".");
 			}
 		}
 		return labels;
@@ -208,7 +208,7 @@ public final class HubProcessScanner {
 			throw new HubConfigurationException(hub, "The idle time '%s' of the @HubProcess bean '%s' is too short."
 				.formatted(annotation.idle(), methods.beanName()), "Use a second or more.");
 		}
-		methods.checkSleep(hub, durability, fields);
+		methods.checkPassivation(hub, durability, fields);
 		return new OnDemand(pattern, idle);
 	}
 

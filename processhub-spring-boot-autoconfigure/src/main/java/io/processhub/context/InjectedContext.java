@@ -46,7 +46,7 @@ final class InjectedContext {
 	 * @param context the context of the new instance, or {@code null} if it does not
 	 * exist yet
 	 */
-	static Object make(@Nullable ProcessContext context, Callable<Object> factory) throws Exception {
+	static Object callWith(@Nullable ProcessContext context, Callable<Object> factory) throws Exception {
 		ProcessContext before = CURRENT.get();
 		CURRENT.set(context);
 		try {

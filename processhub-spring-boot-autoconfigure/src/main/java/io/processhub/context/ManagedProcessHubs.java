@@ -59,9 +59,9 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	 * Reports whether lifecycle beans that processes depend on are still running, and
 	 * will therefore be stopped right after the hubs.
 	 */
-	private volatile BooleanSupplier losing = () -> false;
+	private volatile BooleanSupplier dependenciesStopping = () -> false;
 
-	private volatile boolean ending;
+	private volatile boolean shuttingDown;
 
 	/**
 	 * Create the hubs without starting them.
@@ -123,13 +123,13 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 
 	@Override
 	public void stop(Runnable callback) {
-		if (this.losing.getAsBoolean() && (!this.ending || hasProcesses())) {
+		if (this.dependenciesStopping.getAsBoolean() && (!this.shuttingDown || hasProcesses())) {
 			// Stop synchronously, because Spring stops the beans that processes depend on
 			// without waiting for the callback
 			stop();
 			callback.run();
 		}
-		else if (this.ending) {
+		else if (this.shuttingDown) {
 			callback.run();
 		}
 		else {
@@ -144,11 +144,11 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 
 	/**
 	 * Make the hubs stop before the lifecycle beans that processes depend on.
-	 * @param losing reports whether any of those beans is still running and thus about to
-	 * be stopped
+	 * @param dependenciesStopping reports whether any of those beans is still running and
+	 * thus about to be stopped
 	 */
-	void stopBefore(BooleanSupplier losing) {
-		this.losing = losing;
+	void stopBefore(BooleanSupplier dependenciesStopping) {
+		this.dependenciesStopping = dependenciesStopping;
 	}
 
 	/**
@@ -171,8 +171,8 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	 * Begin the application shutdown by moving the local processes to other nodes. The
 	 * hubs keep running until this bean is destroyed.
 	 */
-	void end() {
-		this.ending = true;
+	void beginShutdown() {
+		this.shuttingDown = true;
 		List<CompletableFuture<Void>> steps = new ArrayList<>();
 		this.hubs.forEach((id, hub) -> steps.add(hub.stepAside().exceptionally((error) -> {
 			logger.warn("Hub '" + id + "' could not move its processes yet", unwrap(error));

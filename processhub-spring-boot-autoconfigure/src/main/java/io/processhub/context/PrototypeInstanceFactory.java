@@ -35,7 +35,7 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	 * Whether creating the bean is known to require a {@link ProcessContext}, in which
 	 * case an instance cannot be prepared in advance.
 	 */
-	private volatile boolean contextual;
+	private volatile boolean requiresContext;
 
 	PrototypeInstanceFactory(ConfigurableBeanFactory beanFactory, String beanName, ProxyTargets targets,
 			List<DeclaredValue> declaredValues) {
@@ -57,20 +57,20 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 
 	@Override
 	public Object create(ProcessContext context) throws Exception {
-		return InjectedContext.make(context, this::create);
+		return InjectedContext.callWith(context, this::create);
 	}
 
 	@Override
 	public @Nullable Object prepare() throws Exception {
-		if (this.contextual) {
+		if (this.requiresContext) {
 			return null;
 		}
 		try {
-			return InjectedContext.make(null, this::create);
+			return InjectedContext.callWith(null, this::create);
 		}
 		catch (RuntimeException ex) {
-			this.contextual = NestedExceptionUtils.getMostSpecificCause(ex) instanceof MissingContextException;
-			if (!this.contextual) {
+			this.requiresContext = NestedExceptionUtils.getMostSpecificCause(ex) instanceof MissingContextException;
+			if (!this.requiresContext) {
 				throw ex;
 			}
 			return null;

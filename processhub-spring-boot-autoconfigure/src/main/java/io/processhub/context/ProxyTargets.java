@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.supervisor.handler.MessageHandler;
-import io.processhub.supervisor.handler.Receivers;
+import io.processhub.supervisor.handler.ReceiverResolver;
 
 /**
  * Invokes the methods of a process bean that may be a CGLIB proxy. Such a proxy cannot
@@ -32,7 +32,7 @@ import io.processhub.supervisor.handler.Receivers;
  * methods would run on the proxy itself, whose fields are not initialized, so this class
  * invokes them on the target instead.
  */
-final class ProxyTargets implements Receivers, MethodInterceptor {
+final class ProxyTargets implements ReceiverResolver, MethodInterceptor {
 
 	private final Class<?> userClass;
 
@@ -45,7 +45,7 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	/**
 	 * The callback methods that a CGLIB proxy cannot override.
 	 */
-	private final Set<Method> hidden;
+	private final Set<Method> nonOverridable;
 
 	ProxyTargets(Class<?> userClass) {
 		this.userClass = userClass;
@@ -53,7 +53,7 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 			.stream()
 			.filter((type) -> type.getPackageName().equals(ProcessLifecycle.class.getPackageName()))
 			.toArray(Class<?>[]::new);
-		this.hidden = Arrays.stream(this.callbacks)
+		this.nonOverridable = Arrays.stream(this.callbacks)
 			.flatMap((type) -> Arrays.stream(type.getMethods()))
 			.filter((method) -> !isOverridable(method, userClass))
 			.collect(Collectors.toUnmodifiableSet());
@@ -66,7 +66,7 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	 * all callback methods to its target
 	 */
 	Object instance(Object bean) {
-		if (this.hidden.isEmpty() || !AopUtils.isCglibProxy(bean)) {
+		if (this.nonOverridable.isEmpty() || !AopUtils.isCglibProxy(bean)) {
 			return bean;
 		}
 		ProxyFactory factory = new ProxyFactory(this.callbacks);
@@ -82,31 +82,31 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 		for (Class<?> type = this.userClass; type != null; type = type.getSuperclass()) {
 			hints.reflection().registerType(type);
 		}
-		if (!this.hidden.isEmpty()) {
+		if (!this.nonOverridable.isEmpty()) {
 			hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(this.callbacks));
-			this.hidden.forEach((method) -> hints.reflection().registerMethod(method, ExecutableMode.INVOKE));
+			this.nonOverridable.forEach((method) -> hints.reflection().registerMethod(method, ExecutableMode.INVOKE));
 		}
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation callback) throws Throwable {
 		Object bean = callback.getThis();
-		return (bean != null && this.hidden.contains(callback.getMethod()))
+		return (bean != null && this.nonOverridable.contains(callback.getMethod()))
 				? AopUtils.invokeJoinpointUsingReflection(target(bean), callback.getMethod(), callback.getArguments())
 				: callback.proceed();
 	}
 
 	@Override
-	public MessageHandler.Invoker reach(Method method, MessageHandler.Invoker invoker) {
+	public MessageHandler.Invoker decorate(Method method, MessageHandler.Invoker invoker) {
 		if (!isOverridable(method, this.userClass)) {
-			return (instance, message, context) -> invoker.invoke(behind(bean(instance)), message, context);
+			return (instance, message, context) -> invoker.invoke(unwrapCglibProxy(bean(instance)), message, context);
 		}
-		return this.hidden.isEmpty() ? invoker
+		return this.nonOverridable.isEmpty() ? invoker
 				: (instance, message, context) -> invoker.invoke(bean(instance), message, context);
 	}
 
 	private Object bean(Object instance) {
-		Object bean = (!this.hidden.isEmpty() && AopUtils.isJdkDynamicProxy(instance))
+		Object bean = (!this.nonOverridable.isEmpty() && AopUtils.isJdkDynamicProxy(instance))
 				? AopProxyUtils.getSingletonTarget(instance) : null;
 		return AopUtils.isCglibProxy(bean) ? bean : instance;
 	}
@@ -116,10 +116,10 @@ final class ProxyTargets implements Receivers, MethodInterceptor {
 	 * the bean is a proxy that would not delegate the call.
 	 */
 	static Object receiver(Object bean, Method method) {
-		return isOverridable(method, ClassUtils.getUserClass(bean)) ? bean : behind(bean);
+		return isOverridable(method, ClassUtils.getUserClass(bean)) ? bean : unwrapCglibProxy(bean);
 	}
 
-	private static Object behind(Object bean) {
+	private static Object unwrapCglibProxy(Object bean) {
 		return AopUtils.isCglibProxy(bean) ? target(bean) : bean;
 	}
 

@@ -84,7 +84,7 @@ final class StateFields implements StateAccess {
 	 */
 	static @Nullable StateFields of(Class<?> userClass, String beanName, String hub) {
 		Map<String, Field> fields = new LinkedHashMap<>();
-		for (Field field : marked(userClass)) {
+		for (Field field : annotatedFields(userClass)) {
 			Problem problem = problem(field, userClass, fields);
 			if (problem != null) {
 				throw new HubConfigurationException(hub,
@@ -102,7 +102,7 @@ final class StateFields implements StateAccess {
 	 * Return the {@link ProcessState} fields of a class, followed by those of its
 	 * superclasses.
 	 */
-	static List<Field> marked(Class<?> userClass) {
+	static List<Field> annotatedFields(Class<?> userClass) {
 		List<Field> marked = new ArrayList<>();
 		ReflectionUtils.doWithFields(userClass, marked::add, (field) -> field.isAnnotationPresent(ProcessState.class));
 		return marked;
@@ -121,7 +121,7 @@ final class StateFields implements StateAccess {
 		if (isInjected(field)) {
 			return new Problem("is injected, so it is not part of a state", "Remove @ProcessState from it");
 		}
-		if (Modifier.isFinal(field.getModifiers()) && !isFilled(field)) {
+		if (Modifier.isFinal(field.getModifiers()) && !isContainer(field)) {
 			return new Problem(
 					"is final, so its state cannot be restored; only collections and maps can be restored in place",
 					"Remove 'final' (Kotlin: use 'var')");
@@ -135,7 +135,7 @@ final class StateFields implements StateAccess {
 				|| AnnotatedElementUtils.hasAnnotation(field.getType(), Component.class);
 	}
 
-	private static boolean isFilled(Field field) {
+	private static boolean isContainer(Field field) {
 		return Collection.class.isAssignableFrom(field.getType()) || Map.class.isAssignableFrom(field.getType());
 	}
 
@@ -160,7 +160,7 @@ final class StateFields implements StateAccess {
 		Object target = ProxyTargets.target(instance);
 		this.fields.forEach((name, field) -> {
 			Object initial = ReflectionUtils.getField(field, target);
-			if (isFilled(field) && initial != null) {
+			if (isContainer(field) && initial != null) {
 				this.initialContainers.add(InitialClasses.of(name, initial));
 			}
 			Object filled = Modifier.isFinal(field.getModifiers()) ? initial : this;

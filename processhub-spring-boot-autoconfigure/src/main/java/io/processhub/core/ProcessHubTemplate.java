@@ -253,8 +253,8 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 		return new DefaultProcessReference(target(ProcessAddress.of(id)));
 	}
 
-	private ProxiedProcess target(ProcessAddress address) {
-		return new ProxiedProcess(this.engine, address);
+	private EngineTarget target(ProcessAddress address) {
+		return new EngineTarget(this.engine, address);
 	}
 
 	@Override

@@ -25,7 +25,7 @@ final class DashboardActions {
 	 */
 	static final String HEADER = "X-ProcessHub";
 
-	private static final long PATIENCE_SECONDS = 10;
+	private static final long TIMEOUT_SECONDS = 10;
 
 	private DashboardActions() {
 	}
@@ -35,7 +35,7 @@ final class DashboardActions {
 	 * @param id the process id, which only a move uses
 	 * @return the result to show to the user, or empty if there is no such action
 	 */
-	static Optional<Answer> run(ProcessHubOperations hub, String path, String id, String node) {
+	static Optional<ActionResult> run(ProcessHubOperations hub, String path, String id, String node) {
 		try {
 			return switch (path) {
 				case "/move" -> Optional.of(await(hub.move(id, node)));
@@ -45,20 +45,20 @@ final class DashboardActions {
 			};
 		}
 		catch (ProcessHubException | IllegalArgumentException ex) {
-			return Optional.of(new Answer(false, String.valueOf(ex.getMessage())));
+			return Optional.of(new ActionResult(false, String.valueOf(ex.getMessage())));
 		}
 	}
 
-	private static Answer await(CompletableFuture<Void> action) {
+	private static ActionResult await(CompletableFuture<Void> action) {
 		try {
-			return action.thenApply((done) -> new Answer(true, "Done."))
-				.completeOnTimeout(new Answer(true, "Still in progress. The action continues in the background."),
-						PATIENCE_SECONDS, TimeUnit.SECONDS)
+			return action.thenApply((done) -> new ActionResult(true, "Done."))
+				.completeOnTimeout(new ActionResult(true, "Still in progress. The action continues in the background."),
+						TIMEOUT_SECONDS, TimeUnit.SECONDS)
 				.join();
 		}
 		catch (CompletionException ex) {
 			if (ex.getCause() instanceof ProcessHubException failure) {
-				return new Answer(false, String.valueOf(failure.getMessage()));
+				return new ActionResult(false, String.valueOf(failure.getMessage()));
 			}
 			throw ex;
 		}
@@ -71,7 +71,7 @@ final class DashboardActions {
 	 * having failed
 	 * @param text the message to show to the user
 	 */
-	record Answer(boolean done, String text) {
+	record ActionResult(boolean done, String text) {
 
 	}
 

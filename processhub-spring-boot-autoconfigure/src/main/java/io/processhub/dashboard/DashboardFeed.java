@@ -49,24 +49,24 @@ public final class DashboardFeed implements SmartLifecycle {
 	 * took. This limits the cost of polling large hubs. The delay is capped at
 	 * {@link #MAX_INTERVAL_NANOS}.
 	 */
-	private static final int REST = 10;
+	private static final int DELAY_FACTOR = 10;
 
 	private static final long MAX_INTERVAL_NANOS = 2_000_000_000;
 
 	/**
 	 * The heartbeat interval. Without heartbeats, a page would consider the node lost.
 	 */
-	private static final long BEAT_NANOS = 5_000_000_000L;
+	private static final long HEARTBEAT_NANOS = 5_000_000_000L;
 
 	private final ProcessHubs hubs;
 
 	private final List<Viewer> viewers = new ArrayList<>();
 
-	private final Map<String, HubPicture> pictures = new HashMap<>();
+	private final Map<String, DashboardHubSnapshot> snapshots = new HashMap<>();
 
 	private @Nullable ScheduledExecutorService scheduler;
 
-	private long lastBeat;
+	private long lastHeartbeat;
 
 	private volatile boolean running;
 
@@ -81,12 +81,12 @@ public final class DashboardFeed implements SmartLifecycle {
 	 * running
 	 */
 	synchronized boolean add(Viewer viewer) {
-		this.viewers.removeIf(Viewer::isGone);
+		this.viewers.removeIf(Viewer::isClosed);
 		if (!this.running || this.viewers.size() >= MAX_VIEWERS) {
 			return false;
 		}
-		HubPicture picture = this.pictures.computeIfAbsent(viewer.hub(), (hub) -> take(hub, null));
-		viewer.send(event("hub", DashboardJson.write(picture, null)));
+		DashboardHubSnapshot snapshot = this.snapshots.computeIfAbsent(viewer.hub(), (hub) -> take(hub, null));
+		viewer.send(event("hub", DashboardJson.write(snapshot, null)));
 		this.viewers.add(viewer);
 		if (this.scheduler == null) {
 			CustomizableThreadFactory threads = new CustomizableThreadFactory("processhub-dashboard-");
@@ -101,40 +101,40 @@ public final class DashboardFeed implements SmartLifecycle {
 	 * Return the snapshot that the viewers of a hub currently see, or a new one if the
 	 * hub has no viewers.
 	 */
-	synchronized HubPicture picture(String hub) {
-		HubPicture shown = this.pictures.get(hub);
+	synchronized DashboardHubSnapshot snapshot(String hub) {
+		DashboardHubSnapshot shown = this.snapshots.get(hub);
 		return (shown != null) ? shown : take(hub, null);
 	}
 
 	private synchronized void update() {
-		this.viewers.removeIf(Viewer::isGone);
+		this.viewers.removeIf(Viewer::isClosed);
 		if (this.scheduler == null) {
 			return;
 		}
 		if (this.viewers.isEmpty()) {
-			rest();
+			stopPolling();
 			return;
 		}
 		long start = System.nanoTime();
 		Set<String> watched = this.viewers.stream().map(Viewer::hub).collect(Collectors.toSet());
-		this.pictures.keySet().retainAll(watched);
-		watched.forEach(this::show);
-		if (start - this.lastBeat > BEAT_NANOS) {
-			this.lastBeat = start;
+		this.snapshots.keySet().retainAll(watched);
+		watched.forEach(this::publishChanges);
+		if (start - this.lastHeartbeat > HEARTBEAT_NANOS) {
+			this.lastHeartbeat = start;
 			this.viewers.forEach((viewer) -> viewer.send(event("beat", "")));
 		}
-		long rest = REST * (System.nanoTime() - start);
-		long delay = Math.max(INTERVAL_NANOS, Math.min(MAX_INTERVAL_NANOS, rest));
+		long scaledDelay = DELAY_FACTOR * (System.nanoTime() - start);
+		long delay = Math.max(INTERVAL_NANOS, Math.min(MAX_INTERVAL_NANOS, scaledDelay));
 		this.scheduler.schedule(this::update, delay, TimeUnit.NANOSECONDS);
 	}
 
-	private void show(String hub) {
+	private void publishChanges(String hub) {
 		try {
-			HubPicture last = this.pictures.get(hub);
-			HubPicture picture = take(hub, last);
-			this.pictures.put(hub, picture);
-			if (last == null || picture.differsFrom(last)) {
-				byte[] message = event("hub", DashboardJson.write(picture, last));
+			DashboardHubSnapshot last = this.snapshots.get(hub);
+			DashboardHubSnapshot snapshot = take(hub, last);
+			this.snapshots.put(hub, snapshot);
+			if (last == null || snapshot.differsFrom(last)) {
+				byte[] message = event("hub", DashboardJson.write(snapshot, last));
 				this.viewers.stream()
 					.filter((viewer) -> viewer.hub().equals(hub))
 					.forEach((viewer) -> viewer.send(message));
@@ -145,16 +145,16 @@ public final class DashboardFeed implements SmartLifecycle {
 		}
 	}
 
-	private HubPicture take(String hub, @Nullable HubPicture last) {
-		return HubPicture.take(this.hubs.get(hub), last, System.nanoTime());
+	private DashboardHubSnapshot take(String hub, @Nullable DashboardHubSnapshot last) {
+		return DashboardHubSnapshot.take(this.hubs.get(hub), last, System.nanoTime());
 	}
 
 	private static byte[] event(String name, String data) {
 		return ("event: " + name + "\ndata: " + data + "\n\n").getBytes(StandardCharsets.UTF_8);
 	}
 
-	private void rest() {
-		this.pictures.clear();
+	private void stopPolling() {
+		this.snapshots.clear();
 		if (this.scheduler != null) {
 			this.scheduler.shutdownNow();
 			this.scheduler = null;
@@ -171,7 +171,7 @@ public final class DashboardFeed implements SmartLifecycle {
 		this.running = false;
 		this.viewers.forEach(Viewer::end);
 		this.viewers.clear();
-		rest();
+		stopPolling();
 	}
 
 	@Override

@@ -109,7 +109,7 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 		return Mono.fromCallable(task).subscribeOn(Schedulers.boundedElastic());
 	}
 
-	private static Mono<Void> write(ServerHttpResponse response, DashboardReply reply) {
+	private static Mono<Void> write(ServerHttpResponse response, DashboardResponse reply) {
 		byte[] content = reply.body().getBytes(StandardCharsets.UTF_8);
 		response.setRawStatusCode(reply.status());
 		response.getHeaders().setContentType(new MediaType(MediaType.valueOf(reply.type()), StandardCharsets.UTF_8));
@@ -124,13 +124,13 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 
 		private final Sinks.Many<byte[]> events = Sinks.many()
 			.unicast()
-			.onBackpressureBuffer(new ArrayBlockingQueue<>(MAX_WAITING));
+			.onBackpressureBuffer(new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS));
 
 		private final Sinks.Empty<Void> ended = Sinks.empty();
 
 		private final String hub;
 
-		private volatile boolean gone;
+		private volatile boolean closed;
 
 		ReactiveViewer(String hub) {
 			this.hub = hub;
@@ -149,8 +149,8 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 		}
 
 		@Override
-		public boolean isGone() {
-			return this.gone;
+		public boolean isClosed() {
+			return this.closed;
 		}
 
 		@Override
@@ -162,7 +162,7 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 
 		@Override
 		public void end() {
-			this.gone = true;
+			this.closed = true;
 			this.ended.tryEmitEmpty();
 		}
 

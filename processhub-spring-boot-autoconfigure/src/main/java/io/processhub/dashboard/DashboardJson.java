@@ -93,29 +93,29 @@ final class DashboardJson {
 	 * @param known the snapshot that the page already has, or {@code null} to write
 	 * everything
 	 */
-	static String write(HubPicture picture, @Nullable HubPicture known) {
-		JsonWriter<NodePicture> node = JsonWriter.of((members) -> {
-			members.add("id", NodePicture::node).as(HubNode::id);
-			members.add("name", NodePicture::node).as(HubNode::name);
-			members.add("present", NodePicture::present);
-			members.add("drained", NodePicture::drained).when(Boolean::booleanValue);
-			members.add("restarts", NodePicture::restarts);
+	static String write(DashboardHubSnapshot snapshot, @Nullable DashboardHubSnapshot known) {
+		JsonWriter<DashboardNodeSnapshot> node = JsonWriter.of((members) -> {
+			members.add("id", DashboardNodeSnapshot::node).as(HubNode::id);
+			members.add("name", DashboardNodeSnapshot::node).as(HubNode::name);
+			members.add("present", DashboardNodeSnapshot::present);
+			members.add("drained", DashboardNodeSnapshot::drained).when(Boolean::booleanValue);
+			members.add("restarts", DashboardNodeSnapshot::restarts);
 			members.add("cells")
 				.when((each) -> known == null || each.changed())
-				.as((each) -> each.text(picture.takenAt()));
+				.as((each) -> each.text(snapshot.takenAt()));
 		});
-		return JsonWriter.<HubPicture>of((members) -> {
+		return JsonWriter.<DashboardHubSnapshot>of((members) -> {
 			members.add("time", System.currentTimeMillis());
-			members.add("local", HubPicture::local).whenNotNull().as(HubNode::id);
-			members.add("partitioned", HubPicture::partitioned);
-			members.add("stateProblems", HubPicture::problems)
+			members.add("local", DashboardHubSnapshot::local).whenNotNull().as(HubNode::id);
+			members.add("partitioned", DashboardHubSnapshot::partitioned);
+			members.add("stateProblems", DashboardHubSnapshot::problems)
 				.when((problems) -> problems.count() > 0)
 				.as(STATE_PROBLEMS::write);
 			members.add("nodes", (each) -> all(node, each.nodes().values()));
-			members.add("events", HubPicture::events)
-				.when((events) -> known == null || picture.hasNewEvents(known))
+			members.add("events", DashboardHubSnapshot::events)
+				.when((events) -> known == null || snapshot.hasNewEvents(known))
 				.as((events) -> all(EVENT, events));
-		}).writeToString(picture);
+		}).writeToString(snapshot);
 	}
 
 	static String write(ProcessDetails process) {
@@ -124,14 +124,14 @@ final class DashboardJson {
 
 	/**
 	 * Write the list of hubs and the features that are enabled.
-	 * @param open whether the page may run actions
+	 * @param actionsEnabled whether the page may run actions
 	 * @param states whether the page may show stored state
 	 */
-	static String write(ProcessHubs hubs, boolean open, boolean states) {
+	static String write(ProcessHubs hubs, boolean actionsEnabled, boolean states) {
 		return JsonWriter.<ProcessHubs>of((members) -> {
 			members.add("primary", hubs.primary().hubId());
 			members.add("hubs", ProcessHubs::ids);
-			members.add("open", open).when(Boolean::booleanValue);
+			members.add("open", actionsEnabled).when(Boolean::booleanValue);
 			members.add("states", states).when(Boolean::booleanValue);
 		}).writeToString(hubs);
 	}
@@ -140,7 +140,7 @@ final class DashboardJson {
 	 * Write the process ids for one batch of a node's cells.
 	 * @param from the index of the first cell
 	 */
-	static String writeNames(NodePicture node, int from) {
+	static String writeNames(DashboardNodeSnapshot node, int from) {
 		return LIST.writeToString(node.cells().stream().skip(from).limit(MAX_NAMES).map(DrawnInstance::id).toList());
 	}
 
@@ -148,9 +148,9 @@ final class DashboardJson {
 	 * Write the index of a process's cell on each node. For a node that does not host the
 	 * process, this is the index at which the cell would be inserted.
 	 */
-	static String writePlaces(HubPicture picture, String id) {
+	static String writePlaces(DashboardHubSnapshot snapshot, String id) {
 		Map<String, Integer> places = new LinkedHashMap<>();
-		picture.nodes().forEach((node, cells) -> places.put(node, cells.indexOf(id, DrawnInstance.ORDER)));
+		snapshot.nodes().forEach((node, cells) -> places.put(node, cells.indexOf(id, DrawnInstance.ORDER)));
 		return JsonWriter.<Map<String, Integer>>standard().writeToString(places);
 	}
 
@@ -158,10 +158,10 @@ final class DashboardJson {
 	 * Write the result of a search by id prefix: the number of matches, the first few
 	 * matching ids, and the range of matching cells on each node.
 	 */
-	static String writeMatches(HubPicture picture, String prefix) {
+	static String writeMatches(DashboardHubSnapshot snapshot, String prefix) {
 		SortedMap<String, String> first = new TreeMap<>(DrawnInstance.ORDER);
 		Map<String, List<Integer>> cells = new LinkedHashMap<>();
-		picture.nodes().forEach((id, node) -> {
+		snapshot.nodes().forEach((id, node) -> {
 			List<DrawnInstance> matches = node.startingWith(prefix);
 			// The first matches overall must be among the first matches of each node
 			matches.stream()
@@ -169,7 +169,7 @@ final class DashboardJson {
 				.forEach((cell) -> first.merge(cell.id(), node.node().name(), "%s, %s"::formatted));
 			cells.put(id, List.of(node.indexOf(prefix, String.CASE_INSENSITIVE_ORDER), matches.size()));
 		});
-		long count = picture.nodes()
+		long count = snapshot.nodes()
 			.values()
 			.stream()
 			.flatMap((node) -> node.startingWith(prefix).stream())

@@ -52,10 +52,11 @@ final class DashboardRoutes {
 			"drain", "undrain", "list-messages", "list-stored", "stored-state", "repeat-message", "drop-message",
 			"load-report", "retry-messages");
 
-	static final DashboardReply TOO_MANY_VIEWERS = DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE,
+	static final DashboardResponse TOO_MANY_VIEWERS = DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE,
 			"Too many pages are connected, or this node is shutting down.");
 
-	private static final DashboardReply NOT_FOUND = DashboardReply.text(HttpURLConnection.HTTP_NOT_FOUND, "Not found.");
+	private static final DashboardResponse NOT_FOUND = DashboardResponse.text(HttpURLConnection.HTTP_NOT_FOUND,
+			"Not found.");
 
 	private static final Pattern FILE = Pattern.compile("/([a-z]+\\.(css|js|svg))");
 
@@ -103,12 +104,12 @@ final class DashboardRoutes {
 		return this.feed.add(viewer);
 	}
 
-	DashboardReply reply(DashboardRequest request) throws IOException {
+	DashboardResponse reply(DashboardRequest request) throws IOException {
 		if (!this.readOnly && request.method().equals("POST")) {
 			return act(request);
 		}
 		if (!request.isRead()) {
-			return DashboardReply.text(HttpURLConnection.HTTP_BAD_METHOD, "The dashboard is read-only.");
+			return DashboardResponse.text(HttpURLConnection.HTTP_BAD_METHOD, "The dashboard is read-only.");
 		}
 		Matcher file = FILE.matcher(request.path());
 		if (request.path().isEmpty() || request.path().equals("/")) {
@@ -116,11 +117,11 @@ final class DashboardRoutes {
 		}
 		if (file.matches()) {
 			String content = read(file.group(1));
-			return content.isEmpty() ? NOT_FOUND : new DashboardReply(HttpURLConnection.HTTP_OK,
+			return content.isEmpty() ? NOT_FOUND : new DashboardResponse(HttpURLConnection.HTTP_OK,
 					TYPES.getOrDefault(file.group(2), "text/plain"), content);
 		}
 		if (request.path().equals("/hubs")) {
-			return DashboardReply.json(DashboardJson.write(this.hubs, !this.readOnly, this.store.showsStates()));
+			return DashboardResponse.json(DashboardJson.write(this.hubs, !this.readOnly, this.store.showsStates()));
 		}
 		return this.hubs.ids().contains(request.hub()) ? query(request, this.hubs.get(request.hub())) : NOT_FOUND;
 	}
@@ -130,10 +131,10 @@ final class DashboardRoutes {
 	 * the request URL ends with a slash. The base URL is relative, because a reverse
 	 * proxy may have added a prefix.
 	 */
-	private static DashboardReply page(DashboardRequest request) throws IOException {
+	private static DashboardResponse page(DashboardRequest request) throws IOException {
 		String address = request.mapping() + request.path();
 		String base = address.endsWith("/") ? "./" : address.substring(address.lastIndexOf('/') + 1) + "/";
-		return new DashboardReply(HttpURLConnection.HTTP_OK, "text/html",
+		return new DashboardResponse(HttpURLConnection.HTTP_OK, "text/html",
 				read("index.html").replace("<base href=\"./\">", "<base href=\"" + base + "\">"));
 	}
 
@@ -143,34 +144,34 @@ final class DashboardRoutes {
 		}
 	}
 
-	private DashboardReply query(DashboardRequest request, ProcessHubOperations hub) {
+	private DashboardResponse query(DashboardRequest request, ProcessHubOperations hub) {
 		return switch (request.path()) {
-			case "/events" -> new DashboardReply(HttpURLConnection.HTTP_OK, "text/event-stream", "");
+			case "/events" -> new DashboardResponse(HttpURLConnection.HTTP_OK, "text/event-stream", "");
 			case "/load-report" -> this.store.report(this.hubs, request.hub());
 			case "/process" -> json(hub.lookup(request.parameter("id"))
 				.map((process) -> DashboardJson.write(ProcessDetails.of(hub, process))));
-			case "/search" -> DashboardReply
-				.json(DashboardJson.writeMatches(this.feed.picture(hub.hubId()), request.parameter("prefix").strip()));
-			case "/places" ->
-				DashboardReply.json(DashboardJson.writePlaces(this.feed.picture(hub.hubId()), request.parameter("id")));
+			case "/search" -> DashboardResponse
+				.json(DashboardJson.writeMatches(this.feed.snapshot(hub.hubId()), request.parameter("prefix").strip()));
+			case "/places" -> DashboardResponse
+				.json(DashboardJson.writePlaces(this.feed.snapshot(hub.hubId()), request.parameter("id")));
 			case "/names" ->
-				json(Optional.ofNullable(this.feed.picture(hub.hubId()).nodes().get(request.parameter("node")))
+				json(Optional.ofNullable(this.feed.snapshot(hub.hubId()).nodes().get(request.parameter("node")))
 					.map((node) -> DashboardJson.writeNames(node, index(request.parameter("from")))));
 			default -> this.store.read(hub, request.path(), request::parameter).orElse(NOT_FOUND);
 		};
 	}
 
-	private static DashboardReply json(Optional<String> json) {
-		return json.map(DashboardReply::json).orElse(NOT_FOUND);
+	private static DashboardResponse json(Optional<String> json) {
+		return json.map(DashboardResponse::json).orElse(NOT_FOUND);
 	}
 
 	private static int index(String from) {
 		return from.matches("\\d{1,9}") ? Integer.parseInt(from) : 0;
 	}
 
-	private DashboardReply act(DashboardRequest request) {
+	private DashboardResponse act(DashboardRequest request) {
 		if (!request.fromPage()) {
-			return DashboardReply.text(HttpURLConnection.HTTP_FORBIDDEN,
+			return DashboardResponse.text(HttpURLConnection.HTTP_FORBIDDEN,
 					"Only the dashboard itself can do this. Use the Actuator endpoint instead.");
 		}
 		if (!this.hubs.ids().contains(request.hub())) {
@@ -182,8 +183,8 @@ final class DashboardRoutes {
 		ProcessHubOperations hub = this.hubs.get(request.hub());
 		String id = request.parameter("id");
 		return DashboardActions.run(hub, request.path(), id, request.parameter("node"))
-			.map((answer) -> DashboardReply
-				.text(answer.done() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_CONFLICT, answer.text()))
+			.map((result) -> DashboardResponse
+				.text(result.done() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_CONFLICT, result.text()))
 			.or(() -> this.store.change(hub, request.path(), id))
 			.orElse(NOT_FOUND);
 	}

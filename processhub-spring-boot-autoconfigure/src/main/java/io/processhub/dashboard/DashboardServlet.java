@@ -112,7 +112,7 @@ public final class DashboardServlet extends HttpServlet {
 		}
 	}
 
-	private static void write(HttpServletResponse response, DashboardReply reply) throws IOException {
+	private static void write(HttpServletResponse response, DashboardResponse reply) throws IOException {
 		byte[] content = reply.body().getBytes(StandardCharsets.UTF_8);
 		response.setStatus(reply.status());
 		response.setContentType(reply.type());

@@ -84,12 +84,12 @@ final class DashboardStore {
 	 * @param parameters returns a request parameter, or an empty string if it is missing
 	 * @return the response, or empty if the path does not refer to the store
 	 */
-	Optional<DashboardReply> read(ProcessHubOperations hub, String path, UnaryOperator<String> parameters) {
+	Optional<DashboardResponse> read(ProcessHubOperations hub, String path, UnaryOperator<String> parameters) {
 		return switch (path) {
 			case "/list-messages" -> Optional.of(await(() -> messages(hub, parameters)));
 			case "/list-stored" -> Optional.of(await(() -> processes(hub, parameters)));
 			case "/stored-state" ->
-				Optional.of(this.showStates ? await(() -> state(hub, parameters.apply("id"))) : DashboardReply
+				Optional.of(this.showStates ? await(() -> state(hub, parameters.apply("id"))) : DashboardResponse
 					.text(HttpURLConnection.HTTP_FORBIDDEN, "States are hidden: 'processhub.show-states' is off."));
 			default -> Optional.empty();
 		};
@@ -99,7 +99,7 @@ final class DashboardStore {
 	 * Redrive or drop a durable message.
 	 * @return the response, or empty if the path does not refer to the store
 	 */
-	Optional<DashboardReply> change(ProcessHubOperations hub, String path, String id) {
+	Optional<DashboardResponse> change(ProcessHubOperations hub, String path, String id) {
 		return switch (path) {
 			case "/repeat-message" -> Optional.of(change(id, hub::repeatMessage, "The message is delivered again."));
 			case "/drop-message" -> Optional.of(change(id, hub::dropMessage, "The message was dropped."));
@@ -107,36 +107,36 @@ final class DashboardStore {
 		};
 	}
 
-	DashboardReply report(ProcessHubs hubs, String hub) {
+	DashboardResponse report(ProcessHubs hubs, String hub) {
 		return await(() -> HubDiagnostics.of(hubs, hub)
 			.report()
-			.thenApply((report) -> DashboardReply.json(JsonWriter.standard().writeToString(ReportJson.of(report))))
+			.thenApply((report) -> DashboardResponse.json(JsonWriter.standard().writeToString(ReportJson.of(report))))
 			.toCompletableFuture());
 	}
 
-	DashboardReply retry(ProcessHubs hubs, DashboardRequest request) {
+	DashboardResponse retry(ProcessHubs hubs, DashboardRequest request) {
 		return await(() -> HubDiagnostics.of(hubs, request.hub())
 			.retry(Backlog.Key.toRetry(request.parameter("status"), request.parameter("message"),
 					request.parameter("exception")))
-			.thenApply((count) -> DashboardReply.text(HttpURLConnection.HTTP_OK,
+			.thenApply((count) -> DashboardResponse.text(HttpURLConnection.HTTP_OK,
 					(count == 1) ? "1 message is delivered again." : count + " messages are delivered again."))
 			.toCompletableFuture());
 	}
 
-	private DashboardReply change(String id, LongFunction<CompletableFuture<Boolean>> change, String done) {
+	private DashboardResponse change(String id, LongFunction<CompletableFuture<Boolean>> change, String done) {
 		return await(() -> change.apply(Long.parseLong(id))
-			.thenApply((found) -> found ? DashboardReply.text(HttpURLConnection.HTTP_OK, done) : DashboardReply
+			.thenApply((found) -> found ? DashboardResponse.text(HttpURLConnection.HTTP_OK, done) : DashboardResponse
 				.text(HttpURLConnection.HTTP_NOT_FOUND, "The message was delivered or dropped meanwhile.")));
 	}
 
-	private static CompletableFuture<DashboardReply> messages(ProcessHubOperations hub,
+	private static CompletableFuture<DashboardResponse> messages(ProcessHubOperations hub,
 			UnaryOperator<String> parameters) {
 		MessageQuery query = new MessageQuery(MessageStatus.valueOf(parameters.apply("status")),
 				optional(parameters, "process"), optional(parameters, "cursor"), PAGE_SIZE);
 		return hub.messages(query).thenApply((page) -> write(page, MESSAGE));
 	}
 
-	private static CompletableFuture<DashboardReply> processes(ProcessHubOperations hub,
+	private static CompletableFuture<DashboardResponse> processes(ProcessHubOperations hub,
 			UnaryOperator<String> parameters) {
 		String asleep = optional(parameters, "asleep");
 		StoredQuery query = new StoredQuery(optional(parameters, "type"), optional(parameters, "prefix"),
@@ -145,10 +145,10 @@ final class DashboardStore {
 		return hub.stored(query).thenApply((page) -> write(page, PROCESS));
 	}
 
-	private static CompletableFuture<DashboardReply> state(ProcessHubOperations hub, String id) {
+	private static CompletableFuture<DashboardResponse> state(ProcessHubOperations hub, String id) {
 		return hub.storedState(id)
-			.thenApply((state) -> state.map(DashboardReply::json)
-				.orElse(DashboardReply.text(HttpURLConnection.HTTP_NOT_FOUND, "It has no saved state.")));
+			.thenApply((state) -> state.map(DashboardResponse::json)
+				.orElse(DashboardResponse.text(HttpURLConnection.HTTP_NOT_FOUND, "It has no saved state.")));
 	}
 
 	private static @Nullable String optional(UnaryOperator<String> parameters, String name) {
@@ -156,32 +156,32 @@ final class DashboardStore {
 		return value.isEmpty() ? null : value;
 	}
 
-	private static <T> DashboardReply write(StoredPage<T> page, JsonWriter<T> item) {
-		return DashboardReply.json(JsonWriter.<StoredPage<T>>of((members) -> {
+	private static <T> DashboardResponse write(StoredPage<T> page, JsonWriter<T> item) {
+		return DashboardResponse.json(JsonWriter.<StoredPage<T>>of((members) -> {
 			members.add("items", page.items().stream().map(item::write).toList());
 			members.add("next", StoredPage::next).whenNotNull();
 		}).writeToString(page));
 	}
 
-	private DashboardReply await(Supplier<CompletableFuture<DashboardReply>> request) {
-		DashboardReply late = DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE,
+	private DashboardResponse await(Supplier<CompletableFuture<DashboardResponse>> request) {
+		DashboardResponse timedOut = DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE,
 				"The database has not answered in time. It may still carry out the request.");
 		try {
-			return request.get().completeOnTimeout(late, this.timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+			return request.get().completeOnTimeout(timedOut, this.timeout.toMillis(), TimeUnit.MILLISECONDS).join();
 		}
 		catch (IllegalArgumentException ex) {
-			return DashboardReply.text(HttpURLConnection.HTTP_BAD_REQUEST, ex.getMessage());
+			return DashboardResponse.text(HttpURLConnection.HTTP_BAD_REQUEST, ex.getMessage());
 		}
 		catch (IllegalStateException ex) {
 			// No store is configured, or the message table does not exist
-			return DashboardReply.text(HttpURLConnection.HTTP_NOT_FOUND, ex.getMessage());
+			return DashboardResponse.text(HttpURLConnection.HTTP_NOT_FOUND, ex.getMessage());
 		}
 		catch (ProcessHubException ex) {
-			return DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE, ex.getMessage());
+			return DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE, ex.getMessage());
 		}
 		catch (CompletionException ex) {
 			if (ex.getCause() instanceof ProcessHubException failure) {
-				return DashboardReply.text(HttpURLConnection.HTTP_UNAVAILABLE, failure.getMessage());
+				return DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE, failure.getMessage());
 			}
 			throw ex;
 		}

@@ -21,10 +21,10 @@ import io.processhub.ProcessState;
  * @param letter the code for the state and role: [r]unning, [p]assive, [f]ailed or
  * [w]aiting
  * @param restarts the number of restarts
- * @param news the most recent change to highlight
- * @param newsAt the time of that change, in nanoseconds of a monotonic clock
+ * @param highlight the most recent change to highlight
+ * @param highlightedAt the time of that change, in nanoseconds of a monotonic clock
  */
-record DrawnInstance(String id, boolean first, char letter, int restarts, News news, long newsAt) {
+record DrawnInstance(String id, boolean first, char letter, int restarts, Highlight highlight, long highlightedAt) {
 
 	/**
 	 * Sorts ids case-insensitively first, so that the matches of a case-insensitive
@@ -36,7 +36,7 @@ record DrawnInstance(String id, boolean first, char letter, int restarts, News n
 	};
 
 	static DrawnInstance of(String id, boolean first, ProcessInstance instance) {
-		return new DrawnInstance(id, first, letter(instance), instance.restarts(), News.NONE, 0);
+		return new DrawnInstance(id, first, letter(instance), instance.restarts(), Highlight.NONE, 0);
 	}
 
 	private static char letter(ProcessInstance instance) {
@@ -50,14 +50,14 @@ record DrawnInstance(String id, boolean first, char letter, int restarts, News n
 		return this.first == other.first && this.letter == other.letter && this.restarts == other.restarts;
 	}
 
-	DrawnInstance with(News news, long newsAt) {
-		return new DrawnInstance(this.id, this.first, this.letter, this.restarts, news, newsAt);
+	DrawnInstance with(Highlight highlight, long highlightedAt) {
+		return new DrawnInstance(this.id, this.first, this.letter, this.restarts, highlight, highlightedAt);
 	}
 
 	/**
 	 * A recent change that the dashboard highlights for a few seconds.
 	 */
-	enum News {
+	enum Highlight {
 
 		NONE, ARRIVED, RESTARTED
 

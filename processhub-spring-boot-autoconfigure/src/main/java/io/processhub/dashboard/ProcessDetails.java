@@ -35,7 +35,7 @@ record ProcessDetails(ProcessInfo process, @Nullable ProcessSpec spec, @Nullable
 
 	private static final Log logger = LogFactory.getLog(ProcessDetails.class);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	private static final Duration STATE_INFO_TIMEOUT = Duration.ofSeconds(1);
 
 	static ProcessDetails of(ProcessHubOperations hub, ProcessInfo process) {
 		return new ProcessDetails(process, spec(process), saved(hub, process.id()),
@@ -44,7 +44,7 @@ record ProcessDetails(ProcessInfo process, @Nullable ProcessSpec spec, @Nullable
 
 	private static @Nullable StateInfo saved(ProcessHubOperations hub, String id) {
 		try {
-			return hub.stateInfo(id).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).orElse(null);
+			return hub.stateInfo(id).get(STATE_INFO_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).orElse(null);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

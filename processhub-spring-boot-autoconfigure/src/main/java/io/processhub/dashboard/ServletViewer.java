@@ -72,13 +72,13 @@ final class ServletViewer implements Viewer, WriteListener {
 	}
 
 	@Override
-	public boolean isGone() {
+	public boolean isClosed() {
 		return this.ended;
 	}
 
 	@Override
 	public void send(byte[] message) {
-		if (this.waitingCount.incrementAndGet() > MAX_WAITING) {
+		if (this.waitingCount.incrementAndGet() > MAX_QUEUED_EVENTS) {
 			end();
 			return;
 		}

@@ -13,11 +13,11 @@ interface Viewer {
 	/**
 	 * The number of events that may be queued before a slow viewer is disconnected.
 	 */
-	int MAX_WAITING = 32;
+	int MAX_QUEUED_EVENTS = 32;
 
 	String hub();
 
-	boolean isGone();
+	boolean isClosed();
 
 	/**
 	 * Send an event.

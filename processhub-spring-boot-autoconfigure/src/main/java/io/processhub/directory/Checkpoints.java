@@ -27,7 +27,7 @@ final class Checkpoints {
 	 * happen because a command may be executed long after it was sent.
 	 * @return whether the checkpoint was stored
 	 */
-	boolean keep(String id, long epoch, long number, byte @Nullable [] state) {
+	boolean store(String id, long epoch, long number, byte @Nullable [] state) {
 		Checkpoint current = this.checkpoints.get(id);
 		if (current != null && current.epoch == epoch && current.number > number) {
 			return false;
@@ -56,7 +56,7 @@ final class Checkpoints {
 	 * Copy the checkpoint of a process from the same slot on the other side of a network
 	 * partition.
 	 */
-	void take(String id, Checkpoints other) {
+	void copyFrom(String id, Checkpoints other) {
 		Checkpoint theirs = other.checkpoints.get(id);
 		if (theirs != null) {
 			this.checkpoints.put(id, theirs);
@@ -67,10 +67,10 @@ final class Checkpoints {
 	 * Copy the checkpoint that the instance with the given epoch has written on the other
 	 * side of a network partition, unless it has written a later one on this side.
 	 */
-	void takeIfLater(String id, long epoch, Checkpoints other) {
+	void copyIfLater(String id, long epoch, Checkpoints other) {
 		Checkpoint theirs = other.checkpoints.get(id);
 		if (theirs != null && theirs.epoch == epoch) {
-			keep(id, epoch, theirs.number, theirs.state);
+			store(id, epoch, theirs.number, theirs.state);
 		}
 	}
 

@@ -21,7 +21,7 @@ public final class Labels {
 	/**
 	 * Describes the syntax of a label, for use in error messages.
 	 */
-	public static final String FORM = "Write 'name' or 'name=value', each with up to 63 letters, digits, '-', '_', '.' or '/'";
+	public static final String SYNTAX_HINT = "Write 'name' or 'name=value', each with up to 63 letters, digits, '-', '_', '.' or '/'";
 
 	private static final String WORD = "[\\p{L}\\p{N}._/-]{1,63}";
 
@@ -36,11 +36,11 @@ public final class Labels {
 
 	/**
 	 * Return whether a node has all required labels.
-	 * @param wanted the required labels
+	 * @param required the required labels
 	 * @param present the label values of the node, by name
 	 */
-	public static boolean areAmong(Collection<String> wanted, Map<String, String> present) {
-		for (String label : wanted) {
+	public static boolean areSatisfiedBy(Collection<String> required, Map<String, String> present) {
+		for (String label : required) {
 			int separator = label.indexOf('=');
 			String value = present.get((separator < 0) ? label : label.substring(0, separator));
 			if (value == null || ((separator < 0) ? value.equalsIgnoreCase("false")

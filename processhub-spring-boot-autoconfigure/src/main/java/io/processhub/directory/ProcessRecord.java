@@ -56,7 +56,7 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 	/**
 	 * Return the replica number, which is 0 for the first instance.
 	 */
-	public int number() {
+	public int replicaNumber() {
 		return ReplicaId.number(id());
 	}
 
@@ -77,9 +77,9 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 	 * Return the record of the first instance after another replica has been promoted to
 	 * replace it.
 	 */
-	ProcessRecord succeeded(ProcessRecord heir, long epoch) {
-		return new ProcessRecord(this.spec, heir.node, this.incarnation, epoch, epoch, heir.state, heir.restarts,
-				heir.token, heir.handover);
+	ProcessRecord replacedBy(ProcessRecord successor, long epoch) {
+		return new ProcessRecord(this.spec, successor.node, this.incarnation, epoch, epoch, successor.state,
+				successor.restarts, successor.token, successor.handover);
 	}
 
 	/**
@@ -90,17 +90,17 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 				this.restarts, this.token, null);
 	}
 
-	ProcessRecord renewed(long epoch) {
+	ProcessRecord withEpoch(long epoch) {
 		return new ProcessRecord(this.spec, this.node, this.incarnation, epoch, epoch, this.state, this.restarts,
 				this.token, this.handover);
 	}
 
-	ProcessRecord amended(ProcessState state, int restarts, long revision) {
+	ProcessRecord withStatus(ProcessState state, int restarts, long revision) {
 		return new ProcessRecord(this.spec, this.node, this.incarnation, this.epoch, revision, state, restarts,
 				this.token, this.handover);
 	}
 
-	ProcessRecord described(StoredSpec spec, long revision) {
+	ProcessRecord withSpec(StoredSpec spec, long revision) {
 		return new ProcessRecord(spec, this.node, this.incarnation, this.epoch, revision, this.state, this.restarts,
 				this.token, this.handover);
 	}
@@ -126,7 +126,7 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 	/**
 	 * Return a copy without the handover state, which only the directory keeps.
 	 */
-	public ProcessRecord stripped() {
+	public ProcessRecord withoutHandover() {
 		return (this.handover == null) ? this : withHandover(null);
 	}
 

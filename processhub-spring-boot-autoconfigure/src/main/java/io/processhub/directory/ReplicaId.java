@@ -17,7 +17,7 @@ public final class ReplicaId {
 	/**
 	 * The separator before the replica number. A process id must not contain it.
 	 */
-	public static final char MARK = '\u0001';
+	public static final char SEPARATOR = '\u0001';
 
 	/**
 	 * The highest replica number, which limits the number of instances of a process.
@@ -37,30 +37,30 @@ public final class ReplicaId {
 	 * @param number the replica number, 0 for the first instance
 	 */
 	public static String of(String process, int number) {
-		return (number == 0) ? process : process + MARK + (char) number;
+		return (number == 0) ? process : process + SEPARATOR + (char) number;
 	}
 
 	/**
 	 * Return the replica number in an id, or 0 if it is a plain process id.
 	 */
 	public static int number(String id) {
-		return isFurther(id) ? id.charAt(id.length() - 1) : 0;
+		return isAdditionalReplica(id) ? id.charAt(id.length() - 1) : 0;
 	}
 
 	/**
 	 * Return the process id for a replica id. A plain process id is returned unchanged.
 	 */
 	public static String process(String id) {
-		return isFurther(id) ? id.substring(0, id.length() - SUFFIX_LENGTH) : id;
+		return isAdditionalReplica(id) ? id.substring(0, id.length() - SUFFIX_LENGTH) : id;
 	}
 
 	/**
 	 * Return whether an id belongs to an additional replica rather than to the first
 	 * instance.
 	 */
-	public static boolean isFurther(String id) {
+	public static boolean isAdditionalReplica(String id) {
 		int mark = id.length() - SUFFIX_LENGTH;
-		return mark > 0 && id.charAt(mark) == MARK;
+		return mark > 0 && id.charAt(mark) == SEPARATOR;
 	}
 
 }

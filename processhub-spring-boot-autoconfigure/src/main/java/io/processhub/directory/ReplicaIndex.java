@@ -39,7 +39,7 @@ public final class ReplicaIndex {
 	 * Add the id of a record. A plain process id is ignored.
 	 */
 	public void add(String id) {
-		if (ReplicaId.isFurther(id)) {
+		if (ReplicaId.isAdditionalReplica(id)) {
 			this.ids.merge(ReplicaId.process(id), List.of(id),
 					(current, added) -> Stream.concat(current.stream(), added.stream()).distinct().sorted().toList());
 		}
@@ -49,7 +49,7 @@ public final class ReplicaIndex {
 	 * Remove the id of a record. A plain process id is ignored.
 	 */
 	public void remove(String id) {
-		if (ReplicaId.isFurther(id)) {
+		if (ReplicaId.isAdditionalReplica(id)) {
 			this.ids.computeIfPresent(ReplicaId.process(id), (process, current) -> {
 				List<String> left = current.stream().filter((other) -> !other.equals(id)).toList();
 				return left.isEmpty() ? null : left;

@@ -41,27 +41,27 @@ import io.processhub.wire.WireWriter;
  */
 public final class Slot {
 
-	private static final int LEAP_SHIFT = 39;
+	private static final int EPOCH_STEP_SHIFT = 39;
 
-	private static final long MAX_LEAP = (1L << 24) - 1;
+	private static final long MAX_EPOCH_STEP = (1L << 24) - 1;
 
 	/**
 	 * An upper bound for how far a lost slot, or the slot on the other side of a network
 	 * partition, may have advanced beyond the revision that a node knows.
 	 */
-	static final long REACH = 1L << 32;
+	static final long MAX_UNSEEN_REVISIONS = 1L << 32;
 
 	private final Map<String, ProcessRecord> records = new HashMap<>();
 
 	private final ReplicaIndex replicas = new ReplicaIndex();
 
-	private final Removals removals = new Removals();
+	private final SlotTombstones tombstones = new SlotTombstones();
 
 	private final Checkpoints checkpoints = new Checkpoints();
 
 	private long revision;
 
-	private long unsure;
+	private long incompleteUpToRevision;
 
 	private long digest;
 
@@ -84,7 +84,7 @@ public final class Slot {
 		if (command instanceof SlotCommand.ReadRemoved query) {
 			return reply(query.incarnations()
 				.stream()
-				.map((each) -> new Outcome(this.removals.contains(query.id(), each), 0, 0, null, null))
+				.map((each) -> new Outcome(this.tombstones.contains(query.id(), each), 0, 0, null, null))
 				.toList(), List.of());
 		}
 		if (command instanceof SlotCommand.ReadOrphans orphans) {
@@ -94,7 +94,7 @@ public final class Slot {
 	}
 
 	private SlotReply reply(List<Outcome> outcomes, List<ProcessRecord> records) {
-		return new SlotReply(this.revision, this.unsure, this.digest, outcomes, records);
+		return new SlotReply(this.revision, this.incompleteUpToRevision, this.digest, outcomes, records);
 	}
 
 	/**
@@ -135,11 +135,11 @@ public final class Slot {
 	}
 
 	private SlotReply change(SlotCommand.Change change) {
-		if (change.floor() > this.revision) {
+		if (change.knownRevision() > this.revision) {
 			// The slot has lost data. Skip far ahead, because other nodes may know higher
 			// revisions than this sender
-			this.revision = change.floor() + REACH;
-			this.unsure = this.revision;
+			this.revision = change.knownRevision() + MAX_UNSEEN_REVISIONS;
+			this.incompleteUpToRevision = this.revision;
 		}
 		List<Outcome> outcomes = new ArrayList<>(change.operations().size());
 		for (SlotOperation operation : change.operations()) {
@@ -155,8 +155,8 @@ public final class Slot {
 		if (operation instanceof SlotOperation.Restore restore) {
 			return restore(restore.record(), current);
 		}
-		if (operation instanceof SlotOperation.MarkRemoved bury) {
-			return bury(bury.id(), bury.incarnation(), current);
+		if (operation instanceof SlotOperation.MarkRemoved markRemoved) {
+			return addTombstone(markRemoved.id(), markRemoved.incarnation(), current);
 		}
 		if (operation instanceof SlotOperation.Replicate replicate) {
 			return replicate(replicate, current);
@@ -177,31 +177,31 @@ public final class Slot {
 		if (operation instanceof SlotOperation.Abandon abandon) {
 			return (abandon.expectedEpoch() != current.epoch()) ? refused(current) : abandoned(current);
 		}
-		if (operation instanceof SlotOperation.Withdraw withdraw) {
+		if (operation instanceof SlotOperation.RemoveIncarnation withdraw) {
 			return (withdraw.token() != current.incarnation()) ? refused(current) : removed(current);
 		}
-		if (operation instanceof SlotOperation.Amend amend) {
+		if (operation instanceof SlotOperation.UpdateStatus amend) {
 			return (current.epoch() != amend.expectedEpoch()) ? refused(current)
-					: changed(amend(current.amended(amend.state(), amend.restarts(), ++this.revision)));
+					: changed(amend(current.withStatus(amend.state(), amend.restarts(), ++this.revision)));
 		}
-		if (operation instanceof SlotOperation.Describe describe) {
-			return changed(put(current.described(current.spec().withMetadata(describe.metadata()), ++this.revision)));
+		if (operation instanceof SlotOperation.UpdateMetadata describe) {
+			return changed(put(current.withSpec(current.spec().withMetadata(describe.metadata()), ++this.revision)));
 		}
 		if (operation instanceof SlotOperation.Checkpoint copy) {
 			if (current.epoch() != copy.expectedEpoch()) {
-				return refused(current.stripped());
+				return refused(current.withoutHandover());
 			}
-			if (this.checkpoints.keep(copy.id(), copy.expectedEpoch(), copy.number(), copy.state())) {
+			if (this.checkpoints.store(copy.id(), copy.expectedEpoch(), copy.number(), copy.state())) {
 				// The checkpoint supersedes the handover state
-				this.records.put(current.id(), current.stripped());
+				this.records.put(current.id(), current.withoutHandover());
 			}
 			return new Outcome(true, current.epoch(), current.revision(), null, null);
 		}
-		SlotOperation.Settle settle = (SlotOperation.Settle) operation;
+		SlotOperation.ClearHandover settle = (SlotOperation.ClearHandover) operation;
 		if (current.epoch() != settle.expectedEpoch()) {
 			return refused(current);
 		}
-		this.records.put(current.id(), current.stripped());
+		this.records.put(current.id(), current.withoutHandover());
 		return new Outcome(true, current.epoch(), current.revision(), null, null);
 	}
 
@@ -213,9 +213,9 @@ public final class Slot {
 			return refused(current);
 		}
 		dropReplicas(claim.id());
-		long epoch = leap(claim.node(), claim.token());
+		long epoch = nextEpoch(claim.node(), claim.token());
 		byte[] state = (current != null && current.spec().type().equals(claim.spec().type()))
-				? leftState(current, epoch) : null;
+				? stateOfFailedProcess(current, epoch) : null;
 		return done(put(new ProcessRecord(claim.spec(), claim.node(), claim.token(), epoch, epoch, ProcessState.RUNNING,
 				0, claim.token(), state)));
 	}
@@ -224,7 +224,7 @@ public final class Slot {
 	 * Return the last state of a permanently failed process that is being started again,
 	 * and move its checkpoint to the new epoch.
 	 */
-	private byte @Nullable [] leftState(ProcessRecord current, long epoch) {
+	private byte @Nullable [] stateOfFailedProcess(ProcessRecord current, long epoch) {
 		byte[] state = (current.handover() != null) ? current.handover() : this.checkpoints.state(current.id());
 		if (state != null) {
 			this.checkpoints.replace(current.id(), epoch, state);
@@ -237,8 +237,8 @@ public final class Slot {
 	 * derived from the node and the random upper bits of the token, so that two sides of
 	 * a network partition do not issue the same epoch.
 	 */
-	private long leap(String node, long token) {
-		this.revision += 1 + (((token >>> LEAP_SHIFT) * (node.hashCode() | 1L)) & MAX_LEAP);
+	private long nextEpoch(String node, long token) {
+		this.revision += 1 + (((token >>> EPOCH_STEP_SHIFT) * (node.hashCode() | 1L)) & MAX_EPOCH_STEP);
 		return this.revision;
 	}
 
@@ -249,14 +249,15 @@ public final class Slot {
 		if (current.epoch() != assign.expectedEpoch() || current.state() == ProcessState.FAILED) {
 			return refused(current);
 		}
-		ProcessRecord instead = (assign.instead() != null) ? this.records.get(assign.instead()) : null;
-		if (instead != null && instead.number() > 0 && instead.node().equals(assign.node())
-				&& instead.process().equals(current.id())) {
-			drop(instead);
+		ProcessRecord replacedReplica = (assign.replacedReplica() != null) ? this.records.get(assign.replacedReplica())
+				: null;
+		if (replacedReplica != null && replacedReplica.replicaNumber() > 0
+				&& replacedReplica.node().equals(assign.node()) && replacedReplica.process().equals(current.id())) {
+			drop(replacedReplica);
 		}
 		byte[] handover = (assign.handover() != null) ? assign.handover() : current.handover();
-		long epoch = leap(assign.node(), assign.token());
-		if (handover == null && assign.instead() == null) {
+		long epoch = nextEpoch(assign.node(), assign.token());
+		if (handover == null && assign.replacedReplica() == null) {
 			handover = this.checkpoints.state(current.id());
 		}
 		else if (handover != null) {
@@ -276,7 +277,7 @@ public final class Slot {
 			return assigned;
 		}
 		dropReplicas(current.id());
-		return changed(put(record.described(replace.spec(), record.revision())));
+		return changed(put(record.withSpec(replace.spec(), record.revision())));
 	}
 
 	private Outcome replicate(SlotOperation.Replicate replicate, @Nullable ProcessRecord current) {
@@ -286,11 +287,11 @@ public final class Slot {
 		}
 		ProcessRecord process = this.records.get(ReplicaId.process(replicate.id()));
 		if (process == null || process.incarnation() != replicate.incarnation()
-				|| process.state() == ProcessState.FAILED || !ReplicaId.isFurther(replicate.id())) {
+				|| process.state() == ProcessState.FAILED || !ReplicaId.isAdditionalReplica(replicate.id())) {
 			return refused(null);
 		}
 		return changed(put(process.replicated(replicate.id(), replicate.node(),
-				leap(replicate.node(), replicate.token()), replicate.token())));
+				nextEpoch(replicate.node(), replicate.token()), replicate.token())));
 	}
 
 	/**
@@ -299,16 +300,16 @@ public final class Slot {
 	 * promoted in its place.
 	 */
 	private ProcessRecord amend(ProcessRecord amended) {
-		ProcessRecord heir = (amended.state() == ProcessState.FAILED) ? heir(amended) : null;
-		if (heir == null) {
+		ProcessRecord successor = (amended.state() == ProcessState.FAILED) ? findSuccessor(amended) : null;
+		if (successor == null) {
 			return put(amended);
 		}
-		long epoch = leap(heir.node(), heir.token());
-		put(amended.renumbered(heir.id(), epoch));
-		return put(amended.succeeded(heir, epoch));
+		long epoch = nextEpoch(successor.node(), successor.token());
+		put(amended.renumbered(successor.id(), epoch));
+		return put(amended.replacedBy(successor, epoch));
 	}
 
-	private @Nullable ProcessRecord heir(ProcessRecord first) {
+	private @Nullable ProcessRecord findSuccessor(ProcessRecord first) {
 		for (String id : this.replicas.of(first.id())) {
 			ProcessRecord replica = this.records.get(id);
 			if (replica != null && replica.state() != ProcessState.FAILED && !replica.node().equals(first.node())) {
@@ -319,7 +320,7 @@ public final class Slot {
 	}
 
 	private Outcome removed(ProcessRecord current) {
-		this.removals.add(current.process(), current.incarnation());
+		this.tombstones.add(current.process(), current.incarnation());
 		return abandoned(current);
 	}
 
@@ -331,9 +332,9 @@ public final class Slot {
 	}
 
 	private Outcome restore(ProcessRecord record, @Nullable ProcessRecord current) {
-		boolean unknown = record.revision() > this.revision || record.revision() <= this.unsure;
+		boolean unknown = record.revision() > this.revision || record.revision() <= this.incompleteUpToRevision;
 		boolean newer = current == null || current.revision() < record.revision();
-		if (!unknown || !newer || !hasPlace(record)) {
+		if (!unknown || !newer || !canAdd(record)) {
 			return refused(current);
 		}
 		this.revision = Math.max(this.revision, record.revision());
@@ -344,35 +345,35 @@ public final class Slot {
 	 * Return whether a record may be added: its incarnation must not have been removed,
 	 * and an additional replica requires the record of its process.
 	 */
-	private boolean hasPlace(ProcessRecord record) {
-		if (this.removals.contains(record)) {
+	private boolean canAdd(ProcessRecord record) {
+		if (this.tombstones.contains(record)) {
 			return false;
 		}
 		ProcessRecord process = this.records.get(record.process());
-		return record.number() == 0 || (process != null && process.incarnation() == record.incarnation());
+		return record.replicaNumber() == 0 || (process != null && process.incarnation() == record.incarnation());
 	}
 
-	private Outcome bury(String id, long incarnation, @Nullable ProcessRecord current) {
+	private Outcome addTombstone(String id, long incarnation, @Nullable ProcessRecord current) {
 		if (current != null && current.incarnation() == incarnation) {
 			return removed(current);
 		}
-		this.removals.add(id, incarnation);
+		this.tombstones.add(id, incarnation);
 		return new Outcome(true, 0, this.revision, null, null);
 	}
 
 	private SlotReply rejoin(SlotCommand.Rejoin rejoin) {
 		boolean blank = this.revision == 0;
-		this.revision = Math.max(this.revision, rejoin.reached() + REACH);
+		this.revision = Math.max(this.revision, rejoin.knownRevision() + MAX_UNSEEN_REVISIONS);
 		if (blank) {
 			// A blank slot may have lost its records. With the raised revision, a later
 			// change could no longer detect that
-			this.unsure = this.revision;
+			this.incompleteUpToRevision = this.revision;
 		}
-		rejoin.removed().forEach((id, incarnation) -> bury(id, incarnation, this.records.get(id)));
+		rejoin.removed().forEach((id, incarnation) -> addTombstone(id, incarnation, this.records.get(id)));
 		Map<String, Outcome> outcomes = new HashMap<>();
-		for (ProcessRecord theirs : firstsFirst(rejoin.records())) {
+		for (ProcessRecord theirs : sortByReplicaNumber(rejoin.records())) {
 			ProcessRecord ours = this.records.get(theirs.id());
-			outcomes.put(theirs.id(), hasPlace(theirs) ? changed(rejoin(theirs, ours)) : refused(ours));
+			outcomes.put(theirs.id(), canAdd(theirs) ? changed(rejoin(theirs, ours)) : refused(ours));
 		}
 		return reply(rejoin.records().stream().map((theirs) -> outcomes.get(theirs.id())).toList(), List.of());
 	}
@@ -380,8 +381,8 @@ public final class Slot {
 	/**
 	 * Sort records so that each replica follows the first instance of its process.
 	 */
-	private static List<ProcessRecord> firstsFirst(Collection<ProcessRecord> records) {
-		return records.stream().sorted(Comparator.comparingInt(ProcessRecord::number)).toList();
+	private static List<ProcessRecord> sortByReplicaNumber(Collection<ProcessRecord> records) {
+		return records.stream().sorted(Comparator.comparingInt(ProcessRecord::replicaNumber)).toList();
 	}
 
 	private ProcessRecord rejoin(ProcessRecord theirs, @Nullable ProcessRecord ours) {
@@ -423,7 +424,7 @@ public final class Slot {
 	}
 
 	private static Outcome changed(ProcessRecord record) {
-		return new Outcome(true, record.epoch(), record.revision(), record.handover(), record.stripped());
+		return new Outcome(true, record.epoch(), record.revision(), record.handover(), record.withoutHandover());
 	}
 
 	private static Outcome refused(@Nullable ProcessRecord current) {
@@ -442,33 +443,34 @@ public final class Slot {
 	public void merge(Slot other) {
 		this.revision = Math.max(this.revision, other.revision);
 		// If either side has lost nothing, it has all records from before the partition
-		this.unsure = (this.unsure == 0 || other.unsure == 0) ? 0 : Math.max(this.unsure, other.unsure);
+		this.incompleteUpToRevision = (this.incompleteUpToRevision == 0 || other.incompleteUpToRevision == 0) ? 0
+				: Math.max(this.incompleteUpToRevision, other.incompleteUpToRevision);
 		for (ProcessRecord ours : List.copyOf(this.records.values())) {
-			if (other.removals.contains(ours) && this.records.containsKey(ours.id())) {
+			if (other.tombstones.contains(ours) && this.records.containsKey(ours.id())) {
 				removed(ours);
 			}
 		}
-		for (ProcessRecord theirs : firstsFirst(other.records.values())) {
-			if (hasPlace(theirs) && !isTaken(theirs)) {
+		for (ProcessRecord theirs : sortByReplicaNumber(other.records.values())) {
+			if (canAdd(theirs) && !isNodeOccupied(theirs)) {
 				ProcessRecord ours = this.records.get(theirs.id());
 				merge(theirs, ours);
 				if (ours == null) {
-					this.checkpoints.take(theirs.id(), other.checkpoints);
+					this.checkpoints.copyFrom(theirs.id(), other.checkpoints);
 				}
 				else if (ours.epoch() == theirs.epoch() && ours.token() == theirs.token()) {
-					this.checkpoints.takeIfLater(theirs.id(), ours.epoch(), other.checkpoints);
+					this.checkpoints.copyIfLater(theirs.id(), ours.epoch(), other.checkpoints);
 				}
 			}
 		}
-		this.removals.addAll(other.removals);
+		this.tombstones.addAll(other.tombstones);
 	}
 
 	/**
 	 * Return whether a record is of an additional replica that this side does not know,
 	 * and its node already hosts another instance of the same process on this side.
 	 */
-	private boolean isTaken(ProcessRecord theirs) {
-		if (theirs.number() == 0 || this.records.containsKey(theirs.id())) {
+	private boolean isNodeOccupied(ProcessRecord theirs) {
+		if (theirs.replicaNumber() == 0 || this.records.containsKey(theirs.id())) {
 			return false;
 		}
 		return read(List.of(theirs.process())).stream().anyMatch((ours) -> ours.node().equals(theirs.node()));
@@ -480,7 +482,7 @@ public final class Slot {
 		}
 		if (ours.epoch() < theirs.epoch()) {
 			revisionAbove(theirs);
-			return put(ours.renewed(leap(ours.node(), ours.token())));
+			return put(ours.withEpoch(nextEpoch(ours.node(), ours.token())));
 		}
 		return (ours.revision() != theirs.revision()) ? put(ours.withRevision(revisionAbove(theirs))) : ours;
 	}
@@ -495,18 +497,18 @@ public final class Slot {
 	}
 
 	public void writeTo(WireWriter writer) {
-		writer.writeLong(this.revision).writeLong(this.unsure);
+		writer.writeLong(this.revision).writeLong(this.incompleteUpToRevision);
 		writer.writeAll(this.records.values(), (to, record) -> record.writeTo(to));
-		this.removals.writeTo(writer);
+		this.tombstones.writeTo(writer);
 		this.checkpoints.writeTo(writer);
 	}
 
 	public static Slot readFrom(WireReader reader) {
 		Slot slot = new Slot();
 		slot.revision = WireFields.readRevision(reader);
-		slot.unsure = WireFields.readRevision(reader);
+		slot.incompleteUpToRevision = WireFields.readRevision(reader);
 		reader.readAll(ProcessRecord::readFrom).forEach(slot::put);
-		slot.removals.readFrom(reader);
+		slot.tombstones.readFrom(reader);
 		if (reader.remaining() > 0) {
 			slot.checkpoints.readFrom(reader);
 		}

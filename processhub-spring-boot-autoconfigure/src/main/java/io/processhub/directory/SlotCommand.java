@@ -31,7 +31,7 @@ public sealed interface SlotCommand {
 	 * and the command must not be executed.
 	 * @param members tests whether an id belongs to a current member
 	 */
-	default boolean isWitnessed(Predicate<String> members) {
+	default boolean isFromCurrentMember(Predicate<String> members) {
 		return true;
 	}
 
@@ -40,37 +40,38 @@ public sealed interface SlotCommand {
 	/**
 	 * Return whether the command is read-only.
 	 */
-	default boolean isQuestion() {
+	default boolean isQuery() {
 		return !(this instanceof Change) && !(this instanceof Rejoin);
 	}
 
 	/**
 	 * Execute operations in the given order.
 	 *
-	 * @param floor the highest revision of the slot that the sender knows. A slot with a
-	 * lower revision has lost data
-	 * @param witness the member id that the sender had when it loaded the directory, or
+	 * @param knownRevision the highest revision of the slot that the sender knows. A slot
+	 * with a lower revision has lost data
+	 * @param memberId the member id that the sender had when it loaded the directory, or
 	 * an empty string to skip the membership check
 	 * @param operations the operations
 	 */
-	record Change(long floor, String witness, List<SlotOperation> operations) implements SlotCommand {
+	record Change(long knownRevision, String memberId, List<SlotOperation> operations) implements SlotCommand {
 
 		/**
 		 * Create a change that skips the membership check.
 		 */
-		public Change(long floor, List<SlotOperation> operations) {
-			this(floor, "", operations);
+		public Change(long knownRevision, List<SlotOperation> operations) {
+			this(knownRevision, "", operations);
 		}
 
 		@Override
-		public boolean isWitnessed(Predicate<String> members) {
-			return this.witness.isEmpty() || members.test(this.witness);
+		public boolean isFromCurrentMember(Predicate<String> members) {
+			return this.memberId.isEmpty() || members.test(this.memberId);
 		}
 
 		@Override
 		public byte[] toBytes() {
-			WireWriter writer = new WireWriter(32 + 64 * this.operations.size()).writeByte(0).writeLong(this.floor);
-			writer.writeString(this.witness).writeAll(this.operations, (to, operation) -> operation.writeTo(to));
+			WireWriter writer = new WireWriter(32 + 64 * this.operations.size()).writeByte(0)
+				.writeLong(this.knownRevision);
+			writer.writeString(this.memberId).writeAll(this.operations, (to, operation) -> operation.writeTo(to));
 			return writer.toByteArray();
 		}
 
@@ -82,23 +83,25 @@ public sealed interface SlotCommand {
 	 * knows were removed on its side. The slot continues above all revisions of that
 	 * side.
 	 *
-	 * @param reached the highest revision of the slot that the node has seen on its side
-	 * @param witness the current member id of the node
+	 * @param knownRevision the highest revision of the slot that the node has seen on its
+	 * side
+	 * @param memberId the current member id of the node
 	 * @param records the records of the processes that run on the node
 	 * @param removed the removed incarnations, by process id
 	 */
-	record Rejoin(long reached, String witness, List<ProcessRecord> records,
+	record Rejoin(long knownRevision, String memberId, List<ProcessRecord> records,
 			Map<String, Long> removed) implements SlotCommand {
 
 		@Override
-		public boolean isWitnessed(Predicate<String> members) {
-			return members.test(this.witness);
+		public boolean isFromCurrentMember(Predicate<String> members) {
+			return members.test(this.memberId);
 		}
 
 		@Override
 		public byte[] toBytes() {
-			WireWriter writer = new WireWriter(64 + 64 * this.records.size()).writeByte(5).writeLong(this.reached);
-			writer.writeString(this.witness).writeAll(this.records, (to, record) -> record.writeTo(to));
+			WireWriter writer = new WireWriter(64 + 64 * this.records.size()).writeByte(5)
+				.writeLong(this.knownRevision);
+			writer.writeString(this.memberId).writeAll(this.records, (to, record) -> record.writeTo(to));
 			writer.writeAll(this.removed.entrySet(),
 					(to, removal) -> to.writeString(removal.getKey()).writeLong(removal.getValue()));
 			// Without the trailing flag, nodes of release c2f0cb6 assign new epochs that

@@ -64,11 +64,11 @@ public sealed interface SlotOperation {
 	 * @param token identifies the request
 	 * @param handover the state for the next instance, or {@code null} to keep the
 	 * existing handover state
-	 * @param instead the id of the additional replica on that node that the first
+	 * @param replacedReplica the id of the additional replica on that node that the first
 	 * instance replaces, and whose record is dropped, or {@code null}
 	 */
 	record Assign(String id, long expectedEpoch, String node, long token, byte @Nullable [] handover,
-			@Nullable String instead) implements SlotOperation {
+			@Nullable String replacedReplica) implements SlotOperation {
 
 		/**
 		 * Create an assignment to a node that has no replica of the process.
@@ -81,7 +81,7 @@ public sealed interface SlotOperation {
 		public void writeTo(WireWriter writer) {
 			writer.writeByte(1);
 			writer.writeString(this.id).writeLong(this.expectedEpoch).writeString(this.node).writeLong(this.token);
-			writer.writeOptionalBytes(this.handover).writeOptionalString(this.instead);
+			writer.writeOptionalBytes(this.handover).writeOptionalString(this.replacedReplica);
 		}
 
 	}
@@ -148,7 +148,7 @@ public sealed interface SlotOperation {
 	 * @param id the process id
 	 * @param token the token of the request that started the process
 	 */
-	record Withdraw(String id, long token) implements SlotOperation {
+	record RemoveIncarnation(String id, long token) implements SlotOperation {
 
 		@Override
 		public void writeTo(WireWriter writer) {
@@ -169,7 +169,7 @@ public sealed interface SlotOperation {
 	 * @param state whether the instance should be running or has permanently failed
 	 * @param restarts how often the process was restarted after a crash
 	 */
-	record Amend(String id, long expectedEpoch, ProcessState state, int restarts) implements SlotOperation {
+	record UpdateStatus(String id, long expectedEpoch, ProcessState state, int restarts) implements SlotOperation {
 
 		@Override
 		public void writeTo(WireWriter writer) {
@@ -186,7 +186,7 @@ public sealed interface SlotOperation {
 	 * @param id the process id
 	 * @param metadata the new metadata
 	 */
-	record Describe(String id, Map<String, String> metadata) implements SlotOperation {
+	record UpdateMetadata(String id, Map<String, String> metadata) implements SlotOperation {
 
 		@Override
 		public void writeTo(WireWriter writer) {
@@ -204,7 +204,7 @@ public sealed interface SlotOperation {
 	 * @param id the process id
 	 * @param expectedEpoch the epoch of the assignment
 	 */
-	record Settle(String id, long expectedEpoch) implements SlotOperation {
+	record ClearHandover(String id, long expectedEpoch) implements SlotOperation {
 
 		@Override
 		public void writeTo(WireWriter writer) {
@@ -316,13 +316,13 @@ public sealed interface SlotOperation {
 				new Assign(WireFields.readId(reader), WireFields.readRevision(reader), WireFields.readName(reader),
 						reader.readLong(), reader.readOptionalBytes(), reader.readOptionalString());
 			case 2 -> new Remove(WireFields.readId(reader), WireFields.readRevision(reader));
-			case 3 -> new Amend(WireFields.readId(reader), WireFields.readRevision(reader),
+			case 3 -> new UpdateStatus(WireFields.readId(reader), WireFields.readRevision(reader),
 					reader.readEnum(ProcessRecord.STATES), WireFields.readNumber(reader));
-			case 4 -> new Describe(WireFields.readId(reader), reader.readStrings());
-			case 5 -> new Settle(WireFields.readId(reader), WireFields.readRevision(reader));
+			case 4 -> new UpdateMetadata(WireFields.readId(reader), reader.readStrings());
+			case 5 -> new ClearHandover(WireFields.readId(reader), WireFields.readRevision(reader));
 			case 6 -> new Restore(ProcessRecord.readFrom(reader));
 			case 7 -> new MarkRemoved(WireFields.readId(reader), reader.readLong());
-			case 8 -> new Withdraw(WireFields.readId(reader), reader.readLong());
+			case 8 -> new RemoveIncarnation(WireFields.readId(reader), reader.readLong());
 			case 9 -> new Abandon(WireFields.readId(reader), WireFields.readRevision(reader));
 			case 10 -> new Replicate(WireFields.readId(reader), reader.readLong(), WireFields.readName(reader),
 					reader.readLong());

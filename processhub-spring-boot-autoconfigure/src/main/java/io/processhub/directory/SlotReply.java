@@ -16,19 +16,20 @@ import io.processhub.wire.WireWriter;
  * The reply of a slot to a command.
  *
  * @param revision the revision of the slot
- * @param unsure the revision up to which the slot may lack records because it has lost
- * data, or 0 if it has never lost any
+ * @param incompleteUpToRevision the revision up to which the slot may lack records
+ * because it has lost data, or 0 if it has never lost any
  * @param digest the digest of the slot's records
  * @param outcomes the outcome of each operation, in the order of the command; empty for a
  * query of records
  * @param records the queried records
  * @since 0.1.0
  */
-public record SlotReply(long revision, long unsure, long digest, List<Outcome> outcomes, List<ProcessRecord> records) {
+public record SlotReply(long revision, long incompleteUpToRevision, long digest, List<Outcome> outcomes,
+		List<ProcessRecord> records) {
 
 	public byte[] toBytes() {
 		WireWriter writer = new WireWriter(64 + 24 * this.outcomes.size() + 64 * this.records.size());
-		writer.writeLong(this.revision).writeLong(this.unsure).writeLong(this.digest);
+		writer.writeLong(this.revision).writeLong(this.incompleteUpToRevision).writeLong(this.digest);
 		writer.writeAll(this.outcomes, (to, outcome) -> outcome.writeTo(to));
 		writer.writeAll(this.records, (to, record) -> record.writeTo(to));
 		return writer.toByteArray();

@@ -32,7 +32,7 @@ public final class WireFields {
 	public static String readId(WireReader reader) {
 		String id = reader.readString();
 		checkProcess(ReplicaId.process(id));
-		if (ReplicaId.isFurther(id)) {
+		if (ReplicaId.isAdditionalReplica(id)) {
 			checkNumber(ReplicaId.number(id));
 		}
 		return id;
@@ -44,7 +44,7 @@ public final class WireFields {
 	public static String readProcess(WireReader reader) {
 		String id = reader.readString();
 		checkProcess(id);
-		if (ReplicaId.isFurther(id)) {
+		if (ReplicaId.isAdditionalReplica(id)) {
 			throw new WireException("Expected a process id, but found a replica id");
 		}
 		return id;

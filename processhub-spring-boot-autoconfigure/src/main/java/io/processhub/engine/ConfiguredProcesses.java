@@ -72,34 +72,34 @@ final class ConfiguredProcesses {
 			String id = entry.getKey().id();
 			return this.hub.registry.get(id) != null || this.hub.registry.removed(id) != entry.getValue();
 		});
-		List<ProcessSpec> again = this.missing.keySet().stream().sorted(Comparator.comparing(ProcessSpec::id)).toList();
-		again.forEach(this.missing::remove);
-		start(again, true);
+		List<ProcessSpec> retry = this.missing.keySet().stream().sorted(Comparator.comparing(ProcessSpec::id)).toList();
+		retry.forEach(this.missing::remove);
+		start(retry, true);
 	}
 
-	private CompletionStage<Void> start(Collection<ProcessSpec> processes, boolean again) {
+	private CompletionStage<Void> start(Collection<ProcessSpec> processes, boolean retry) {
 		if (processes.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
 		if (!this.hub.nodes.cluster().quorum()) {
 			// The start is retried as soon as the quorum is restored
-			processes.forEach(this::miss);
+			processes.forEach(this::markMissing);
 			return CompletableFuture.completedStage(null);
 		}
 		StartOptions options = StartOptions.defaults()
 			.withCheckExisting(false)
 			.withChildMapping(this.hub.settings.childMapping())
-			.withDisableLogging(again);
+			.withDisableLogging(retry);
 		return CompletableFuture.completedStage(null)
-			.thenCompose((nothing) -> this.hub.commands.startForGood(processes, options))
+			.thenCompose((nothing) -> this.hub.commands.startWithRetries(processes, options))
 			.handle((result, failure) -> {
-				if (failure != null && !again) {
+				if (failure != null && !retry) {
 					logger.warn("Hub '%s' could not start its processes: %s".formatted(this.hub.context.hubId(),
 							FailureCode.unwrap(failure).getMessage()));
 				}
 				List<ProcessSpec> failed = (failure != null) ? List.copyOf(processes) : failed(processes, result);
 				if (!failed.isEmpty()) {
-					failed.forEach(this::miss);
+					failed.forEach(this::markMissing);
 					retryLater();
 				}
 				return null;
@@ -111,7 +111,7 @@ final class ConfiguredProcesses {
 		return processes.stream().filter((process) -> ids.contains(process.id())).toList();
 	}
 
-	private void miss(ProcessSpec process) {
+	private void markMissing(ProcessSpec process) {
 		this.missing.put(process, this.hub.registry.removed(process.id()));
 	}
 

@@ -52,7 +52,7 @@ import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.engine.routing.CallFuture;
-import io.processhub.engine.routing.Parcel;
+import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.streams.Inlets;
 import io.processhub.hook.HookDispatcher;
@@ -110,7 +110,7 @@ public final class HubEngine {
 		this.strategies = strategies;
 		this.ports = ports;
 		Map<String, ProcessType> monitored = new HashMap<>(types);
-		monitored.replaceAll((name, type) -> type.monitoredBy(ports.monitor().processes(name)));
+		monitored.replaceAll((name, type) -> type.withMonitor(ports.monitor().processes(name)));
 		this.types = Collections.unmodifiableMap(new TreeMap<>(monitored));
 		this.hooks = new HookDispatcher(settings.hubId(), ports.workers(), ports.scheduler());
 	}
@@ -126,27 +126,28 @@ public final class HubEngine {
 
 	/**
 	 * Join the hub's cluster.
-	 * @param taking whether this node accepts processes immediately. If not, it can only
-	 * call and start processes on other nodes until {@link #takeProcesses()} is called
+	 * @param acceptProcesses whether this node accepts processes immediately. If not, it
+	 * can only call and start processes on other nodes until {@link #takeProcesses()} is
+	 * called
 	 * @return completes when the hub is running on this node and all other nodes have
 	 * been notified; fails if the directory cannot be read
 	 */
-	public CompletionStage<Void> start(boolean taking) {
+	public CompletionStage<Void> start(boolean acceptProcesses) {
 		NodeSession hub;
 		synchronized (this) {
 			Assert.state(this.running == null, () -> "Hub '" + hubId() + "' has been started already");
 			if (this.last != null) {
-				this.last.silence();
+				this.last.stopReceiving();
 			}
 			hub = new NodeSession(this.settings, this.strategies, this.ports, this.types, this.hooks, this.verifier);
 			this.last = hub;
 			this.running = hub;
 		}
-		this.ports.monitor().running(new Figures(hub.parts()));
-		return hub.join(taking).whenComplete((joined, failure) -> {
+		this.ports.monitor().running(new EngineFigures(hub.parts()));
+		return hub.join(acceptProcesses).whenComplete((joined, failure) -> {
 			if (failure != null) {
-				hub.giveUp();
-				left();
+				hub.abortStart();
+				onStopped();
 			}
 		});
 	}
@@ -166,32 +167,32 @@ public final class HubEngine {
 	 * Migrate all processes to other nodes and stop accepting new ones, as long as
 	 * another node accepts processes. Unlike a stopped hub, this hub can still call and
 	 * start processes.
-	 * @param patience how long to wait; migrations that take longer continue in the
+	 * @param timeout how long to wait; migrations that take longer continue in the
 	 * background
 	 * @return completes when no process is left to migrate, or at the timeout
 	 */
-	public CompletionStage<Void> stepAside(Duration patience) {
+	public CompletionStage<Void> stepAside(Duration timeout) {
 		NodeSession hub = this.running;
-		return (hub != null) ? hub.stepAside(patience) : CompletableFuture.completedStage(null);
+		return (hub != null) ? hub.stepAside(timeout) : CompletableFuture.completedStage(null);
 	}
 
 	/**
 	 * Migrate all processes to the other nodes, if there are any, stop the remaining
 	 * processes, and leave the hub's cluster. Until its ports are closed, this node keeps
 	 * replying to announcements, so that other nodes learn that it has left.
-	 * @param patience how long the migrations may take; processes that have not migrated
+	 * @param timeout how long the migrations may take; processes that have not migrated
 	 * by then are stopped here and taken over by other nodes
 	 * @return completes when the hub has fully stopped on this node
 	 */
-	public CompletionStage<Void> stop(Duration patience) {
+	public CompletionStage<Void> stop(Duration timeout) {
 		NodeSession hub = this.running;
 		if (hub == null) {
 			return CompletableFuture.completedStage(null);
 		}
-		return hub.leave(patience).whenComplete((left, failure) -> left());
+		return hub.leave(timeout).whenComplete((left, failure) -> onStopped());
 	}
 
-	private void left() {
+	private void onStopped() {
 		this.running = null;
 		this.ports.monitor().gone();
 	}
@@ -217,10 +218,10 @@ public final class HubEngine {
 		return hub.parts();
 	}
 
-	private HubParts workingHub() {
+	private HubParts hubWithQuorum() {
 		HubParts hub = hub();
 		if (!hub.nodes.cluster().quorum()) {
-			throw hub.context.refusal(null);
+			throw hub.context.noQuorumException(null);
 		}
 		return hub;
 	}
@@ -229,11 +230,11 @@ public final class HubEngine {
 	 * Run an operation that requires a quorum. Without a quorum, return a failed future
 	 * instead.
 	 */
-	private <T> CompletableFuture<T> working(Function<HubParts, CompletableFuture<T>> task) {
+	private <T> CompletableFuture<T> withQuorum(Function<HubParts, CompletableFuture<T>> task) {
 		HubParts hub = hub();
-		hub.supervisor.callers().sendNow();
+		hub.supervisor.callers().flushMessages();
 		return hub.nodes.cluster().quorum() ? task.apply(hub)
-				: CompletableFuture.failedFuture(hub.context.refusal(null));
+				: CompletableFuture.failedFuture(hub.context.noQuorumException(null));
 	}
 
 	/**
@@ -259,32 +260,32 @@ public final class HubEngine {
 	}
 
 	public CompletableFuture<StartResult> startProcesses(Collection<ProcessSpec> specs, StartOptions options) {
-		return working((hub) -> hub.commands.start(specs, options));
+		return withQuorum((hub) -> hub.commands.start(specs, options));
 	}
 
 	public CompletableFuture<StopResult> stopProcesses(Collection<String> ids, StopOptions options) {
-		return working((hub) -> hub.commands.stop(ids, options));
+		return withQuorum((hub) -> hub.commands.stop(ids, options));
 	}
 
 	public CompletableFuture<EnsureResult> ensureProcesses(String tag, Collection<ProcessSpec> specs,
 			StartOptions options) {
-		return working((hub) -> result(hub, hub.sets.ensure(tag, specs, options)));
+		return withQuorum((hub) -> result(hub, hub.sets.ensure(tag, specs, options)));
 	}
 
 	public CompletableFuture<Void> updateMetadata(String id, Map<String, String> metadata) {
-		return working((hub) -> result(hub, hub.commands.describe(id, metadata)));
+		return withQuorum((hub) -> result(hub, hub.commands.replaceMetadata(id, metadata)));
 	}
 
 	public CompletableFuture<Void> move(String id, String node) {
-		return working((hub) -> result(hub, hub.moves.move(id, node)));
+		return withQuorum((hub) -> result(hub, hub.moves.move(id, node)));
 	}
 
 	public CompletableFuture<Void> reset(String id) {
-		return working((hub) -> result(hub, hub.reset.reset(id)));
+		return withQuorum((hub) -> result(hub, hub.reset.reset(id)));
 	}
 
 	public CompletableFuture<Void> rebalance() {
-		return working((hub) -> result(hub, hub.nodeCommands.rebalance()));
+		return withQuorum((hub) -> result(hub, hub.nodeCommands.rebalance()));
 	}
 
 	/**
@@ -316,33 +317,33 @@ public final class HubEngine {
 
 	/**
 	 * Send a message to a process and return a future for its reply.
-	 * @param answerType the expected type of the reply, or {@code null} for any type
+	 * @param replyType the expected type of the reply, or {@code null} for any type
 	 * @param timeout how long to wait for the reply, or {@code null} for the hub's
 	 * default
 	 */
-	public CompletableFuture<@Nullable Object> call(String id, Object message, @Nullable Class<?> answerType,
+	public CompletableFuture<@Nullable Object> call(String id, Object message, @Nullable Class<?> replyType,
 			@Nullable Duration timeout) {
-		return call(id, null, message, answerType, timeout);
+		return call(id, null, message, replyType, timeout);
 	}
 
 	/**
 	 * Call a process, starting it from the given spec first if it does not exist.
 	 */
-	public CompletableFuture<@Nullable Object> call(ProcessSpec spec, Object message, @Nullable Class<?> answerType,
+	public CompletableFuture<@Nullable Object> call(ProcessSpec spec, Object message, @Nullable Class<?> replyType,
 			@Nullable Duration timeout) {
-		return call(spec.id(), spec, message, answerType, timeout);
+		return call(spec.id(), spec, message, replyType, timeout);
 	}
 
 	private CompletableFuture<@Nullable Object> call(String id, @Nullable ProcessSpec creation, Object message,
-			@Nullable Class<?> answerType, @Nullable Duration timeout) {
+			@Nullable Class<?> replyType, @Nullable Duration timeout) {
 		HubParts hub;
 		try {
-			hub = workingHub();
+			hub = hubWithQuorum();
 		}
 		catch (ProcessHubException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
-		return hub.sender.call(id, Parcel.ANY_REPLICA, creation, message, answerType,
+		return hub.sender.call(id, RoutedMessage.ANY_REPLICA, creation, message, replyType,
 				(timeout != null) ? timeout : this.settings.callTimeout());
 	}
 
@@ -355,12 +356,12 @@ public final class HubEngine {
 	 */
 	public Flow.Publisher<Object> stream(String id, @Nullable ProcessSpec creation, MethodInvocation invocation,
 			@Nullable Duration timeout) {
-		StreamRequest request = new StreamRequest(id, Parcel.ANY_REPLICA, creation, invocation,
+		StreamRequest request = new StreamRequest(id, RoutedMessage.ANY_REPLICA, creation, invocation,
 				this.ports.propagation().capture(), (timeout != null) ? timeout : this.settings.callTimeout());
 		return (subscriber) -> {
 			HubParts hub;
 			try {
-				hub = workingHub();
+				hub = hubWithQuorum();
 			}
 			catch (ProcessHubException ex) {
 				Inlets.refuse(subscriber, ex);
@@ -371,15 +372,15 @@ public final class HubEngine {
 	}
 
 	public void send(String id, Object message) {
-		workingHub().sender.send(id, Parcel.ANY_REPLICA, message);
+		hubWithQuorum().sender.send(id, RoutedMessage.ANY_REPLICA, message);
 	}
 
 	public void send(ProcessSpec spec, Object message) {
-		workingHub().sender.send(spec, message);
+		hubWithQuorum().sender.send(spec, message);
 	}
 
 	public CompletableFuture<Void> send(String id, Object message, SendOptions options) {
-		return workingHub().messages().sender().send(id, message, options);
+		return hubWithQuorum().messages().sender().send(id, message, options);
 	}
 
 	/**
@@ -390,7 +391,7 @@ public final class HubEngine {
 	 * message will be committed later together with the caller's own changes
 	 */
 	public CompletableFuture<Void> send(String id, @Nullable Class<?> type, Object message, SendOptions options) {
-		return workingHub().messages().sender().send(id, type, message, options);
+		return hubWithQuorum().messages().sender().send(id, type, message, options);
 	}
 
 	public CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
@@ -399,11 +400,11 @@ public final class HubEngine {
 	}
 
 	public CompletableFuture<Boolean> repeatMessage(long id) {
-		return working((hub) -> result(hub, hub.messages().backlog().repeat(id)));
+		return withQuorum((hub) -> result(hub, hub.messages().backlog().repeat(id)));
 	}
 
 	public CompletableFuture<Boolean> dropMessage(long id) {
-		return working((hub) -> result(hub, hub.messages().backlog().drop(id)));
+		return withQuorum((hub) -> result(hub, hub.messages().backlog().drop(id)));
 	}
 
 	public CompletableFuture<StoredPage<StoredProcessInfo>> stored(StoredQuery query) {
@@ -417,7 +418,7 @@ public final class HubEngine {
 	}
 
 	public void broadcast(String id, Object message) {
-		workingHub().sender.broadcast(id, message);
+		hubWithQuorum().sender.broadcast(id, message);
 	}
 
 	public List<ProcessReference> references(String id) {
@@ -443,7 +444,7 @@ public final class HubEngine {
 	 * @return completes with the result, immediately if the process is in the registry
 	 */
 	public CompletableFuture<Boolean> isPresent(String id) {
-		HubParts hub = workingHub();
+		HubParts hub = hubWithQuorum();
 		return result(hub, hub.presence.isPresent(id));
 	}
 
@@ -592,7 +593,7 @@ public final class HubEngine {
 		if (hub == null || !hub.isUp()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return hub.parts().reports.flush().thenCompose((flushed) -> hub.parts().trigger.wake());
+		return hub.parts().reports.flush().thenCompose((flushed) -> hub.parts().trigger.reconcileNow());
 	}
 
 	/**

@@ -14,7 +14,7 @@ import java.time.Duration;
  * their replies do not wait for a save
  * @param startWithNodes the number of nodes that a newly started node waits for before it
  * takes over processes
- * @param startPatience how long to wait for that number of nodes
+ * @param startTimeout how long to wait for that number of nodes
  * @param copiedInOutages whether, during an outage of the store, replies are released as
  * soon as other members hold a copy of the state
  * @param batchSize the maximum number of snapshots in one write to the store
@@ -22,7 +22,7 @@ import java.time.Duration;
  * @param keepRemoved how long the store keeps the tombstones of removed processes
  * @since 0.1.0
  */
-public record HubEngineDurability(Duration checkpointInterval, int startWithNodes, Duration startPatience,
+public record HubEngineDurability(Duration checkpointInterval, int startWithNodes, Duration startTimeout,
 		boolean copiedInOutages, int batchSize, int writers, Duration keepRemoved) {
 
 	/**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.directory.ProcessRecord;
-import io.processhub.engine.routing.Parcel;
+import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.observation.MethodFigures;
@@ -73,8 +73,8 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.orphanedRows.clusterChanged(before, after);
 		Set<String> left = before.membersLeft(after);
 		if (!left.isEmpty()) {
-			this.hub.outlets.left(left);
-			this.hub.inlets.left(left);
+			this.hub.outlets.membersLeft(left);
+			this.hub.inlets.membersLeft(left);
 		}
 	}
 
@@ -116,8 +116,8 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	}
 
 	@Override
-	public void stateLost(String id, long epoch, Duration pause) {
-		this.hub.recall.runAgain(id, epoch, pause);
+	public void stateLost(String id, long epoch, Duration backoff) {
+		this.hub.checkpointRestarter.restart(id, epoch, backoff);
 	}
 
 	@Override
@@ -132,11 +132,11 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 
 	@Override
 	public void displaced(String id, List<Envelope> messages) {
-		inBackground(() -> messages.forEach((envelope) -> this.hub.router.route((Parcel) envelope, false)));
+		inBackground(() -> messages.forEach((envelope) -> this.hub.router.route((RoutedMessage) envelope, false)));
 	}
 
 	@Override
-	public void leftState(String id) {
+	public void unmergedStateRetained(String id) {
 		inBackground(() -> this.hub.merger.review(id));
 	}
 

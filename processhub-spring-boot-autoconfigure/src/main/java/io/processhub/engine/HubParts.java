@@ -29,17 +29,17 @@ import io.processhub.StopReason;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.control.DeclaredSets;
-import io.processhub.engine.control.DueProcesses;
-import io.processhub.engine.control.IdleProcesses;
+import io.processhub.engine.control.IdlePassivator;
 import io.processhub.engine.control.ManualMoves;
 import io.processhub.engine.control.NodeCommands;
 import io.processhub.engine.control.ProcessPresence;
 import io.processhub.engine.control.ProcessReset;
+import io.processhub.engine.control.ReminderActivator;
 import io.processhub.engine.durable.DurableMessages;
 import io.processhub.engine.durable.DurableSender;
 import io.processhub.engine.durable.MessageBacklog;
 import io.processhub.engine.durable.MessageGroups;
-import io.processhub.engine.durable.MessageNotices;
+import io.processhub.engine.durable.MessageNotifier;
 import io.processhub.engine.durable.MessagePoller;
 import io.processhub.engine.durable.MessageReader;
 import io.processhub.engine.durable.MessageResults;
@@ -54,28 +54,28 @@ import io.processhub.engine.heal.Recovery;
 import io.processhub.engine.heal.Rejoin;
 import io.processhub.engine.heal.StateMerger;
 import io.processhub.engine.lifecycle.Activator;
+import io.processhub.engine.lifecycle.BatchingProcessCreator;
 import io.processhub.engine.lifecycle.DirectoryReports;
 import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.lifecycle.LocalStart;
 import io.processhub.engine.lifecycle.ProcessCommands;
-import io.processhub.engine.lifecycle.ProcessCreation;
 import io.processhub.engine.lifecycle.ProcessRedirector;
 import io.processhub.engine.lifecycle.Replicator;
-import io.processhub.engine.lifecycle.RunOrders;
+import io.processhub.engine.lifecycle.RunRequests;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.lifecycle.StartErrors;
 import io.processhub.engine.lifecycle.StartResults;
 import io.processhub.engine.lifecycle.Starter;
 import io.processhub.engine.lifecycle.Stopper;
-import io.processhub.engine.lifecycle.Successors;
+import io.processhub.engine.lifecycle.SuccessorActivator;
 import io.processhub.engine.move.IncomingProcesses;
 import io.processhub.engine.move.MoveBatches;
-import io.processhub.engine.move.MoveOrders;
 import io.processhub.engine.move.MovePlanner;
+import io.processhub.engine.move.MoveRequests;
 import io.processhub.engine.move.MoveRollback;
 import io.processhub.engine.move.Mover;
-import io.processhub.engine.move.Parking;
 import io.processhub.engine.move.ProcessReturner;
+import io.processhub.engine.move.ShutdownStateSaver;
 import io.processhub.engine.move.SpecReplacer;
 import io.processhub.engine.move.StatePartReceiver;
 import io.processhub.engine.move.StatePartSender;
@@ -85,24 +85,24 @@ import io.processhub.engine.persistence.Fence;
 import io.processhub.engine.persistence.MixedClusterCopies;
 import io.processhub.engine.persistence.MixedClusterStateWriter;
 import io.processhub.engine.persistence.MonitoredStateWriter;
-import io.processhub.engine.persistence.SavedStates;
-import io.processhub.engine.persistence.StateSaver;
+import io.processhub.engine.persistence.PeriodicCheckpointer;
+import io.processhub.engine.persistence.StateInfoLookup;
 import io.processhub.engine.persistence.StoreStateWriter;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Pins;
 import io.processhub.engine.placement.ProcessLookup;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.placement.StateDiagnosis;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
-import io.processhub.engine.reconcile.Adoption;
-import io.processhub.engine.reconcile.Gathering;
+import io.processhub.engine.reconcile.CheckpointRestarter;
 import io.processhub.engine.reconcile.InstanceReview;
-import io.processhub.engine.reconcile.Recall;
+import io.processhub.engine.reconcile.OrphanAssigner;
 import io.processhub.engine.reconcile.Reconciler;
+import io.processhub.engine.reconcile.StartupBarrier;
 import io.processhub.engine.reconcile.StoreFailover;
 import io.processhub.engine.reconcile.Sweep;
 import io.processhub.engine.reconcile.Takeover;
@@ -114,18 +114,18 @@ import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.routing.CallContext;
 import io.processhub.engine.routing.CallTable;
-import io.processhub.engine.routing.Courier;
+import io.processhub.engine.routing.DeadlockDetector;
 import io.processhub.engine.routing.DeliveryErrors;
 import io.processhub.engine.routing.MessageSender;
-import io.processhub.engine.routing.Parcel;
+import io.processhub.engine.routing.RemoteMessageSender;
 import io.processhub.engine.routing.RoutedHandles;
+import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.StreamRequest;
-import io.processhub.engine.routing.WaitProbes;
-import io.processhub.engine.store.LostProcesses;
+import io.processhub.engine.store.DirectoryRestorer;
 import io.processhub.engine.store.OrphanedRowLookup;
 import io.processhub.engine.store.OrphanedRowRecovery;
-import io.processhub.engine.store.SleepingProcesses;
+import io.processhub.engine.store.PassivatedProcesses;
 import io.processhub.engine.store.StateTranscoder;
 import io.processhub.engine.store.StoreAccess;
 import io.processhub.engine.store.StoreCatalog;
@@ -136,14 +136,14 @@ import io.processhub.engine.store.SupersededInstances;
 import io.processhub.engine.streams.Inlets;
 import io.processhub.engine.streams.Outlets;
 import io.processhub.engine.streams.StreamCalls;
-import io.processhub.engine.streams.StreamLine;
+import io.processhub.engine.streams.StreamTransport;
 import io.processhub.engine.support.BusyIds;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
-import io.processhub.engine.view.Agreement;
 import io.processhub.engine.view.NodeTraits;
 import io.processhub.engine.view.Nodes;
+import io.processhub.engine.view.SharedSettings;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.registry.Registry;
 import io.processhub.store.StateSave;
@@ -183,13 +183,13 @@ final class HubParts {
 
 	final ProcessSupervisor supervisor;
 
-	final UnopenedStates unopened;
+	final UnreadableStates unreadable;
 
 	final StateDiagnosis diagnosis;
 
 	final Replicas replicas;
 
-	final WaitProbes waitProbes;
+	final DeadlockDetector waitProbes;
 
 	final CallContext calls;
 
@@ -207,7 +207,7 @@ final class HubParts {
 
 	final CallTable callTable;
 
-	final Courier courier;
+	final RemoteMessageSender remoteSender;
 
 	final Router router;
 
@@ -221,7 +221,7 @@ final class HubParts {
 
 	final DirectoryReports reports;
 
-	private final Successors successors;
+	private final SuccessorActivator successors;
 
 	final IncomingProcesses incoming;
 
@@ -233,9 +233,9 @@ final class HubParts {
 
 	final Mover mover;
 
-	final Recall recall;
+	final CheckpointRestarter checkpointRestarter;
 
-	final Adoption adoption;
+	final OrphanAssigner orphanAssigner;
 
 	final InstanceReview instances;
 
@@ -249,9 +249,9 @@ final class HubParts {
 
 	final QuorumGuard quorum;
 
-	final Parking parking;
+	final ShutdownStateSaver parking;
 
-	final StateSaver saver;
+	final PeriodicCheckpointer saver;
 
 	/**
 	 * The state writers by process type name.
@@ -264,15 +264,15 @@ final class HubParts {
 
 	final StoreReachability storeReachability;
 
-	final SavedStates savedStates;
+	final StateInfoLookup savedStates;
 
 	final StoredProcesses stored;
 
-	final SleepingProcesses sleeping;
+	final PassivatedProcesses sleeping;
 
 	final ProcessPresence presence;
 
-	final LostProcesses lost;
+	final DirectoryRestorer lost;
 
 	final SupersededInstances superseded;
 
@@ -292,11 +292,11 @@ final class HubParts {
 
 	final NodeCommands nodeCommands;
 
-	private final ProcessCreation creation;
+	private final BatchingProcessCreator creation;
 
-	final IdleProcesses idle;
+	final IdlePassivator idle;
 
-	final DueProcesses due;
+	final ReminderActivator due;
 
 	final SpecReplacer replacer;
 
@@ -308,7 +308,7 @@ final class HubParts {
 
 	HubParts(HubNode localNode, HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
 			Map<String, ProcessType> declaredTypes, HookDispatcher hooks,
-			@Nullable Consumer<MessageSerializationException> verifier, Runnable whenQuorumIsBack) {
+			@Nullable Consumer<MessageSerializationException> verifier, Runnable onQuorumRestored) {
 		PeerVersions peers = this::hasOlderNodes;
 		Map<String, ProcessType> types = typesForHub(declaredTypes, peers);
 		this.settings = settings;
@@ -317,7 +317,7 @@ final class HubParts {
 		this.hooks = hooks;
 		this.context = new HubContext(settings.hubId(), localNode, types, settings.deadlockRecoveryTimeout(),
 				ports.scheduler(), ports.background(), ports.random());
-		Clearance clearance = new HubClearance();
+		NodeReadiness readiness = new HubReadiness();
 		HubListener listener = new HubListener(this, verifier);
 		this.trigger = new ReconcileTrigger(this.context, this::reconcile, this::lookForOrphans);
 		this.busy = new BusyIds();
@@ -333,7 +333,7 @@ final class HubParts {
 		NodeTraits traits = new NodeTraits((placement.zone() != null) ? placement.zone() : ports.membership().zone(),
 				placement.labels());
 		this.nodes = new Nodes(this.context, traits, ports.membership(),
-				Agreement.of(strategies.distribution(), strategies.redundancy(), ports.directory())
+				SharedSettings.of(strategies.distribution(), strategies.redundancy(), ports.directory())
 					.with(types.values(), strategies.partitionTolerance().demandsQuorum()),
 				strategies.distribution(), strategies.redundancy(), strategies.partitionTolerance(), this.requests,
 				listener);
@@ -342,12 +342,12 @@ final class HubParts {
 		this.replicated = new ReplicatedStates(this.context, this.registry, this.directory, this.nodes, this.requests,
 				this.busy, fence, ports.directory().backupCount());
 		UnreachableStates unreachable = this.replicated.unreachable();
-		this.unopened = new UnopenedStates(this.context, this.registry);
-		this.diagnosis = new StateDiagnosis(this.nodes, this.supervisor, this.unopened);
+		this.unreadable = new UnreadableStates(this.context, this.registry);
+		this.diagnosis = new StateDiagnosis(this.nodes, this.supervisor, this.unreadable);
 		Pins pins = new Pins(this.context, this.registry);
-		this.replicas = new Replicas(this.context, this.registry, this.nodes, this.supervisor, this.unopened,
+		this.replicas = new Replicas(this.context, this.registry, this.nodes, this.supervisor, this.unreadable,
 				strategies.distribution(), strategies.redundancy(), pins);
-		this.waitProbes = new WaitProbes(this.context, this.registry, this.nodes, this.supervisor, this.requests);
+		this.waitProbes = new DeadlockDetector(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 		this.calls = new CallContext(settings.hubId(), ports.continuations(), this.supervisor, this.waitProbes);
 		this.lookup = new ProcessLookup(payloads, types, this.registry, this.nodes, this.replicas, unreachable,
 				settings.supervisor().shutdownTimeout());
@@ -356,49 +356,52 @@ final class HubParts {
 		this.events = new HookEvents(this.context, this.registry, this.nodes, ports.monitor(), this.history,
 				this.membershipLog, this.hooks, this.lookup);
 		this.synchronizer = new Synchronizer(this.context, this.registry, this.directory, this.nodes,
-				ports.membership(), ports.monitor(), this.requests, clearance, strategies.synchronization(),
-				this.history::begunWithoutState, this.supervisor);
+				ports.membership(), ports.monitor(), this.requests, readiness, strategies.synchronization(),
+				this.history::startedWithoutState, this.supervisor);
 		this.loads = new Loads(this.context, this.registry, this.nodes, this.supervisor, this.replicas, this.requests,
-				clearance, ports.load(), strategies.distribution());
-		DeliveryErrors errors = new DeliveryErrors(this.context, this.registry, this.nodes, this.unopened, unreachable);
+				readiness, ports.load(), strategies.distribution());
+		DeliveryErrors errors = new DeliveryErrors(this.context, this.registry, this.nodes, this.unreadable,
+				unreachable);
 		this.callTable = new CallTable(this.context, payloads, ports.monitor(), errors);
 		HubEngineStore store = ports.store();
 		this.store = (store != null) ? new StoreAccess(this.context, store.store(), store.executor())
 				: new StoreAccess(this.context, null, ports.workers());
 		StoreRequests requests = new StoreRequests(this.context, this.store, types.values());
-		this.sleeping = new SleepingProcesses(this.context, types, requests);
+		this.sleeping = new PassivatedProcesses(this.context, types, requests);
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		StateTranscoder states = new StateTranscoder(codec);
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, types, requests,
 				this.busy, this::stateLeft, this.sleeping, states);
-		this.lost = new LostProcesses(this.context, this.registry, this.directory, types, requests);
+		this.lost = new DirectoryRestorer(this.context, this.registry, this.directory, types, requests);
 		this.superseded = new SupersededInstances(this.context, this.registry, this.supervisor, this.busy, requests,
 				(id, epoch) -> fence.stop(id, epoch, StopReason.FENCED));
 		this.orphanedRows = new OrphanedRowRecovery(this.context, this.registry, this.synchronizer, this.nodes,
-				clearance, this.trigger, requests, this.lost, this.directory, this.superseded);
+				readiness, this.trigger, requests, this.lost, this.directory, this.superseded);
 		OrphanedRowLookup rowLookup = new OrphanedRowLookup(this.context, this.registry, this.directory, requests,
 				this.orphanedRows);
 		this.absence = new AbsenceCheck(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
-				this.requests, clearance, rowLookup::findRunning);
-		this.courier = new Courier(this.context, ports.membership(), ports.messaging(), payloads, ports.continuations(),
-				this::returned, this::rejected);
+				this.requests, readiness, rowLookup::findRunning);
+		this.remoteSender = new RemoteMessageSender(this.context, ports.membership(), ports.messaging(), payloads,
+				ports.continuations(), this::returned, this::rejected);
 		this.router = new Router(this.context, this.registry, this.directory, this.nodes, this.supervisor,
-				this.replicas, ports.monitor(), this.courier, this.callTable, errors, this.lost, this.absence,
+				this.replicas, ports.monitor(), this.remoteSender, this.callTable, errors, this.lost, this.absence,
 				this::create, ports.memory());
-		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.courier, observer,
-				ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe, this::sendDurable);
-		StreamLine line = new StreamLine(this.context, payloads, ports.membership(), ports.messaging(), this::streamed);
+		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.remoteSender,
+				observer, ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe,
+				this::sendDurable);
+		StreamTransport line = new StreamTransport(this.context, payloads, ports.membership(), ports.messaging(),
+				this::dispatchStreamFrame);
 		this.outlets = new Outlets(line, ports.workers(), ports.monitor());
 		this.inlets = new Inlets(line, this.registry,
 				new StreamCalls(this.context, this.sender, this.synchronizer, this.sleeping, ports.continuations()),
 				ports.continuations());
-		this.savedStates = new SavedStates(this.context, this.registry, this.nodes, this.supervisor, this.requests);
+		this.savedStates = new StateInfoLookup(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 
 		HubEngineDurability durability = settings.durability();
 		StoreStateWriter storeWriter = new StoreStateWriter(this.context, this.supervisor, this.store, fence,
 				ports.monitor(), durability.writers(), durability.batchSize());
 		DirectoryStateWriter directoryWriter = new DirectoryStateWriter(this.context, this.directory, this.synchronizer,
-				this.nodes, clearance, fence, ports.monitor());
+				this.nodes, readiness, fence, ports.monitor());
 		this.outageCopies = new FailoverStateWriter(this.context, this.registry, this.nodes, this.store, storeWriter,
 				directoryWriter);
 		this.sharedCopies = new MixedClusterCopies(this.context, this.registry, this.nodes, this.supervisor,
@@ -417,13 +420,14 @@ final class HubParts {
 				this.busy, this::continueOn, this.stored);
 		InstanceRemoval removal = new InstanceRemoval(this.context, this.registry, this.directory, this.synchronizer,
 				this.busy, this.supervisor);
-		RunOrders orders = new RunOrders(this.requests, settings.migrationBaseTimeout());
+		RunRequests orders = new RunRequests(this.requests, settings.migrationBaseTimeout());
 		ProcessRedirector redirector = new ProcessRedirector(this.context, this.registry, this.directory,
-				this.synchronizer, this.nodes, this.trigger, this.unopened, orders, removal);
+				this.synchronizer, this.nodes, this.trigger, this.unreadable, orders, removal);
 		Activator activator = new Activator(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, this.replicas, this.events, this.trigger, redirector, this.reports,
 				this.stored, this.replicated);
-		this.successors = new Successors(this.context, this.synchronizer, this.nodes, this.trigger, orders, activator);
+		this.successors = new SuccessorActivator(this.context, this.synchronizer, this.nodes, this.trigger, orders,
+				activator);
 		ProcessReturner returner = new ProcessReturner(this.directory, this.synchronizer);
 		this.incoming = new IncomingProcesses(this.context, this.registry, this.directory, this.nodes, this.busy,
 				this.supervisor, observer, redirector, activator, returner);
@@ -434,19 +438,19 @@ final class HubParts {
 		LocalStart localStart = new LocalStart(this.context, this.registry, this.directory, this.synchronizer,
 				this.nodes, this.busy, this.supervisor, this.replicas, this.events, activator, removal, replicator,
 				startErrors, this.stored);
-		this.starter = new Starter(this.context, this.nodes, this.requests, this.events, this.loads, clearance,
+		this.starter = new Starter(this.context, this.nodes, this.requests, this.events, this.loads, readiness,
 				localStart, startErrors);
 		SpecReader specs = new SpecReader(this.context, this.nodes, payloads, strategies.distribution(), this.lookup,
 				this.hooks);
 		this.commands = new ProcessCommands(this.context, this.registry, this.directory, this.synchronizer,
-				this.absence, observer, clearance, this.calls, this.stopper, this.starter, specs, startErrors,
+				this.absence, observer, readiness, this.calls, this.stopper, this.starter, specs, startErrors,
 				new StartResults(this.context, this.registry, this.nodes, this.sender));
-		this.creation = new ProcessCreation(this.context, clearance, specs, this.commands, this.sleeping);
+		this.creation = new BatchingProcessCreator(this.context, readiness, specs, this.commands, this.sleeping);
 		MoveRollback rollback = new MoveRollback(this.context, this.nodes, this.directory, this.synchronizer,
 				this.supervisor, this.replicas, this.router, this.reports, this.stored, this.replicated);
 		MovePlanner planner = new MovePlanner(this.context, this.registry, this.nodes, this.busy, this.supervisor,
 				this.replicas, this.loads, this.stored, this.outageCopies, this.trigger, placement.maxMoveDelay());
-		MoveOrders moveOrders = new MoveOrders(this.context, this.nodes, this.requests, orders, this.unopened);
+		MoveRequests moveOrders = new MoveRequests(this.context, this.nodes, this.requests, orders, this.unreadable);
 		MoveBatches batches = new MoveBatches(this.context, this.registry, this.directory, this.synchronizer,
 				this.supervisor, this.router, this.sharedCopies, moveOrders,
 				new StatePartSender(this.nodes, this.requests), rollback);
@@ -455,49 +459,50 @@ final class HubParts {
 		Takeover takeover = new Takeover(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, this.replicas, ports.monitor(), observer, this.events, this.loads,
 				activator);
-		this.recall = new Recall(this.context, this.registry, this.busy, clearance, takeover);
-		this.adoption = new Adoption(this.context, this.registry, this.nodes, this.replicas, this.requests, clearance,
-				takeover);
+		this.checkpointRestarter = new CheckpointRestarter(this.context, this.registry, this.busy, readiness, takeover);
+		this.orphanAssigner = new OrphanAssigner(this.context, this.registry, this.nodes, this.replicas, this.requests,
+				readiness, takeover);
 		this.instances = new InstanceReview(this.context, this.registry, this.directory, this.synchronizer, this.busy,
-				this.supervisor, clearance, this.trigger, this.unopened, unreachable, activator);
-		this.sweep = new Sweep(this.context, this.directory, this.synchronizer, this.loads, clearance, this.trigger,
-				this.unopened, new Gathering(this.context, durability.startWithNodes(), durability.startPatience()),
-				this.lost, this.adoption, this.instances, this::reviewStates);
-		this.reconciler = new Reconciler(this.context, this.synchronizer, this.nodes, this.events, clearance,
-				this.trigger, this.unopened, replicator, this.mover, takeover, pins);
+				this.supervisor, readiness, this.trigger, this.unreadable, unreachable, activator);
+		this.sweep = new Sweep(this.context, this.directory, this.synchronizer, this.loads, readiness, this.trigger,
+				this.unreadable,
+				new StartupBarrier(this.context, durability.startWithNodes(), durability.startTimeout()), this.lost,
+				this.orphanAssigner, this.instances, this::reviewStates);
+		this.reconciler = new Reconciler(this.context, this.synchronizer, this.nodes, this.events, readiness,
+				this.trigger, this.unreadable, replicator, this.mover, takeover, pins);
 		this.replacer = new SpecReplacer(this.context, this.registry, this.directory, this.synchronizer, this.busy,
 				this.supervisor, this.sharedCopies, rollback, activator, this.nodes, this.successors);
 		this.sets = new DeclaredSets(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
-				clearance, this.commands, this.stopper, specs, this.replacer);
-		this.idle = new IdleProcesses(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
-				this.stored, this.outageCopies, rollback, removal, clearance, this.sleeping);
-		this.due = new DueProcesses(this.context, this.nodes, clearance, this.commands, this.sleeping);
-		this.reset = new ProcessReset(this.context, this.synchronizer, clearance, this.commands);
+				readiness, this.commands, this.stopper, specs, this.replacer);
+		this.idle = new IdlePassivator(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
+				this.stored, this.outageCopies, rollback, removal, readiness, this.sleeping);
+		this.due = new ReminderActivator(this.context, this.nodes, readiness, this.commands, this.sleeping);
+		this.reset = new ProcessReset(this.context, this.synchronizer, readiness, this.commands);
 		this.moves = new ManualMoves(this.context, this.registry, this.synchronizer, this.absence, this.nodes,
-				this.requests, clearance, this.unopened, pins, this.mover, settings.migrationBaseTimeout());
+				this.requests, readiness, this.unreadable, pins, this.mover, settings.migrationBaseTimeout());
 		this.nodeCommands = new NodeCommands(this.context, this.nodes, this.requests, this.reports, this.mover,
 				this.diagnosis, this.busy, this.reconciler, this.trigger, settings.migrationBaseTimeout());
 		Rejoin rejoin = new Rejoin(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, ports.membership());
-		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, clearance, rejoin,
+		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, readiness, rejoin,
 				this.replicated, ports.workers());
 		this.recovery = new Recovery(this.context, this.registry, this.synchronizer, rejoin, this.nodes,
-				this.supervisor, ports.membership(), clearance, this.trigger);
+				this.supervisor, ports.membership(), readiness, this.trigger);
 		this.quorum = new QuorumGuard(this.context, this.nodes, this.supervisor, this.router, this.trigger,
-				whenQuorumIsBack);
-		this.saver = new StateSaver(this.context, this.directory, this.nodes, this.supervisor, clearance,
+				onQuorumRestored);
+		this.saver = new PeriodicCheckpointer(this.context, this.directory, this.nodes, this.supervisor, readiness,
 				ports.membership(), durability.checkpointInterval(), ports.memory());
-		this.parking = new Parking(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
-				this.supervisor, this.router, this.unopened, this.replicas, this.sharedCopies);
+		this.parking = new ShutdownStateSaver(this.context, this.registry, this.directory, this.synchronizer,
+				this.nodes, this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies);
 		StoreFailover storeFailover = new StoreFailover(this.context, this.registry, this.supervisor, this.loads,
-				this.unopened, redirector);
-		this.storeReachability = new StoreReachability(this.context, this.nodes, this.requests, clearance, this.store,
+				this.unreadable, redirector);
+		this.storeReachability = new StoreReachability(this.context, this.nodes, this.requests, readiness, this.store,
 				storeFailover::handOver);
 		this.catalog = new StoreCatalog(this.context, requests);
 		this.durable = (store != null && store.messages() != null && HubEngineStore.whyNoMessages(store) == null)
 				? durableMessages(
 						new MessageTable(this.context, requests, store.store().messages(), store.messages(), peers),
-						clearance, specs, observer)
+						readiness, specs, observer)
 				: null;
 	}
 
@@ -511,18 +516,18 @@ final class HubParts {
 		return this.nodes.cluster().protocol() < Protocol.EXACT_VALUES;
 	}
 
-	private DurableMessages durableMessages(MessageTable table, Clearance clearance, SpecReader specs,
+	private DurableMessages durableMessages(MessageTable table, NodeReadiness readiness, SpecReader specs,
 			Observer observer) {
 		MessageWriter writer = new MessageWriter(this.context, table);
 		MessageResults results = new MessageResults(this.context, table, writer, this.ports.monitor());
-		MessageReader reader = new MessageReader(this.context, this.supervisor, clearance, table, results,
+		MessageReader reader = new MessageReader(this.context, this.supervisor, readiness, table, results,
 				this.ports.memory());
-		MessageNotices notices = new MessageNotices(this.context, this.registry, this.nodes, this.requests, clearance,
+		MessageNotifier notices = new MessageNotifier(this.context, this.registry, this.nodes, this.requests, readiness,
 				this.creation, reader);
 		return new DurableMessages(table,
 				new DurableSender(this.calls, table, writer, notices, specs, observer, this.ports.propagation(),
 						this.ports.scheduler(), this.settings.callTimeout()),
-				writer, reader, results, new MessagePoller(this.context, this.nodes, clearance, table, notices),
+				writer, reader, results, new MessagePoller(this.context, this.nodes, readiness, table, notices),
 				new MessageBacklog(table, notices), new MessageGroups(this.context, table, notices));
 	}
 
@@ -533,11 +538,11 @@ final class HubParts {
 	}
 
 	private void returned(String member, Frame frame) {
-		this.router.returned(member, frame);
+		this.router.handleReplyFrame(member, frame);
 	}
 
-	private void rejected(Parcel parcel) {
-		this.router.rejected(parcel);
+	private void rejected(RoutedMessage message) {
+		this.router.rejected(message);
 	}
 
 	private void subscribe(StreamRequest request, Flow.Subscriber<Object> subscriber) {
@@ -547,7 +552,7 @@ final class HubParts {
 	/**
 	 * Dispatch a stream message that comes from this member or from another one.
 	 */
-	void streamed(String member, Frame frame) {
+	void dispatchStreamFrame(String member, Frame frame) {
 		switch (frame.kind()) {
 			case ITEMS -> this.inlets.received(member, frame);
 			case DEMAND -> this.outlets.demanded(member, frame);
@@ -568,7 +573,7 @@ final class HubParts {
 	}
 
 	private void continueOn(String node, List<ProcessRecord> successors) {
-		this.successors.continueOn(node, successors);
+		this.successors.promoteOn(node, successors);
 	}
 
 	private void reviewStates() {
@@ -576,7 +581,7 @@ final class HubParts {
 	}
 
 	private @Nullable StateSave stateLeft(Activation next) {
-		return this.outageCopies.left(next);
+		return this.outageCopies.unsavedState(next);
 	}
 
 	private boolean isRedistributing() {
@@ -590,7 +595,7 @@ final class HubParts {
 	private CompletableFuture<Void> sendDurable(String id, @Nullable Class<?> type, Object message,
 			SendOptions options) {
 		if (!this.nodes.cluster().quorum()) {
-			throw this.context.refusal(id);
+			throw this.context.noQuorumException(id);
 		}
 		return messages().sender().send(id, type, message, options);
 	}
@@ -599,7 +604,7 @@ final class HubParts {
 		return this.sender.reference(processId);
 	}
 
-	private final class HubClearance implements Clearance {
+	private final class HubReadiness implements NodeReadiness {
 
 		@Override
 		public boolean isRunning() {
@@ -608,7 +613,7 @@ final class HubParts {
 
 		@Override
 		public boolean isRecovering() {
-			return HubParts.this.recovery.isUnderWay();
+			return HubParts.this.recovery.isInProgress();
 		}
 
 		@Override
@@ -617,8 +622,8 @@ final class HubParts {
 		}
 
 		@Override
-		public CompletionStage<Void> whenCertain(Duration patience) {
-			return HubParts.this.recovery.whenCertain(patience);
+		public CompletionStage<Void> whenViewCurrent(Duration timeout) {
+			return HubParts.this.recovery.whenViewCurrent(timeout);
 		}
 
 	}

@@ -76,7 +76,8 @@ final class MessageDispatcher implements MessageReceiver {
 			if (lane == Lane.CONTROL) {
 				this.hub.nodes.heard(member);
 				String local = this.hub.ports.membership().local();
-				if (!frame.kind().isOrder() || !this.hub.recovery.defer(() -> order(member, local, frame))) {
+				if (!frame.kind().isLifecycleRequest()
+						|| !this.hub.recovery.defer(() -> executeDeferred(member, local, frame))) {
 					control(member, frame);
 				}
 			}
@@ -99,8 +100,8 @@ final class MessageDispatcher implements MessageReceiver {
 	 * member in the meantime, because the sender then considers this node lost and has
 	 * turned to another node.
 	 */
-	private void order(String member, String local, Frame frame) {
-		if (!this.hub.courier.isParted(member, local)) {
+	private void executeDeferred(String member, String local, Frame frame) {
+		if (!this.hub.remoteSender.isDisconnectedFrom(member, local)) {
 			try {
 				control(member, frame);
 			}
@@ -143,9 +144,9 @@ final class MessageDispatcher implements MessageReceiver {
 		switch (frame.kind()) {
 			case DELIVER -> this.hub.router.delivered(member, frame, replying);
 			case CANCEL -> this.hub.router.cancelled(frame);
-			case ITEMS, DEMAND, UNSUBSCRIBE -> this.hub.streamed(member, frame);
+			case ITEMS, DEMAND, UNSUBSCRIBE -> this.hub.dispatchStreamFrame(member, frame);
 			case FLUSH -> this.hub.router.flush(member, frame);
-			default -> this.hub.router.returned(member, frame);
+			default -> this.hub.router.handleReplyFrame(member, frame);
 		}
 	}
 
@@ -155,60 +156,60 @@ final class MessageDispatcher implements MessageReceiver {
 				this.hub.nodes.learn(member, Announcement.readFrom(frame.body()));
 				if (!this.hub.nodes.isWithdrawn()) {
 					Announcement self = this.hub.nodes.self();
-					answer(member, frame, CompletableFuture.completedStage(self::writeTo));
+					reply(member, frame, CompletableFuture.completedStage(self::writeTo));
 				}
 			}
 			case START -> {
 				if (isFirst(member, frame)) {
-					answer(member, frame, this.hub.starter.requested(frame.body())
+					reply(member, frame, this.hub.starter.requested(frame.body())
 						.thenApply((outcomes) -> (writer) -> StartOutcome.writeAll(outcomes, writer)));
 				}
 			}
 			case STOP ->
-				answer(member, frame, this.hub.stopper.requested(frame.body()).thenApply(MessageDispatcher::nothing));
-			case RUN -> answer(member, frame,
-					this.hub.incoming.requested(member, frame.body()).thenApply(MessageDispatcher::back));
-			case REBALANCE -> answer(member, frame, this.hub.nodeCommands.rebalanceRequested());
+				reply(member, frame, this.hub.stopper.requested(frame.body()).thenApply(MessageDispatcher::emptyBody));
+			case RUN -> reply(member, frame,
+					this.hub.incoming.requested(member, frame.body()).thenApply(MessageDispatcher::returnedBody));
+			case REBALANCE -> reply(member, frame, this.hub.nodeCommands.rebalanceRequested());
 			case PREPARE ->
-				answer(member, frame, this.hub.incoming.prepare(frame.body()).thenApply(MessageDispatcher::texts));
-			case HANDOVER ->
-				answer(member, frame, this.hub.incoming.take(member, frame.body()).thenApply(MessageDispatcher::back));
+				reply(member, frame, this.hub.incoming.prepare(frame.body()).thenApply(MessageDispatcher::stringsBody));
+			case HANDOVER -> reply(member, frame,
+					this.hub.incoming.take(member, frame.body()).thenApply(MessageDispatcher::returnedBody));
 			case STATE_PART -> {
 				String refusal = this.hub.stateParts.receive(frame.body());
-				this.hub.requests.answer(member, frame.correlation(), (writer) -> writer.writeString(refusal));
+				this.hub.requests.reply(member, frame.correlation(), (writer) -> writer.writeString(refusal));
 			}
-			case ADOPT -> this.hub.adoption.adopt(frame.body());
+			case ADOPT -> this.hub.orphanAssigner.adopt(frame.body());
 			case CHANGES -> this.hub.synchronizer.changed(frame.body());
 			case DIGESTS -> this.hub.synchronizer.compare(frame.body());
 			case RELAY -> this.hub.synchronizer.relay(frame.body());
-			case LOAD -> this.hub.loads.sampled(member, frame.body());
-			case LOADS -> this.hub.loads.told(member, frame.body());
-			case ANSWER -> this.hub.requests.answered(member, frame);
+			case LOAD -> this.hub.loads.onSample(member, frame.body());
+			case LOADS -> this.hub.loads.onLeaderLoads(member, frame.body());
+			case ANSWER -> this.hub.requests.onReply(member, frame);
 			case ALIVE -> this.hub.nodes.alive(member);
-			case SAVED -> answer(member, frame,
-					CompletableFuture.completedStage((writer) -> this.hub.savedStates.answer(frame.body(), writer)));
-			case REPLACE -> answer(member, frame, this.hub.replacer.requested(frame.body())
+			case SAVED -> reply(member, frame, CompletableFuture
+				.completedStage((writer) -> this.hub.savedStates.handleRequest(frame.body(), writer)));
+			case REPLACE -> reply(member, frame, this.hub.replacer.requested(frame.body())
 				.thenApply((ids) -> (writer) -> writer.writeAll(ids, WireWriter::writeString)));
-			case MOVE -> answer(member, frame, this.hub.moves.requested(frame.body()));
-			case DRAIN -> answer(member, frame, this.hub.nodeCommands.requested(frame.body()));
+			case MOVE -> reply(member, frame, this.hub.moves.requested(frame.body()));
+			case DRAIN -> reply(member, frame, this.hub.nodeCommands.requested(frame.body()));
 			case PIN -> {
 				this.hub.moves.pinned(frame.body());
-				answer(member, frame, CompletableFuture.completedStage(nothing(null)));
+				reply(member, frame, CompletableFuture.completedStage(emptyBody(null)));
 			}
 			case NOTICE -> {
 				if (this.hub.durable != null) {
 					this.hub.durable.reader().read(frame.body().readAll(WireReader::readString));
 				}
 			}
-			case REGISTER_COMMANDS -> this.hub.requests.answer(member, frame.correlation(),
-					this.hub.replicated.executeCommands(frame.body()));
-			case REGISTER_SYNC -> this.hub.requests.answer(member, frame.correlation(),
-					this.hub.replicated.serveHolderSets(frame.body()));
-			case PROBE_STORE -> answer(member, frame, this.hub.storeReachability.probe()
+			case REGISTER_COMMANDS ->
+				this.hub.requests.reply(member, frame.correlation(), this.hub.replicated.executeCommands(frame.body()));
+			case REGISTER_SYNC ->
+				this.hub.requests.reply(member, frame.correlation(), this.hub.replicated.serveHolderSets(frame.body()));
+			case PROBE_STORE -> reply(member, frame, this.hub.storeReachability.probe()
 				.thenApply((reached) -> (writer) -> writer.writeBoolean(reached)));
-			case FIND -> answer(member, frame, this.hub.absence.requested(frame.body())
+			case FIND -> reply(member, frame, this.hub.absence.requested(frame.body())
 				.thenApply((ids) -> (writer) -> writer.writeAll(ids, WireWriter::writeString)));
-			case REPORT -> this.hub.requests.answer(member, frame.correlation(), this.hub.collector.local()::writeTo);
+			case REPORT -> this.hub.requests.reply(member, frame.correlation(), this.hub.collector.local()::writeTo);
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
 		}
@@ -224,23 +225,23 @@ final class MessageDispatcher implements MessageReceiver {
 		}
 	}
 
-	private static Consumer<WireWriter> nothing(@Nullable Object result) {
+	private static Consumer<WireWriter> emptyBody(@Nullable Object result) {
 		return (writer) -> {
 		};
 	}
 
-	private static Consumer<WireWriter> back(ReturnedProcesses back) {
+	private static Consumer<WireWriter> returnedBody(ReturnedProcesses back) {
 		return back::writeTo;
 	}
 
-	private static Consumer<WireWriter> texts(Map<String, String> texts) {
+	private static Consumer<WireWriter> stringsBody(Map<String, String> texts) {
 		return (writer) -> writer.writeStrings(texts);
 	}
 
-	private void answer(String member, Frame frame, CompletionStage<Consumer<WireWriter>> body) {
+	private void reply(String member, Frame frame, CompletionStage<Consumer<WireWriter>> body) {
 		body.whenComplete((writer, failure) -> {
 			if (failure == null) {
-				this.hub.requests.answer(member, frame.correlation(), writer);
+				this.hub.requests.reply(member, frame.correlation(), writer);
 			}
 			else {
 				this.warnings.warn(() -> "Request %s from %s to hub '%s' failed: %s".formatted(frame.kind(),

@@ -41,11 +41,11 @@ final class NodeSession {
 	/**
 	 * How long a stopping hub waits for an unresponsive store.
 	 */
-	private static final Duration STORE_PATIENCE = Duration.ofSeconds(5);
+	private static final Duration STORE_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final Duration FORGET_INTERVAL = Duration.ofHours(1);
+	private static final Duration TOMBSTONE_PURGE_INTERVAL = Duration.ofHours(1);
 
-	private static final Duration SAFETY_PATIENCE = Duration.ofSeconds(10);
+	private static final Duration SAFETY_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
@@ -129,19 +129,20 @@ final class NodeSession {
 		this.taking = taking;
 		this.hub.nodes.refresh();
 		if (this.hub.strategies.partitionTolerance().demandsQuorum()) {
-			beatAfter(this.hub.ports.membership().heartbeatInterval());
+			scheduleHeartbeat(this.hub.ports.membership().heartbeatInterval());
 		}
 		return this.hub.nodes.announce()
 			.thenCompose((announced) -> this.startup.require("the directory of its processes to load from the cluster",
-					surely(() -> this.hub.synchronizer.load())))
+					retryAfterRecovery(() -> this.hub.synchronizer.load())))
 			.thenCompose((loaded) -> this.startup.require("its stored processes to be restored from the database",
-					surely(() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()))))
-			.thenCompose((loaded) -> safe(from + SAFETY_PATIENCE.toNanos()))
-			.thenCompose((safe) -> this.hub.replicated.catchUp(from + SAFETY_PATIENCE.toNanos()))
+					retryAfterRecovery(
+							() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()))))
+			.thenCompose((loaded) -> awaitBackups(from + SAFETY_TIMEOUT.toNanos()))
+			.thenCompose((safe) -> this.hub.replicated.catchUp(from + SAFETY_TIMEOUT.toNanos()))
 			.thenCompose((caughtUp) -> {
-				this.hub.supervisor.watch();
+				this.hub.supervisor.startPauseDetection();
 				this.hub.reconciler.start();
-				return taking ? this.hub.nodes.become(Status.UP) : CompletableFuture.completedStage(true);
+				return taking ? this.hub.nodes.changeStatus(Status.UP) : CompletableFuture.completedStage(true);
 			})
 			.thenCompose((announced) -> {
 				this.status = Status.UP;
@@ -150,13 +151,13 @@ final class NodeSession {
 					this.hub.nodes.announceAgain();
 					this.hub.trigger.sweep();
 				});
-				every(this.hub.strategies.synchronization().syncInterval(), this.hub.synchronizer::tellDigests);
-				every(this.hub.settings.purgeInterval(), this.hub.registry::purge);
-				every(FORGET_INTERVAL, this::forgetRemoved);
+				every(this.hub.strategies.synchronization().syncInterval(), this.hub.synchronizer::publishDigests);
+				every(this.hub.settings.purgeInterval(), this.hub.registry::purgeTombstones);
+				every(TOMBSTONE_PURGE_INTERVAL, this::purgeTombstones);
 				every(ReplicatedStates.CLEAN_INTERVAL, this.hub.replicated::clean);
 				Duration pushInterval = this.hub.loads.interval();
 				if (pushInterval != null) {
-					every(pushInterval, this.hub.loads::tell);
+					every(pushInterval, this.hub.loads::report);
 				}
 				this.hub.saver.start();
 				this.hub.idle.start();
@@ -173,10 +174,10 @@ final class NodeSession {
 				.debug("Hub '%s' runs on %s".formatted(this.hub.context.hubId(), this.hub.context.node())));
 	}
 
-	private void forgetRemoved() {
+	private void purgeTombstones() {
 		// Only one node needs to purge the tombstones, so the owner of slot 0 does it
 		if (this.hub.ports.directory().ownedSlots().contains(0)) {
-			this.hub.stored.forgetRemoved(this.hub.settings.durability().keepRemoved());
+			this.hub.stored.purgeTombstones(this.hub.settings.durability().keepRemoved());
 		}
 	}
 
@@ -188,7 +189,7 @@ final class NodeSession {
 			return CompletableFuture.completedStage(null);
 		}
 		this.taking = true;
-		return this.hub.nodes.become(Status.UP).thenCompose((announced) -> {
+		return this.hub.nodes.changeStatus(Status.UP).thenCompose((announced) -> {
 			this.hub.trigger.sweep();
 			return startConfigured();
 		});
@@ -204,14 +205,13 @@ final class NodeSession {
 	 * recovering, for example because it is joining another side of a network partition,
 	 * retry the step after the recovery.
 	 */
-	private CompletionStage<?> surely(Supplier<CompletionStage<?>> step) {
+	private CompletionStage<?> retryAfterRecovery(Supplier<CompletionStage<?>> step) {
 		return step.get().handle((done, failure) -> {
 			if (failure == null) {
 				return CompletableFuture.completedStage(done);
 			}
-			return this.hub.recovery.isUnderWay()
-					? this.hub.recovery.whenCertain(SAFETY_PATIENCE).thenCompose((certain) -> surely(step))
-					: CompletableFuture.failedStage(failure);
+			return this.hub.recovery.isInProgress() ? this.hub.recovery.whenViewCurrent(SAFETY_TIMEOUT)
+				.thenCompose((certain) -> retryAfterRecovery(step)) : CompletableFuture.failedStage(failure);
 		}).thenCompose((stage) -> stage);
 	}
 
@@ -219,9 +219,9 @@ final class NodeSession {
 	 * Wait until all backups of the directory are in place, or until the deadline. Only
 	 * with these backups does the hub survive the loss of any member, including this one.
 	 */
-	private CompletionStage<Void> safe(long deadline) {
-		CompletionStage<Boolean> check = TimeLimit.bound(this.hub.context, this.hub.ports.directory().isSafe(),
-				SAFETY_PATIENCE, () -> false);
+	private CompletionStage<Void> awaitBackups(long deadline) {
+		CompletionStage<Boolean> check = TimeLimit.withTimeout(this.hub.context, this.hub.ports.directory().isSafe(),
+				SAFETY_TIMEOUT, () -> false);
 		return check.exceptionally((failure) -> false).thenCompose((safe) -> {
 			if (safe) {
 				return CompletableFuture.completedStage(null);
@@ -231,7 +231,7 @@ final class NodeSession {
 					.formatted(this.hub.context.hubId(), this.hub.context.node()));
 				return CompletableFuture.completedStage(null);
 			}
-			return this.hub.context.after(CHECK_INTERVAL, () -> safe(deadline));
+			return this.hub.context.after(CHECK_INTERVAL, () -> awaitBackups(deadline));
 		});
 	}
 
@@ -248,10 +248,10 @@ final class NodeSession {
 	 * Schedule the heartbeats to the other nodes. They are sent from the scheduler
 	 * thread, because other tasks could delay them on the background executor.
 	 */
-	private void beatAfter(Duration interval) {
+	private void scheduleHeartbeat(Duration interval) {
 		this.hub.ports.scheduler().schedule(interval, () -> {
 			if (this.status != Status.DOWN) {
-				beatAfter(interval);
+				scheduleHeartbeat(interval);
 				if (this.hub.nodes.beat()) {
 					this.hub.ports.background().execute(this.hub.nodes::refresh);
 				}
@@ -263,18 +263,18 @@ final class NodeSession {
 	 * Migrate the processes to other nodes and accept no new ones, as long as another
 	 * node accepts processes. This node can still call and start processes afterwards,
 	 * but the streams of its local subscribers are terminated.
-	 * @param patience how long to wait; migrations that take longer continue in the
+	 * @param timeout how long to wait; migrations that take longer continue in the
 	 * background
 	 */
-	CompletionStage<Void> stepAside(Duration patience) {
+	CompletionStage<Void> stepAside(Duration timeout) {
 		if (!isUp()) {
 			return CompletableFuture.completedStage(null);
 		}
-		long deadline = this.hub.context.now() + patience.toNanos();
-		CompletionStage<Void> moved = afterTelling(() -> this.hub.nodes.stepAside())
+		long deadline = this.hub.context.now() + timeout.toNanos();
+		CompletionStage<Void> moved = afterShutdownHooks(() -> this.hub.nodes.stepAside())
 			.thenCompose((announced) -> this.hub.reports.flush())
-			.thenCompose((flushed) -> empty(deadline));
-		return TimeLimit.bound(this.hub.context, moved, patience, () -> null)
+			.thenCompose((flushed) -> awaitDrained(deadline));
+		return TimeLimit.withTimeout(this.hub.context, moved, timeout, () -> null)
 			.whenComplete((done, failure) -> this.hub.inlets.leave());
 	}
 
@@ -282,37 +282,38 @@ final class NodeSession {
 	 * Notify the hooks that the hub is stopping on this node, unless they have already
 	 * been notified, and then run a step.
 	 */
-	private <T> CompletionStage<T> afterTelling(Supplier<CompletionStage<T>> step) {
+	private <T> CompletionStage<T> afterShutdownHooks(Supplier<CompletionStage<T>> step) {
 		if (this.movedBefore >= 0) {
 			return step.get();
 		}
 		this.movedBefore = this.hub.mover.moved();
 		HookEvents events = this.hub.events;
-		return events.then(events.leaving(this.hub.supervisor.size()), step);
+		return events.afterHooks(events.leaving(this.hub.supervisor.size()), step);
 	}
 
-	CompletionStage<Void> leave(Duration patience) {
+	CompletionStage<Void> leave(Duration timeout) {
 		long from = this.hub.context.now();
 		this.status = Status.LEAVING;
 		this.hub.membershipLog.close();
 		int count = this.hub.supervisor.size();
 		long movedYet = this.hub.mover.moved();
-		return afterTelling(() -> this.hub.nodes.become(Status.LEAVING)).thenCompose((announced) -> flush(patience))
-			.thenCompose((flushed) -> empty(from + patience.toNanos()))
+		return afterShutdownHooks(() -> this.hub.nodes.changeStatus(Status.LEAVING))
+			.thenCompose((announced) -> flush(timeout))
+			.thenCompose((flushed) -> awaitDrained(from + timeout.toNanos()))
 			.thenCompose((moved) -> {
 				this.hub.reconciler.stop();
 				this.joined = false;
-				return this.hub.parking.park(TimeLimit.left(this.hub.context, from + patience.toNanos()));
+				return this.hub.parking.stopAndSave(TimeLimit.remaining(this.hub.context, from + timeout.toNanos()));
 			})
 			.thenCompose((parked) -> {
 				CompletionStage<Void> stopped = this.hub.supervisor.shutdown(StopReason.SHUTDOWN);
-				giveUpSaving(stopped.toCompletableFuture());
+				abandonUnsavedIfBlocked(stopped.toCompletableFuture());
 				return stopped;
 			})
 			.thenCompose((stopped) -> flushMessages())
-			.thenCompose((stored) -> flush(SAFETY_PATIENCE))
-			.thenCompose((flushed) -> this.hub.replicated.handOff(this.hub.context.now() + SAFETY_PATIENCE.toNanos()))
-			.thenCompose((handedOff) -> this.hub.nodes.become(Status.DOWN))
+			.thenCompose((stored) -> flush(SAFETY_TIMEOUT))
+			.thenCompose((flushed) -> this.hub.replicated.handOff(this.hub.context.now() + SAFETY_TIMEOUT.toNanos()))
+			.thenCompose((handedOff) -> this.hub.nodes.changeStatus(Status.DOWN))
 			.<Void>thenApply((told) -> null)
 			.whenComplete((left, failure) -> {
 				close();
@@ -329,13 +330,13 @@ final class NodeSession {
 	 * state if the store is unresponsive or replication keeps failing. This is safe
 	 * because no caller has received a reply that depends on the unsaved state.
 	 */
-	private void giveUpSaving(CompletableFuture<Void> stopped) {
-		this.hub.context.later(STORE_PATIENCE, () -> {
+	private void abandonUnsavedIfBlocked(CompletableFuture<Void> stopped) {
+		this.hub.context.later(STORE_TIMEOUT, () -> {
 			if (!stopped.isDone()) {
-				if (!this.hub.stored.isAnswering() || this.hub.replicated.isFailing()) {
+				if (!this.hub.stored.isStoreResponsive() || this.hub.replicated.isFailing()) {
 					this.hub.supervisor.abandonUnsaved();
 				}
-				giveUpSaving(stopped);
+				abandonUnsavedIfBlocked(stopped);
 			}
 		});
 	}
@@ -344,17 +345,17 @@ final class NodeSession {
 	 * Send the pending reports to the directory. The wait is limited, because an
 	 * unresponsive directory would otherwise block the shutdown of the application.
 	 */
-	private CompletionStage<Void> flush(Duration patience) {
-		return TimeLimit.bound(this.hub.context, this.hub.reports.flush(), patience, () -> null);
+	private CompletionStage<Void> flush(Duration timeout) {
+		return TimeLimit.withTimeout(this.hub.context, this.hub.reports.flush(), timeout, () -> null);
 	}
 
 	private CompletionStage<Void> flushMessages() {
 		return (this.hub.durable != null)
-				? TimeLimit.bound(this.hub.context, this.hub.durable.flush(), STORE_PATIENCE, () -> null)
+				? TimeLimit.withTimeout(this.hub.context, this.hub.durable.flush(), STORE_TIMEOUT, () -> null)
 				: CompletableFuture.completedStage(null);
 	}
 
-	private CompletionStage<Void> empty(long deadline) {
+	private CompletionStage<Void> awaitDrained(long deadline) {
 		boolean late = this.hub.context.now() - deadline > 0;
 		HubView view = this.hub.nodes.cluster().view();
 		boolean alone = view.targets().isEmpty() || view.targets().contains(view.local());
@@ -362,8 +363,8 @@ final class NodeSession {
 		if (late || alone || empty) {
 			return CompletableFuture.completedStage(null);
 		}
-		this.hub.trigger.wake();
-		return this.hub.context.after(CHECK_INTERVAL, () -> empty(deadline));
+		this.hub.trigger.reconcileNow();
+		return this.hub.context.after(CHECK_INTERVAL, () -> awaitDrained(deadline));
 	}
 
 	/**
@@ -375,7 +376,7 @@ final class NodeSession {
 		this.status = Status.DOWN;
 		this.joined = false;
 		this.hub.reconciler.stop();
-		this.hub.supervisor.unwatch();
+		this.hub.supervisor.stopPauseDetection();
 		this.membership.close();
 		if (this.hub.durable != null) {
 			this.hub.durable.close();
@@ -389,16 +390,16 @@ final class NodeSession {
 	/**
 	 * Shut the hub down after it has failed to join the cluster.
 	 */
-	void giveUp() {
-		this.hub.nodes.become(Status.DOWN);
+	void abortStart() {
+		this.hub.nodes.changeStatus(Status.DOWN);
 		close();
-		silence();
+		stopReceiving();
 	}
 
 	/**
 	 * Stop receiving messages.
 	 */
-	void silence() {
+	void stopReceiving() {
 		this.inbox.close();
 		this.changes.close();
 	}

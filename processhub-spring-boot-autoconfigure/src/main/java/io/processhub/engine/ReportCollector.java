@@ -105,14 +105,14 @@ final class ReportCollector implements HubDiagnostics {
 			return CompletableFuture.completedStage(Optional.empty());
 		}
 		MessageGroups groups = this.hub.durable.groups();
-		return TimeLimit.bound(this.hub.context, groups.count(MAX_BACKLOG_AGE), TIMEOUT, groups::last)
+		return TimeLimit.withTimeout(this.hub.context, groups.count(MAX_BACKLOG_AGE), TIMEOUT, groups::last)
 			.thenApply(Optional::of);
 	}
 
 	@Override
 	public CompletionStage<Long> retry(Backlog.Key group) {
 		if (!this.hub.nodes.cluster().quorum()) {
-			throw this.hub.context.refusal(null);
+			throw this.hub.context.noQuorumException(null);
 		}
 		return this.hub.messages().groups().retry(group);
 	}

@@ -62,9 +62,9 @@ final class StartupSteps {
 			Supplier<Boolean> onTimeout) {
 		Duration next = elapsed.plus(StartupWatchdog.INTERVAL);
 		if (next.compareTo(TIMEOUT) >= 0) {
-			return TimeLimit.bound(this.context, step, StartupWatchdog.INTERVAL, onTimeout);
+			return TimeLimit.withTimeout(this.context, step, StartupWatchdog.INTERVAL, onTimeout);
 		}
-		return TimeLimit.bound(this.context, step, StartupWatchdog.INTERVAL, () -> false).thenCompose((done) -> {
+		return TimeLimit.withTimeout(this.context, step, StartupWatchdog.INTERVAL, () -> false).thenCompose((done) -> {
 			if (done) {
 				return CompletableFuture.completedStage(true);
 			}

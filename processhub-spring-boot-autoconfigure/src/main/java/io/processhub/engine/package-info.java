@@ -16,7 +16,7 @@
  * To investigate a process that ran on two nodes, start with {@code InstanceReview} and
  * {@code InstanceCheck}, and after a healed network partition also with {@code Rejoin}
  * and {@code Slot.merge}. To investigate messages that arrived out of order, start with
- * {@code WaitingRoom} and {@code MessageSequence}.
+ * {@code MessageBuffer} and {@code RouteFlushes}.
  */
 @NullMarked
 package io.processhub.engine;

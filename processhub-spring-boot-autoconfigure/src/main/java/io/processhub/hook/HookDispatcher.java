@@ -50,7 +50,7 @@ public final class HookDispatcher extends HookHandlers {
 	/**
 	 * The maximum number of queued events. Further events are dropped.
 	 */
-	static final int MAX_WAITING = 100_000;
+	static final int MAX_QUEUED_EVENTS = 100_000;
 
 	private static final Log logger = LogFactory.getLog(HookDispatcher.class);
 
@@ -62,11 +62,11 @@ public final class HookDispatcher extends HookHandlers {
 
 	private final RateLimitedLog warnings;
 
-	private final Deque<Happening> waiting = new ArrayDeque<>();
+	private final Deque<PendingEvent> waiting = new ArrayDeque<>();
 
 	private final AtomicLongArray errors = new AtomicLongArray(HookKey.values().length);
 
-	private boolean telling;
+	private boolean dispatching;
 
 	/**
 	 * Create a new {@code HookDispatcher}.
@@ -111,7 +111,7 @@ public final class HookDispatcher extends HookHandlers {
 	 */
 	public void tell(HookKey key, Supplier<? extends HookPayload> payload) {
 		if (isHooked(key)) {
-			enqueue(new Happening(payload.get(), registered(key), null, this::tellAll));
+			enqueue(new PendingEvent(payload.get(), registered(key), null, this::dispatchAll));
 		}
 	}
 
@@ -127,11 +127,11 @@ public final class HookDispatcher extends HookHandlers {
 		if (!isHooked(key)) {
 			return CompletableFuture.completedStage(null);
 		}
-		CompletableFuture<Void> told = new CompletableFuture<>();
-		Cancellable patience = this.scheduler.schedule(PATIENCE, () -> told.complete(null));
-		told.thenRun(patience::cancel);
-		enqueue(new Happening(payload.get(), registered(key), told, this::tellAll));
-		return told;
+		CompletableFuture<Void> dispatched = new CompletableFuture<>();
+		Cancellable timeout = this.scheduler.schedule(PATIENCE, () -> dispatched.complete(null));
+		dispatched.thenRun(timeout::cancel);
+		enqueue(new PendingEvent(payload.get(), registered(key), dispatched, this::dispatchAll));
+		return dispatched;
 	}
 
 	/**
@@ -145,25 +145,25 @@ public final class HookDispatcher extends HookHandlers {
 		return alteration.done;
 	}
 
-	private void enqueue(Happening happening) {
+	private void enqueue(PendingEvent event) {
 		boolean full;
 		boolean begin;
 		synchronized (this.waiting) {
-			full = this.waiting.size() >= MAX_WAITING;
+			full = this.waiting.size() >= MAX_QUEUED_EVENTS;
 			if (!full) {
-				this.waiting.add(happening);
+				this.waiting.add(event);
 			}
-			begin = !full && !this.telling;
-			this.telling |= begin;
+			begin = !full && !this.dispatching;
+			this.dispatching |= begin;
 		}
 		if (full) {
-			count(happening.payload.key());
+			count(event.payload.key());
 			this.warnings.warn(() -> "Hub '%s' skips %s, because %d events are already waiting for handlers"
-				.formatted(this.hub, happening.payload.key(), MAX_WAITING));
-			happening.end();
+				.formatted(this.hub, event.payload.key(), MAX_QUEUED_EVENTS));
+			event.end();
 		}
 		if (begin) {
-			execute(this::tellAll);
+			execute(this::dispatchAll);
 		}
 	}
 
@@ -174,24 +174,24 @@ public final class HookDispatcher extends HookHandlers {
 		catch (RejectedExecutionException ex) {
 			// The hub has stopped and its executor is shut down, so drop the queued
 			// events
-			List<Happening> left;
+			List<PendingEvent> left;
 			synchronized (this.waiting) {
 				left = new ArrayList<>(this.waiting);
 				this.waiting.clear();
-				this.telling = false;
+				this.dispatching = false;
 			}
-			left.forEach(Happening::end);
+			left.forEach(PendingEvent::end);
 		}
 	}
 
-	private void tellAll() {
+	private void dispatchAll() {
 		while (true) {
-			Happening happening;
+			PendingEvent event;
 			synchronized (this.waiting) {
-				happening = this.waiting.poll();
-				this.telling = happening != null;
+				event = this.waiting.poll();
+				this.dispatching = event != null;
 			}
-			if (happening == null || !tell(happening)) {
+			if (event == null || !dispatch(event)) {
 				return;
 			}
 		}
@@ -202,41 +202,41 @@ public final class HookDispatcher extends HookHandlers {
 	 * @return {@code false} if a handler timed out, in which case another thread has
 	 * taken over dispatching
 	 */
-	private boolean tell(Happening happening) {
-		while (happening.told < happening.handlers.length) {
-			if (!call(happening.handlers[happening.told++], happening)) {
+	private boolean dispatch(PendingEvent event) {
+		while (event.handlersCalled < event.handlers.length) {
+			if (!call(event.handlers[event.handlersCalled++], event)) {
 				return false;
 			}
 		}
-		happening.end();
+		event.end();
 		return true;
 	}
 
-	private boolean call(Registered handler, Happening happening) {
-		if (handler.late.get() > 0) {
+	private boolean call(Registered handler, PendingEvent event) {
+		if (handler.overdueCalls.get() > 0) {
 			count(handler.key);
 			handler.warnings.warn(() -> "Hub '%s' skips handler '%s' for %s, because its last call has not returned"
 				.formatted(this.hub, handler.id, handler.key));
 			return true;
 		}
-		AtomicBoolean over = new AtomicBoolean();
+		AtomicBoolean finished = new AtomicBoolean();
 		Cancellable limit = this.scheduler.schedule(TIME_LIMIT, () -> {
-			if (over.compareAndSet(false, true)) {
-				handler.late.incrementAndGet();
+			if (finished.compareAndSet(false, true)) {
+				handler.overdueCalls.incrementAndGet();
 				count(handler.key);
 				handler.warnings
 					.warn(() -> "Hub '%s' no longer waits for handler '%s' for %s, which takes longer than %d ms"
 						.formatted(this.hub, handler.id, handler.key, TIME_LIMIT.toMillis()));
 				execute(() -> {
-					if (tell(happening)) {
-						happening.next.run();
+					if (dispatch(event)) {
+						event.next.run();
 					}
 				});
 			}
 		});
 		HookPayload changed = null;
 		try {
-			changed = handler.call.on(happening.payload);
+			changed = handler.call.on(event.payload);
 		}
 		catch (Throwable ex) {
 			if (ex instanceof InterruptedException) {
@@ -247,12 +247,12 @@ public final class HookDispatcher extends HookHandlers {
 				.warn(() -> "Hub '%s': handler '%s' for %s failed".formatted(this.hub, handler.id, handler.key), ex);
 		}
 		limit.cancel();
-		if (!over.compareAndSet(false, true)) {
-			handler.late.decrementAndGet();
+		if (!finished.compareAndSet(false, true)) {
+			handler.overdueCalls.decrementAndGet();
 			return false;
 		}
 		if (changed != null) {
-			happening.payload = changed;
+			event.payload = changed;
 		}
 		return true;
 	}
@@ -260,7 +260,7 @@ public final class HookDispatcher extends HookHandlers {
 	/**
 	 * An event and the handlers to call for it.
 	 */
-	private static final class Happening {
+	private static final class PendingEvent {
 
 		private HookPayload payload;
 
@@ -277,9 +277,9 @@ public final class HookDispatcher extends HookHandlers {
 		/**
 		 * The number of handlers that have been called so far.
 		 */
-		private int told;
+		private int handlersCalled;
 
-		private Happening(HookPayload payload, Registered[] handlers, @Nullable CompletableFuture<Void> end,
+		private PendingEvent(HookPayload payload, Registered[] handlers, @Nullable CompletableFuture<Void> end,
 				Runnable next) {
 			this.payload = payload;
 			this.handlers = handlers;
@@ -306,7 +306,7 @@ public final class HookDispatcher extends HookHandlers {
 
 		private final CompletableFuture<List<ChildDataAlter>> done = new CompletableFuture<>();
 
-		private @Nullable Happening last;
+		private @Nullable PendingEvent last;
 
 		private Alteration(List<ChildDataAlter> processes) {
 			this.processes = processes;
@@ -322,8 +322,8 @@ public final class HookDispatcher extends HookHandlers {
 					this.done.complete(this.altered);
 					return;
 				}
-				this.last = new Happening(this.processes.get(this.altered.size()), alterers, null, this::next);
-				if (!tell(this.last)) {
+				this.last = new PendingEvent(this.processes.get(this.altered.size()), alterers, null, this::next);
+				if (!dispatch(this.last)) {
 					return;
 				}
 			}

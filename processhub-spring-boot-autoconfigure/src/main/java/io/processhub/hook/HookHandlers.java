@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 import io.processhub.logging.RateLimitedLog;
@@ -149,7 +150,7 @@ class HookHandlers implements HookOperations {
 		/**
 		 * The number of calls that have timed out and are still running.
 		 */
-		final AtomicInteger late = new AtomicInteger();
+		final AtomicInteger overdueCalls = new AtomicInteger();
 
 		private Registered(HookKey key, String id, int priority, Call call, RateLimitedLog warnings) {
 			this.key = key;

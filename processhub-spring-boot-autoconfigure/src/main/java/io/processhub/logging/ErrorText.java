@@ -31,10 +31,10 @@ public final class ErrorText {
 	 */
 	public static String of(Throwable error) {
 		try {
-			return cut(String.valueOf(error.toString()));
+			return truncate(String.valueOf(error.toString()));
 		}
 		catch (RuntimeException | Error ex) {
-			return unspeakable(error, ex);
+			return describeUnreadable(error, ex);
 		}
 	}
 
@@ -54,10 +54,10 @@ public final class ErrorText {
 	public static String message(Throwable error) {
 		try {
 			String message = error.getMessage();
-			return (message != null) ? cut(message) : error.getClass().getName();
+			return (message != null) ? truncate(message) : error.getClass().getName();
 		}
 		catch (RuntimeException | Error ex) {
-			return unspeakable(error, ex);
+			return describeUnreadable(error, ex);
 		}
 	}
 
@@ -86,11 +86,11 @@ public final class ErrorText {
 		}
 	}
 
-	private static String unspeakable(Throwable error, Throwable why) {
+	private static String describeUnreadable(Throwable error, Throwable why) {
 		return "%s (its message is unreadable: %s)".formatted(error.getClass().getName(), why.getClass().getName());
 	}
 
-	private static String cut(String text) {
+	private static String truncate(String text) {
 		return (text.length() > MAX_LENGTH) ? text.substring(0, MAX_LENGTH) + "…" : text;
 	}
 

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RateLimitedLog {
 
-	private static final int USUAL_BURST = 5;
+	private static final int DEFAULT_BURST = 5;
 
-	private static final long STRETCH = Duration.ofSeconds(10).toNanos();
+	private static final long WINDOW_NANOS = Duration.ofSeconds(10).toNanos();
 
 	private final Log log;
 
@@ -30,17 +30,17 @@ public final class RateLimitedLog {
 
 	private final int burst;
 
-	private long began;
+	private long windowStart;
 
 	private int written;
 
-	private long left;
+	private long suppressed;
 
 	/**
 	 * Create a log that writes at most five warnings in ten seconds.
 	 */
 	public RateLimitedLog(Log log, LongSupplier nanoTime) {
-		this(log, nanoTime, USUAL_BURST);
+		this(log, nanoTime, DEFAULT_BURST);
 	}
 
 	/**
@@ -50,7 +50,7 @@ public final class RateLimitedLog {
 		this.log = log;
 		this.nanoTime = nanoTime;
 		this.burst = burst;
-		this.began = nanoTime.getAsLong();
+		this.windowStart = nanoTime.getAsLong();
 	}
 
 	/**
@@ -75,17 +75,17 @@ public final class RateLimitedLog {
 
 	private synchronized long admit() {
 		long now = this.nanoTime.getAsLong();
-		if (now - this.began > STRETCH) {
-			this.began = now;
+		if (now - this.windowStart > WINDOW_NANOS) {
+			this.windowStart = now;
 			this.written = 0;
 		}
 		if (this.written >= this.burst) {
-			this.left++;
+			this.suppressed++;
 			return -1;
 		}
 		this.written++;
-		long notWritten = this.left;
-		this.left = 0;
+		long notWritten = this.suppressed;
+		this.suppressed = 0;
 		return notWritten;
 	}
 

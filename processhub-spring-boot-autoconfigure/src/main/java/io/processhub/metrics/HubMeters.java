@@ -32,11 +32,11 @@ final class HubMeters implements HubMonitor {
 
 	private final RegisteredMeters meters;
 
-	private final ByValue<StartCause, Counter> started;
+	private final EnumTable<StartCause, Counter> started;
 
-	private final ByValue<StartCause, Counter> notStarted;
+	private final EnumTable<StartCause, Counter> notStarted;
 
-	private final ByValue<StartCause, Counter> handedOver;
+	private final EnumTable<StartCause, Counter> handedOver;
 
 	private final Counter moved;
 
@@ -46,9 +46,9 @@ final class HubMeters implements HubMonitor {
 
 	private final Timer failovers;
 
-	private final ByValue<CallOutcome, Timer> localCalls;
+	private final EnumTable<CallOutcome, Timer> localCalls;
 
-	private final ByValue<CallOutcome, Timer> remoteCalls;
+	private final EnumTable<CallOutcome, Timer> remoteCalls;
 
 	private final Timer saves;
 
@@ -72,7 +72,7 @@ final class HubMeters implements HubMonitor {
 		this.meters = new RegisteredMeters(registry, hub);
 		this.started = starts("started");
 		this.notStarted = starts("failed");
-		this.handedOver = new ByValue<>(StartCause.class,
+		this.handedOver = new EnumTable<>(StartCause.class,
 				(cause) -> this.meters.counter(HubMeter.HANDOVERS, HubTag.value(cause)));
 		this.moved = this.meters.counter(HubMeter.MIGRATIONS, "moved");
 		this.notMoved = this.meters.counter(HubMeter.MIGRATIONS, "given-up");
@@ -100,13 +100,13 @@ final class HubMeters implements HubMonitor {
 		});
 	}
 
-	private ByValue<StartCause, Counter> starts(String outcome) {
-		return new ByValue<>(StartCause.class,
+	private EnumTable<StartCause, Counter> starts(String outcome) {
+		return new EnumTable<>(StartCause.class,
 				(cause) -> this.meters.counter(HubMeter.STARTS, HubTag.value(cause), outcome));
 	}
 
-	private ByValue<CallOutcome, Timer> calls(String place) {
-		return new ByValue<>(CallOutcome.class,
+	private EnumTable<CallOutcome, Timer> calls(String place) {
+		return new EnumTable<>(CallOutcome.class,
 				(outcome) -> this.meters.timer(HubMeter.CALLS, place, HubTag.value(outcome)));
 	}
 
@@ -171,9 +171,9 @@ final class HubMeters implements HubMonitor {
 	}
 
 	@Override
-	public void moved(int moved, int givenUp, Duration duration) {
+	public void moved(int moved, int aborted, Duration duration) {
 		this.moved.increment(moved);
-		this.notMoved.increment(givenUp);
+		this.notMoved.increment(aborted);
 		if (moved > 0) {
 			this.moves.record(duration);
 		}

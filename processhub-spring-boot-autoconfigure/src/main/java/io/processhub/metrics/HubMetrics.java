@@ -92,8 +92,8 @@ public final class HubMetrics implements HubMonitorFactory {
 		}
 
 		@Override
-		public void moved(int moved, int givenUp, Duration duration) {
-			meters().moved(moved, givenUp, duration);
+		public void moved(int moved, int aborted, Duration duration) {
+			meters().moved(moved, aborted, duration);
 		}
 
 		@Override

@@ -34,7 +34,7 @@ final class ProcessCounts implements ProcessMonitor {
 
 	final LongAdder givenUp = new LongAdder();
 
-	final ByValue<StopReason, LongAdder> stopped = new ByValue<>(StopReason.class, (reason) -> new LongAdder());
+	final EnumTable<StopReason, LongAdder> stopped = new EnumTable<>(StopReason.class, (reason) -> new LongAdder());
 
 	@Override
 	public void waited(long nanos) {

@@ -21,6 +21,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Timer;
+
 import org.springframework.util.Assert;
 
 /**
@@ -48,7 +49,7 @@ final class RegisteredMeters {
 	}
 
 	Counter counter(HubMeter meter, String... values) {
-		return added(Counter.builder(meter.getName())
+		return track(Counter.builder(meter.getName())
 			.description(meter.description())
 			.baseUnit(meter.getBaseUnit())
 			.tags(tags(meter, values))
@@ -56,14 +57,14 @@ final class RegisteredMeters {
 	}
 
 	Timer timer(HubMeter meter, String... values) {
-		return added(Timer.builder(meter.getName())
+		return track(Timer.builder(meter.getName())
 			.description(meter.description())
 			.tags(tags(meter, values))
 			.register(this.registry));
 	}
 
 	void gauge(HubMeter meter, Supplier<Number> reading, String... values) {
-		added(Gauge.builder(meter.getName(), reading)
+		track(Gauge.builder(meter.getName(), reading)
 			.description(meter.description())
 			.baseUnit(meter.getBaseUnit())
 			.tags(tags(meter, values))
@@ -71,21 +72,21 @@ final class RegisteredMeters {
 	}
 
 	void counter(HubMeter meter, LongSupplier count, String... values) {
-		added(FunctionCounter.builder(meter.getName(), kept(count), LongSupplier::getAsLong)
+		track(FunctionCounter.builder(meter.getName(), retain(count), LongSupplier::getAsLong)
 			.description(meter.description())
 			.tags(tags(meter, values))
 			.register(this.registry));
 	}
 
 	void timer(HubMeter meter, LongAdder count, LongAdder nanos, String... values) {
-		added(FunctionTimer
-			.builder(meter.getName(), kept(nanos), (total) -> count.sum(), LongAdder::sum, TimeUnit.NANOSECONDS)
+		track(FunctionTimer
+			.builder(meter.getName(), retain(nanos), (total) -> count.sum(), LongAdder::sum, TimeUnit.NANOSECONDS)
 			.description(meter.description())
 			.tags(tags(meter, values))
 			.register(this.registry));
 	}
 
-	private <T> T kept(T source) {
+	private <T> T retain(T source) {
 		this.sources.add(source);
 		return source;
 	}
@@ -101,7 +102,7 @@ final class RegisteredMeters {
 		return tags;
 	}
 
-	private <M extends Meter> M added(M meter) {
+	private <M extends Meter> M track(M meter) {
 		this.meters.add(meter);
 		return meter;
 	}

@@ -27,7 +27,7 @@ public final class HubObservations {
 
 	private static final Log logger = LogFactory.getLog(HubObservations.class);
 
-	private static final int SHOWN = 3;
+	private static final int MAX_LISTED_IDS = 3;
 
 	/**
 	 * An instance that records no observations.
@@ -157,8 +157,8 @@ public final class HubObservations {
 	}
 
 	static String summary(Collection<String> ids) {
-		String first = ids.stream().limit(SHOWN).collect(Collectors.joining(", "));
-		return (ids.size() > SHOWN) ? "%s and %d more".formatted(first, ids.size() - SHOWN) : first;
+		String first = ids.stream().limit(MAX_LISTED_IDS).collect(Collectors.joining(", "));
+		return (ids.size() > MAX_LISTED_IDS) ? "%s and %d more".formatted(first, ids.size() - MAX_LISTED_IDS) : first;
 	}
 
 	/**

@@ -40,7 +40,7 @@ import io.processhub.directory.Slots;
  */
 public final class Registry {
 
-	private final SlotReplica[] slots = new SlotReplica[Slots.COUNT];
+	private final SlotCache[] slots = new SlotCache[Slots.COUNT];
 
 	private final Index byNode = new Index();
 
@@ -63,7 +63,7 @@ public final class Registry {
 	public Registry(Listener listener) {
 		this.listener = listener;
 		for (int i = 0; i < this.slots.length; i++) {
-			this.slots[i] = new SlotReplica();
+			this.slots[i] = new SlotCache();
 		}
 	}
 
@@ -80,7 +80,7 @@ public final class Registry {
 	 * number. The list is empty for most processes.
 	 */
 	public List<ProcessRecord> replicas(String process) {
-		SlotReplica slot = this.slots[Slots.of(process)];
+		SlotCache slot = this.slots[Slots.of(process)];
 		List<String> ids = slot.replicas.of(process);
 		return ids.isEmpty() ? List.of() : ids.stream().map(slot.records::get).filter(Objects::nonNull).toList();
 	}
@@ -134,7 +134,7 @@ public final class Registry {
 	 */
 	public void forEach(Consumer<ProcessRecord> action) {
 		forEachInstance((record) -> {
-			if (record.number() == 0) {
+			if (record.replicaNumber() == 0) {
 				action.accept(record);
 			}
 		});
@@ -145,7 +145,7 @@ public final class Registry {
 	 * records may change concurrently.
 	 */
 	public void forEachInstance(Consumer<ProcessRecord> action) {
-		for (SlotReplica slot : this.slots) {
+		for (SlotCache slot : this.slots) {
 			slot.records.values().forEach(action);
 		}
 	}
@@ -189,9 +189,9 @@ public final class Registry {
 	}
 
 	private void forEachLocked(Consumer<ProcessRecord> action) {
-		for (SlotReplica slot : this.slots) {
+		for (SlotCache slot : this.slots) {
 			synchronized (slot) {
-				slot.records.values().stream().filter((record) -> record.number() == 0).forEach(action);
+				slot.records.values().stream().filter((record) -> record.replicaNumber() == 0).forEach(action);
 			}
 		}
 	}
@@ -213,13 +213,13 @@ public final class Registry {
 	 * @return whether the change was applied
 	 */
 	public boolean apply(RegistryChange change) {
-		SlotReplica slot = this.slots[Slots.of(change.id())];
+		SlotCache slot = this.slots[Slots.of(change.id())];
 		synchronized (slot) {
 			slot.revision = Math.max(slot.revision, change.revision());
 			ProcessRecord before = slot.records.get(change.id());
-			long known = slot.knownOf(before, change.id());
+			long known = slot.latestRevision(before, change.id());
 			if (change.revision() <= known) {
-				slot.bury(change, false);
+				slot.addTombstone(change, false);
 				return false;
 			}
 			change(slot, before, change);
@@ -231,8 +231,8 @@ public final class Registry {
 	 * Record that a slot has reached a revision at some time, possibly before a full
 	 * cluster restart.
 	 */
-	public void reached(int slot, long revision) {
-		SlotReplica replica = this.slots[slot];
+	public void advanceRevision(int slot, long revision) {
+		SlotCache replica = this.slots[slot];
 		synchronized (replica) {
 			replica.revision = Math.max(replica.revision, revision);
 		}
@@ -246,11 +246,11 @@ public final class Registry {
 	 * @param slotRevision the revision of the slot at the time of the read
 	 */
 	public void correct(RegistryChange change, long slotRevision) {
-		SlotReplica slot = this.slots[Slots.of(change.id())];
+		SlotCache slot = this.slots[Slots.of(change.id())];
 		synchronized (slot) {
 			slot.revision = Math.max(slot.revision, slotRevision);
 			ProcessRecord before = slot.records.get(change.id());
-			long known = slot.knownOf(before, change.id());
+			long known = slot.latestRevision(before, change.id());
 			boolean same = (before != null) ? known == change.revision() && change.record() != null
 					: change.record() == null && known > 0;
 			if (known <= slotRevision && !same) {
@@ -259,7 +259,7 @@ public final class Registry {
 		}
 	}
 
-	private void change(SlotReplica slot, @Nullable ProcessRecord before, RegistryChange change) {
+	private void change(SlotCache slot, @Nullable ProcessRecord before, RegistryChange change) {
 		ProcessRecord after = change.record();
 		this.listener.changing(before, change);
 		if (before != null) {
@@ -275,11 +275,11 @@ public final class Registry {
 			slot.records.remove(change.id());
 			slot.replicas.remove(change.id());
 			slot.removals.put(change.id(), change.revision());
-			slot.bury(change, true);
+			slot.addTombstone(change, true);
 		}
 		count(change.id(), ((after != null) ? 1 : 0) - ((before != null) ? 1 : 0));
 		this.byNode.move(change.id(), (before != null) ? before.node() : null, (after != null) ? after.node() : null);
-		if (!ReplicaId.isFurther(change.id())) {
+		if (!ReplicaId.isAdditionalReplica(change.id())) {
 			this.failed.addAndGet((isFailed(after) ? 1 : 0) - (isFailed(before) ? 1 : 0));
 			this.byTag.move(change.id(), (before != null) ? before.spec().tag() : null,
 					(after != null) ? after.spec().tag() : null);
@@ -295,7 +295,7 @@ public final class Registry {
 
 	private void count(String id, int more) {
 		if (more != 0) {
-			(ReplicaId.isFurther(id) ? this.replicas : this.size).addAndGet(more);
+			(ReplicaId.isAdditionalReplica(id) ? this.replicas : this.size).addAndGet(more);
 		}
 	}
 
@@ -303,7 +303,7 @@ public final class Registry {
 	 * Drop the replicas of a process that has been removed or replaced by another
 	 * incarnation.
 	 */
-	private void dropReplicas(SlotReplica slot, RegistryChange change) {
+	private void dropReplicas(SlotCache slot, RegistryChange change) {
 		ProcessRecord process = change.record();
 		for (String id : slot.replicas.of(change.id())) {
 			ProcessRecord replica = slot.records.get(id);
@@ -321,7 +321,7 @@ public final class Registry {
 	 * @param revision the revision of the slot
 	 */
 	public void replace(int slot, Collection<ProcessRecord> records, long revision) {
-		SlotReplica replica = this.slots[slot];
+		SlotCache replica = this.slots[slot];
 		synchronized (replica) {
 			replica.removals.clear();
 			Set<String> forgotten = new HashSet<>(replica.records.keySet());
@@ -349,7 +349,7 @@ public final class Registry {
 	 * Return whether an id is known to have been removed after the given revision.
 	 */
 	public boolean isRemovedAfter(String id, long revision) {
-		SlotReplica slot = this.slots[Slots.of(id)];
+		SlotCache slot = this.slots[Slots.of(id)];
 		synchronized (slot) {
 			return slot.removedAt(id) > revision;
 		}
@@ -359,7 +359,7 @@ public final class Registry {
 	 * Return the highest revision of a slot that this node has seen.
 	 */
 	public long revision(int slot) {
-		SlotReplica replica = this.slots[slot];
+		SlotCache replica = this.slots[slot];
 		synchronized (replica) {
 			return replica.revision;
 		}
@@ -369,7 +369,7 @@ public final class Registry {
 	 * Return the digest of the records in a slot.
 	 */
 	public long digest(int slot) {
-		SlotReplica replica = this.slots[slot];
+		SlotCache replica = this.slots[slot];
 		synchronized (replica) {
 			return replica.digest;
 		}
@@ -380,7 +380,7 @@ public final class Registry {
 	 * changes that would reproduce it.
 	 */
 	public List<RegistryChange> snapshot(int slot) {
-		SlotReplica replica = this.slots[slot];
+		SlotCache replica = this.slots[slot];
 		synchronized (replica) {
 			List<RegistryChange> changes = new ArrayList<>(replica.records.size() + replica.removals.size());
 			replica.records.values().forEach((record) -> changes.add(RegistryChange.of(record)));
@@ -394,9 +394,9 @@ public final class Registry {
 	 * a slot, even if the id has been started again since.
 	 */
 	public Map<String, Long> removed(int slot) {
-		SlotReplica replica = this.slots[slot];
+		SlotCache replica = this.slots[slot];
 		synchronized (replica) {
-			return new HashMap<>(replica.buried);
+			return new HashMap<>(replica.tombstones);
 		}
 	}
 
@@ -405,10 +405,10 @@ public final class Registry {
 	 * {@link #removed(int)}, by process id.
 	 */
 	public Map<String, Set<Long>> removedBefore(int slot) {
-		SlotReplica replica = this.slots[slot];
+		SlotCache replica = this.slots[slot];
 		synchronized (replica) {
 			Map<String, Set<Long>> removed = new HashMap<>();
-			replica.buriedBefore.forEach((id, incarnations) -> removed.put(id, new TreeSet<>(incarnations)));
+			replica.earlierTombstones.forEach((id, incarnations) -> removed.put(id, new TreeSet<>(incarnations)));
 			return removed;
 		}
 	}
@@ -419,9 +419,9 @@ public final class Registry {
 	 * @return the incarnation, or 0 if no recent removal is known
 	 */
 	public long removed(String id) {
-		SlotReplica replica = this.slots[Slots.of(id)];
+		SlotCache replica = this.slots[Slots.of(id)];
 		synchronized (replica) {
-			return replica.buried.getOrDefault(id, 0L);
+			return replica.tombstones.getOrDefault(id, 0L);
 		}
 	}
 
@@ -430,10 +430,10 @@ public final class Registry {
 	 * not changed.
 	 * @param record the record of the process or of a replica
 	 */
-	public void bury(ProcessRecord record) {
-		SlotReplica slot = this.slots[Slots.of(record.id())];
+	public void addTombstone(ProcessRecord record) {
+		SlotCache slot = this.slots[Slots.of(record.id())];
 		synchronized (slot) {
-			slot.bury(RegistryChange.removal(record.process(), 0, record.incarnation()), false);
+			slot.addTombstone(RegistryChange.removal(record.process(), 0, record.incarnation()), false);
 		}
 	}
 
@@ -442,25 +442,25 @@ public final class Registry {
 	 * another process with the same id does not count.
 	 * @param record the record of the process or of a replica
 	 */
-	public boolean isBuried(ProcessRecord record) {
-		return isBuried(record.process(), record.incarnation());
+	public boolean hasTombstone(ProcessRecord record) {
+		return hasTombstone(record.process(), record.incarnation());
 	}
 
 	/**
 	 * Return whether an incarnation of a process was removed recently.
 	 */
-	public boolean isBuried(String id, long incarnation) {
-		SlotReplica slot = this.slots[Slots.of(id)];
+	public boolean hasTombstone(String id, long incarnation) {
+		SlotCache slot = this.slots[Slots.of(id)];
 		synchronized (slot) {
-			return slot.isBuried(id, incarnation);
+			return slot.hasTombstone(id, incarnation);
 		}
 	}
 
 	/**
 	 * Evict the tombstones that already existed at the previous call of this method.
 	 */
-	public void purge() {
-		for (SlotReplica slot : this.slots) {
+	public void purgeTombstones() {
+		for (SlotCache slot : this.slots) {
 			synchronized (slot) {
 				slot.purge();
 			}
@@ -492,12 +492,12 @@ public final class Registry {
 	/**
 	 * The local copy of one slot.
 	 */
-	private static final class SlotReplica {
+	private static final class SlotCache {
 
 		/**
 		 * The maximum number of earlier removed incarnations that are kept for one id.
 		 */
-		private static final int MAX_BURIED = 16;
+		private static final int MAX_EARLIER_TOMBSTONES = 16;
 
 		private final Map<String, ProcessRecord> records = new ConcurrentHashMap<>();
 
@@ -512,17 +512,17 @@ public final class Registry {
 		 * The last removed incarnation of each id, kept for sides of a network partition
 		 * that have missed the removal.
 		 */
-		private final Map<String, Long> buried = new HashMap<>();
+		private final Map<String, Long> tombstones = new HashMap<>();
 
 		/**
 		 * The earlier removed incarnations of each id. An isolated side may still run one
 		 * of them.
 		 */
-		private final Map<String, Set<Long>> buriedBefore = new HashMap<>();
+		private final Map<String, Set<Long>> earlierTombstones = new HashMap<>();
 
 		private Map<String, Long> purgeableRemovals = Map.of();
 
-		private Map<String, Long> purgeableBuried = Map.of();
+		private Map<String, Long> purgeableTombstones = Map.of();
 
 		private long revision;
 
@@ -530,45 +530,45 @@ public final class Registry {
 
 		private long removedAt(String id) {
 			long removed = this.removals.getOrDefault(id, 0L);
-			return ReplicaId.isFurther(id) ? Math.max(removed, this.removals.getOrDefault(ReplicaId.process(id), 0L))
-					: removed;
+			return ReplicaId.isAdditionalReplica(id)
+					? Math.max(removed, this.removals.getOrDefault(ReplicaId.process(id), 0L)) : removed;
 		}
 
 		/**
 		 * Return the revision of the latest known change of an id, which is that of its
 		 * record or of its removal.
 		 */
-		private long knownOf(@Nullable ProcessRecord current, String id) {
+		private long latestRevision(@Nullable ProcessRecord current, String id) {
 			return (current != null) ? current.revision() : removedAt(id);
 		}
 
-		private void bury(RegistryChange removal, boolean news) {
+		private void addTombstone(RegistryChange removal, boolean latest) {
 			if (removal.incarnation() == 0) {
 				return;
 			}
 			// Even a stale change may be the first to name the removed incarnation
-			Long other = news ? this.buried.put(removal.id(), removal.incarnation())
-					: this.buried.putIfAbsent(removal.id(), removal.incarnation());
+			Long other = latest ? this.tombstones.put(removal.id(), removal.incarnation())
+					: this.tombstones.putIfAbsent(removal.id(), removal.incarnation());
 			if (other != null && other != removal.incarnation()) {
-				Set<Long> before = this.buriedBefore.computeIfAbsent(removal.id(), (id) -> new LinkedHashSet<>());
-				before.add(news ? other : removal.incarnation());
-				if (before.size() > MAX_BURIED) {
+				Set<Long> before = this.earlierTombstones.computeIfAbsent(removal.id(), (id) -> new LinkedHashSet<>());
+				before.add(latest ? other : removal.incarnation());
+				if (before.size() > MAX_EARLIER_TOMBSTONES) {
 					before.remove(before.iterator().next());
 				}
 			}
 		}
 
-		private boolean isBuried(String id, long incarnation) {
-			return Long.valueOf(incarnation).equals(this.buried.get(id))
-					|| this.buriedBefore.getOrDefault(id, Set.of()).contains(incarnation);
+		private boolean hasTombstone(String id, long incarnation) {
+			return Long.valueOf(incarnation).equals(this.tombstones.get(id))
+					|| this.earlierTombstones.getOrDefault(id, Set.of()).contains(incarnation);
 		}
 
 		private void purge() {
 			this.purgeableRemovals.forEach(this.removals::remove);
 			this.purgeableRemovals = Map.copyOf(this.removals);
-			this.purgeableBuried.forEach(this.buried::remove);
-			this.purgeableBuried = Map.copyOf(this.buried);
-			this.buriedBefore.keySet().retainAll(this.buried.keySet());
+			this.purgeableTombstones.forEach(this.tombstones::remove);
+			this.purgeableTombstones = Map.copyOf(this.tombstones);
+			this.earlierTombstones.keySet().retainAll(this.tombstones.keySet());
 		}
 
 	}

@@ -28,7 +28,7 @@ public record RegistryChange(String id, long revision, @Nullable ProcessRecord r
 	 * Return the change that results in the given record.
 	 */
 	public static RegistryChange of(ProcessRecord record) {
-		return new RegistryChange(record.id(), record.revision(), record.stripped(), 0);
+		return new RegistryChange(record.id(), record.revision(), record.withoutHandover(), 0);
 	}
 
 	/**

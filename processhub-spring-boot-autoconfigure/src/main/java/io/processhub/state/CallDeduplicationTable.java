@@ -44,21 +44,21 @@ public final class CallDeduplicationTable {
 
 	private static final int CALLER_SHIFT = 40;
 
-	private final Map<Long, Answer> answers = new LinkedHashMap<>();
+	private final Map<Long, RecordedReply> replies = new LinkedHashMap<>();
 
-	private final Map<Long, Long> forgotten = new LinkedHashMap<>();
+	private final Map<Long, Long> highestEvictedIds = new LinkedHashMap<>();
 
 	/**
 	 * Record a handled call and its reply.
 	 * @param waiting the number of most recent calls whose replies have not been sent
 	 * yet, and which must not be evicted
 	 */
-	public void add(long id, Answer answer, int waiting) {
-		this.answers.remove(id);
-		this.answers.put(id, answer);
-		Iterator<Long> oldest = this.answers.keySet().iterator();
-		while (this.answers.size() > Math.max(CAPACITY, waiting + 1)) {
-			forget(oldest.next());
+	public void add(long id, RecordedReply reply, int waiting) {
+		this.replies.remove(id);
+		this.replies.put(id, reply);
+		Iterator<Long> oldest = this.replies.keySet().iterator();
+		while (this.replies.size() > Math.max(CAPACITY, waiting + 1)) {
+			markEvicted(oldest.next());
 			oldest.remove();
 		}
 	}
@@ -70,18 +70,18 @@ public final class CallDeduplicationTable {
 	 * @param id the id of any call of the same caller
 	 * @param below the id below which the caller will retry no call
 	 */
-	public void settle(long id, long below) {
+	public void dropRepliesBelow(long id, long below) {
 		Long caller = caller(id);
-		this.answers
-			.replaceAll((other, answer) -> (other < below && caller(other).equals(caller)) ? Answer.SETTLED : answer);
+		this.replies.replaceAll(
+				(other, reply) -> (other < below && caller(other).equals(caller)) ? RecordedReply.SETTLED : reply);
 	}
 
-	private void forget(long id) {
+	private void markEvicted(long id) {
 		Long caller = caller(id);
-		Long before = this.forgotten.remove(caller);
-		this.forgotten.put(caller, (before != null) ? Math.max(before, id) : id);
-		if (this.forgotten.size() > MAX_CALLERS) {
-			this.forgotten.remove(this.forgotten.keySet().iterator().next());
+		Long before = this.highestEvictedIds.remove(caller);
+		this.highestEvictedIds.put(caller, (before != null) ? Math.max(before, id) : id);
+		if (this.highestEvictedIds.size() > MAX_CALLERS) {
+			this.highestEvictedIds.remove(this.highestEvictedIds.keySet().iterator().next());
 		}
 	}
 
@@ -91,48 +91,48 @@ public final class CallDeduplicationTable {
 
 	/**
 	 * Return the recorded reply to a call.
-	 * @param repeated whether the call is a retry, and so may have been handled before
-	 * @return the reply, {@link Answer#FORGOTTEN} if a retried call may have been
+	 * @param retried whether the call is a retry, and so may have been handled before
+	 * @return the reply, {@link RecordedReply#EVICTED} if a retried call may have been
 	 * evicted, or {@code null} if the call has not been handled
 	 */
-	public @Nullable Answer find(long id, boolean repeated) {
-		Answer answer = this.answers.get(id);
-		if (answer == null && repeated && id <= this.forgotten.getOrDefault(caller(id), Long.MIN_VALUE)) {
-			return Answer.FORGOTTEN;
+	public @Nullable RecordedReply find(long id, boolean retried) {
+		RecordedReply reply = this.replies.get(id);
+		if (reply == null && retried && id <= this.highestEvictedIds.getOrDefault(caller(id), Long.MIN_VALUE)) {
+			return RecordedReply.EVICTED;
 		}
-		return answer;
+		return reply;
 	}
 
 	/**
 	 * Remove a call whose changes have been lost, so that a retry is handled again.
 	 */
 	public void remove(long id) {
-		this.answers.remove(id);
+		this.replies.remove(id);
 	}
 
 	/**
 	 * Return the serialized table, or {@code null} if the table is empty.
 	 */
 	byte @Nullable [] toBytes() {
-		if (this.answers.isEmpty() && this.forgotten.isEmpty()) {
+		if (this.replies.isEmpty() && this.highestEvictedIds.isEmpty()) {
 			return null;
 		}
 		Map<Long, SortedSet<Long>> settled = new TreeMap<>();
-		List<Map.Entry<Long, Answer>> unsettled = new ArrayList<>();
-		for (Map.Entry<Long, Answer> call : this.answers.entrySet()) {
-			if (call.getValue() == Answer.SETTLED) {
+		List<Map.Entry<Long, RecordedReply>> unsettled = new ArrayList<>();
+		for (Map.Entry<Long, RecordedReply> call : this.replies.entrySet()) {
+			if (call.getValue() == RecordedReply.SETTLED) {
 				settled.computeIfAbsent(caller(call.getKey()), (caller) -> new TreeSet<>()).add(call.getKey());
 			}
 			else {
 				unsettled.add(call);
 			}
 		}
-		WireWriter writer = new WireWriter(64 + 64 * unsettled.size() + 3 * this.answers.size());
+		WireWriter writer = new WireWriter(64 + 64 * unsettled.size() + 3 * this.replies.size());
 		writer.writeAll(unsettled, (to, call) -> {
 			to.writeLong(call.getKey());
 			call.getValue().writeTo(to);
 		});
-		writer.writeAll(this.forgotten.values(), WireWriter::writeLong);
+		writer.writeAll(this.highestEvictedIds.values(), WireWriter::writeLong);
 		writer.writeAll(settled.values(), CallDeduplicationTable::writeIds);
 
 		return writer.toByteArray();
@@ -159,16 +159,16 @@ public final class CallDeduplicationTable {
 
 	static CallDeduplicationTable readFrom(WireReader reader) {
 		CallDeduplicationTable calls = new CallDeduplicationTable();
-		List<Map.Entry<Long, Answer>> unsettled = reader
-			.readAll((from) -> Map.entry(from.readLong(), Answer.readFrom(from)));
-		reader.readAll(WireReader::readLong).forEach((id) -> calls.forgotten.put(caller(id), id));
+		List<Map.Entry<Long, RecordedReply>> unsettled = reader
+			.readAll((from) -> Map.entry(from.readLong(), RecordedReply.readFrom(from)));
+		reader.readAll(WireReader::readLong).forEach((id) -> calls.highestEvictedIds.put(caller(id), id));
 		if (reader.remaining() > 0) {
 			// Calls without a reply are older than the others, so they are inserted first
 			// and evicted first
 			reader.readAll(CallDeduplicationTable::readIds)
-				.forEach((ids) -> ids.forEach((id) -> calls.answers.put(id, Answer.SETTLED)));
+				.forEach((ids) -> ids.forEach((id) -> calls.replies.put(id, RecordedReply.SETTLED)));
 		}
-		unsettled.forEach((call) -> calls.answers.put(call.getKey(), call.getValue()));
+		unsettled.forEach((call) -> calls.replies.put(call.getKey(), call.getValue()));
 		return calls;
 	}
 
@@ -181,7 +181,7 @@ public final class CallDeduplicationTable {
 	 * @param text the description of that exception, or the reason why no reply is
 	 * recorded
 	 */
-	public record Answer(byte @Nullable [] value, @Nullable String exceptionType, String text) {
+	public record RecordedReply(byte @Nullable [] value, @Nullable String exceptionType, String text) {
 
 		/**
 		 * The maximum size of a recorded reply in bytes, and of an exception text in
@@ -189,19 +189,19 @@ public final class CallDeduplicationTable {
 		 */
 		static final int MAX_SIZE = 2048;
 
-		public static final Answer FORGOTTEN = new Answer(null, null,
+		public static final RecordedReply EVICTED = new RecordedReply(null, null,
 				"its node was lost, and it is not known whether it was handled before");
 
 		/**
 		 * Replaces a dropped reply. The text is empty because there are many of these.
 		 */
-		private static final Answer SETTLED = new Answer(null, null, "");
+		private static final RecordedReply SETTLED = new RecordedReply(null, null, "");
 
-		private static final Answer NOT_KEPT = new Answer(null, null,
+		private static final RecordedReply NOT_KEPT = new RecordedReply(null, null,
 				"it was handled, but its node was lost before the answer was sent");
 
-		public static Answer of(byte[] value) {
-			return (value.length <= MAX_SIZE) ? new Answer(value, null, "") : NOT_KEPT;
+		public static RecordedReply of(byte[] value) {
+			return (value.length <= MAX_SIZE) ? new RecordedReply(value, null, "") : NOT_KEPT;
 		}
 
 		/**
@@ -212,20 +212,21 @@ public final class CallDeduplicationTable {
 					? "it was handled, and its caller had already received the reply or stopped waiting" : this.text;
 		}
 
-		public static Answer notKept() {
+		public static RecordedReply notKept() {
 			return NOT_KEPT;
 		}
 
-		public static Answer failed(String exceptionType, String text) {
-			return new Answer(null, exceptionType, (text.length() <= MAX_SIZE) ? text : text.substring(0, MAX_SIZE));
+		public static RecordedReply failed(String exceptionType, String text) {
+			return new RecordedReply(null, exceptionType,
+					(text.length() <= MAX_SIZE) ? text : text.substring(0, MAX_SIZE));
 		}
 
 		private void writeTo(WireWriter writer) {
 			writer.writeOptionalBytes(this.value).writeOptionalString(this.exceptionType).writeString(this.text);
 		}
 
-		private static Answer readFrom(WireReader reader) {
-			return new Answer(reader.readOptionalBytes(), reader.readOptionalString(), reader.readString());
+		private static RecordedReply readFrom(WireReader reader) {
+			return new RecordedReply(reader.readOptionalBytes(), reader.readOptionalString(), reader.readString());
 		}
 
 	}

@@ -54,7 +54,7 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	 * Return whether an argument has a supported class, so that it can be read back after
 	 * a full cluster restart.
 	 */
-	public boolean takes(Object argument) {
+	public boolean supportsArgument(Object argument) {
 		return (this.argumentType != Object.class) ? this.argumentType.isInstance(argument)
 				: argument instanceof String || argument instanceof Number || argument instanceof Boolean
 						|| argument instanceof Collection || argument instanceof Map;
@@ -78,18 +78,18 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	/**
 	 * Verify that state which is about to be saved can be read back, unless the codec is
 	 * exact. After a crash it would be too late to detect that it cannot.
-	 * @param closely whether to verify as well that no part of the state is lost
+	 * @param thoroughly whether to verify as well that no part of the state is lost
 	 */
-	public void check(byte[] state, boolean closely) {
-		check(state, this.stateType, closely);
+	public void check(byte[] state, boolean thoroughly) {
+		check(state, this.stateType, thoroughly);
 	}
 
-	private void check(byte[] json, Type type, boolean closely) {
+	private void check(byte[] json, Type type, boolean thoroughly) {
 		if (this.codec.isExact()) {
 			return;
 		}
 		Object read = this.codec.read(json, type);
-		if (closely && read != null) {
+		if (thoroughly && read != null) {
 			byte[] again = this.codec.write(read, type);
 			if (!Arrays.equals(json, again)) {
 				RoundTripCheck.check(this.codec.read(json, Object.class), this.codec.read(again, Object.class));
@@ -117,14 +117,15 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	 * Read state with an earlier {@code stateVersion}, using the upgrade if there is one.
 	 */
 	public @Nullable Object readEarlier(EncodedState state) {
-		return (this.upgrade != null) ? this.upgrade.upgrade(new StoredEarlier(this.codec, state))
+		return (this.upgrade != null) ? this.upgrade.upgrade(new StoredEarlierState(this.codec, state))
 				: this.codec.read(state.bytes(), this.stateType);
 	}
 
 	/**
 	 * Serialize a start argument, and verify that it can be read back after a full
 	 * cluster restart.
-	 * @param argument an argument of a {@linkplain #takes(Object) supported} class
+	 * @param argument an argument of a {@linkplain #supportsArgument(Object) supported}
+	 * class
 	 */
 	public byte[] writeArgument(Object argument) {
 		byte[] json = this.codec.write(argument, this.argumentType);
@@ -148,7 +149,7 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	/**
 	 * The view of the stored state that is passed to a {@link StateUpgrade}.
 	 */
-	private record StoredEarlier(StoreCodec codec, EncodedState stored) implements EarlierState {
+	private record StoredEarlierState(StoreCodec codec, EncodedState stored) implements EarlierState {
 
 		@Override
 		public int version() {

@@ -35,7 +35,7 @@ public final class PendingMessage {
 	 * @param revision the revision of that snapshot
 	 * @return the change, tagged with the revision of the first snapshot that included it
 	 */
-	public synchronized StateCommit.Change with(long revision) {
+	public synchronized StateCommit.Change toChange(long revision) {
 		if (this.revision == 0) {
 			this.revision = revision;
 		}

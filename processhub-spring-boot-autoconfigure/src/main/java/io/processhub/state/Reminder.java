@@ -26,7 +26,8 @@ import io.processhub.wire.WireWriter;
  * @param period the interval of a periodic reminder, or 0
  * @param cron the cron expression, or {@code null}
  * @param zone the time zone of the cron expression, or {@code null}
- * @param patience how late the reminder may fire before it is skipped, or -1 for no limit
+ * @param maxLateness how late the reminder may fire before it is skipped, or -1 for no
+ * limit
  * @param messageClass the class name of the message if it is JSON, otherwise {@code null}
  * @param message the serialized message
  * @param delay the delay that the reminder was set with, or -1 if it was not set with a
@@ -37,26 +38,26 @@ import io.processhub.wire.WireWriter;
  * @param context the propagated context values at the time the reminder was set, by name
  * @since 0.1.0
  */
-public record Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long patience,
+public record Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long maxLateness,
 		@Nullable String messageClass, byte[] message, long delay, long planned, int failures,
 		Map<String, String> context) {
 
-	private static final long FIRST_PAUSE = Duration.ofSeconds(1).toMillis();
+	private static final long INITIAL_BACKOFF = Duration.ofSeconds(1).toMillis();
 
-	private static final long LONGEST_PAUSE = Duration.ofHours(1).toMillis();
+	private static final long MAX_BACKOFF = Duration.ofHours(1).toMillis();
 
 	/**
 	 * How long after its scheduled time a failing reminder without a next occurrence is
 	 * retried.
 	 */
-	private static final long LIMIT = Duration.ofDays(1).toMillis();
+	private static final long RETRY_LIMIT = Duration.ofDays(1).toMillis();
 
 	/**
 	 * Create a reminder that has not failed yet.
 	 */
-	Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long patience,
+	Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long maxLateness,
 			@Nullable String messageClass, byte[] message) {
-		this(due, period, cron, zone, patience, messageClass, message, -1, due, 0, Map.of());
+		this(due, period, cron, zone, maxLateness, messageClass, message, -1, due, 0, Map.of());
 	}
 
 	/**
@@ -66,18 +67,18 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 */
 	public static Reminder of(When when, HubScheduler time, ReminderMessage message) {
 		long now = time.currentTimeMillis();
-		long patience = (when.patience() != null) ? when.patience().toMillis() : -1;
+		long maxLateness = (when.patience() != null) ? when.patience().toMillis() : -1;
 		if (when.cron() != null && when.zone() != null) {
 			Instant next = time.next(when.cron(), when.zone(), Instant.ofEpochMilli(now));
 			if (next == null) {
 				throw new IllegalArgumentException("The cron expression '" + when.cron() + "' has no next time");
 			}
-			return new Reminder(next.toEpochMilli(), 0, when.cron(), when.zone().getId(), patience, message.type(),
+			return new Reminder(next.toEpochMilli(), 0, when.cron(), when.zone().getId(), maxLateness, message.type(),
 					message.bytes());
 		}
 		long delay = (when.delay() != null) ? when.delay().toMillis() : -1;
 		long due = (when.time() != null) ? when.time().toEpochMilli() : now + delay;
-		return new Reminder(due, when.repeated() ? delay : 0, null, null, patience, message.type(), message.bytes(),
+		return new Reminder(due, when.repeated() ? delay : 0, null, null, maxLateness, message.type(), message.bytes(),
 				delay, due, 0, Map.of());
 	}
 
@@ -87,7 +88,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 * is kept if it has the same schedule, or if it is overdue and has not fired yet.
 	 * @param current the existing reminder
 	 */
-	public Reminder setAgain(Reminder current, long now) {
+	public Reminder mergeWithExisting(Reminder current, long now) {
 		boolean same = this.period == current.period && Objects.equals(this.cron, current.cron)
 				&& Objects.equals(this.zone, current.zone)
 				&& (this.period > 0 || this.cron != null || (this.delay >= 0 && this.delay == current.delay));
@@ -118,43 +119,43 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 */
 	public @Nullable Reminder afterFailure(HubScheduler time) {
 		long now = Math.max(time.currentTimeMillis(), this.due);
-		long pause = Math.min(LONGEST_PAUSE, FIRST_PAUSE << Math.min(this.failures, 20));
+		long backoff = Math.min(MAX_BACKOFF, INITIAL_BACKOFF << Math.min(this.failures, 20));
 		Reminder next = next(time);
-		boolean over = (next != null) ? next.due <= now + pause : now + pause - this.planned > LIMIT;
-		return over ? next : at(now + pause, this.planned, this.failures + 1);
+		boolean over = (next != null) ? next.due <= now + backoff : now + backoff - this.planned > RETRY_LIMIT;
+		return over ? next : at(now + backoff, this.planned, this.failures + 1);
 	}
 
 	private Reminder at(long due, long planned, int failures) {
-		return new Reminder(due, this.period, this.cron, this.zone, this.patience, this.messageClass, this.message,
+		return new Reminder(due, this.period, this.cron, this.zone, this.maxLateness, this.messageClass, this.message,
 				this.delay, planned, failures, this.context);
 	}
 
 	/**
 	 * Return a copy whose message has another encoding.
 	 */
-	public Reminder with(ReminderMessage message) {
-		return new Reminder(this.due, this.period, this.cron, this.zone, this.patience, message.type(), message.bytes(),
-				this.delay, this.planned, this.failures, this.context);
+	public Reminder withMessage(ReminderMessage message) {
+		return new Reminder(this.due, this.period, this.cron, this.zone, this.maxLateness, message.type(),
+				message.bytes(), this.delay, this.planned, this.failures, this.context);
 	}
 
 	/**
 	 * Return a copy with the context values that are propagated with its message.
 	 */
-	public Reminder in(Map<String, String> context) {
-		return new Reminder(this.due, this.period, this.cron, this.zone, this.patience, this.messageClass, this.message,
-				this.delay, this.planned, this.failures, context);
+	public Reminder withContext(Map<String, String> context) {
+		return new Reminder(this.due, this.period, this.cron, this.zone, this.maxLateness, this.messageClass,
+				this.message, this.delay, this.planned, this.failures, context);
 	}
 
 	/**
 	 * Return whether the reminder is later than it is allowed to be.
 	 */
 	public boolean isToBeSkipped(long now) {
-		return this.patience >= 0 && now - this.planned > this.patience;
+		return this.maxLateness >= 0 && now - this.planned > this.maxLateness;
 	}
 
 	void writeTo(WireWriter writer) {
 		writer.writeLong(this.due).writeLong(this.period).writeOptionalString(this.cron);
-		writer.writeOptionalString(this.zone).writeLong(this.patience).writeOptionalString(this.messageClass);
+		writer.writeOptionalString(this.zone).writeLong(this.maxLateness).writeOptionalString(this.messageClass);
 		writer.writeBytes(this.message);
 	}
 
@@ -167,13 +168,13 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 * Write the fields that the original format lacks. They follow after all reminders of
 	 * the process.
 	 */
-	void writeRest(WireWriter writer) {
+	void writeExtension(WireWriter writer) {
 		writer.writeLong(this.delay).writeLong(this.planned).writeInt(this.failures);
 	}
 
-	Reminder withRest(WireReader reader) {
-		return new Reminder(this.due, this.period, this.cron, this.zone, this.patience, this.messageClass, this.message,
-				reader.readLong(), reader.readLong(), reader.readInt(), this.context);
+	Reminder readExtension(WireReader reader) {
+		return new Reminder(this.due, this.period, this.cron, this.zone, this.maxLateness, this.messageClass,
+				this.message, reader.readLong(), reader.readLong(), reader.readInt(), this.context);
 	}
 
 }

@@ -35,34 +35,34 @@ public record ReminderMessage(@Nullable String type, byte[] bytes) {
 
 	/**
 	 * Serialize a message.
-	 * @param form the JSON serializer, or {@code null} if the process is not stored
+	 * @param serializer the JSON serializer, or {@code null} if the process is not stored
 	 * @param codec the codec for a process that is not stored
 	 */
-	public static ReminderMessage of(@Nullable JsonStateSerializer form, PayloadCodec codec, Object message) {
-		if (form == null) {
+	public static ReminderMessage of(@Nullable JsonStateSerializer serializer, PayloadCodec codec, Object message) {
+		if (serializer == null) {
 			return new ReminderMessage(null, codec.encode(message));
 		}
 		Class<?> messageClass = (message instanceof Enum<?> constant) ? constant.getDeclaringClass()
 				: message.getClass();
-		return new ReminderMessage(messageClass.getName(), form.write(message, messageClass));
+		return new ReminderMessage(messageClass.getName(), serializer.write(message, messageClass));
 	}
 
 	/**
 	 * Deserialize the message of a reminder.
-	 * @param form the JSON serializer, or {@code null} if none is available
+	 * @param serializer the JSON serializer, or {@code null} if none is available
 	 * @param codec the codec for a message that is not JSON
 	 * @param classes resolves the class of a JSON message by its name
 	 * @throws RuntimeException if the message cannot be read
 	 */
-	public static Object read(Reminder reminder, @Nullable JsonStateSerializer form, PayloadCodec codec,
+	public static Object read(Reminder reminder, @Nullable JsonStateSerializer serializer, PayloadCodec codec,
 			Function<String, Class<?>> classes) {
 		String name = reminder.messageClass();
 		Object message;
-		if (name == null || form == null) {
+		if (name == null || serializer == null) {
 			message = codec.decode(reminder.message());
 		}
 		else {
-			message = form.codec().read(reminder.message(), classOf(name, classes));
+			message = serializer.codec().read(reminder.message(), classOf(name, classes));
 		}
 		Assert.state(message != null, "A reminder has no message");
 		return message;

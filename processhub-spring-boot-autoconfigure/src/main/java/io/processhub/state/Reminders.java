@@ -76,7 +76,7 @@ public record Reminders(Map<String, Reminder> byName) {
 			to.writeString(reminder.getKey());
 			reminder.getValue().writeTo(to);
 		});
-		writer.writeAll(this.byName.values(), (to, reminder) -> reminder.writeRest(to));
+		writer.writeAll(this.byName.values(), (to, reminder) -> reminder.writeExtension(to));
 		if (this.byName.values().stream().anyMatch((reminder) -> !reminder.context().isEmpty())) {
 
 			writer.writeAll(this.byName.values(), (to, reminder) -> to.writeStrings(reminder.context()));
@@ -90,12 +90,12 @@ public record Reminders(Map<String, Reminder> byName) {
 		int complete = (reader.remaining() > 0) ? reader.readCount() : 0;
 		Assert.state(complete == 0 || complete == read.size(), "The reminders are damaged");
 		read.forEach((reminder) -> reminders.put(reminder.getKey(),
-				(complete > 0) ? reminder.getValue().withRest(reader) : reminder.getValue()));
+				(complete > 0) ? reminder.getValue().readExtension(reader) : reminder.getValue()));
 		if (reader.remaining() > 0) {
 			List<Map<String, String>> contexts = reader.readAll(WireReader::readStrings);
 			Assert.state(contexts.size() == read.size(), "The reminders are damaged");
 			Iterator<Map<String, String>> next = contexts.iterator();
-			reminders.replaceAll((name, reminder) -> reminder.in(next.next()));
+			reminders.replaceAll((name, reminder) -> reminder.withContext(next.next()));
 		}
 		return new Reminders(Collections.unmodifiableMap(reminders));
 	}

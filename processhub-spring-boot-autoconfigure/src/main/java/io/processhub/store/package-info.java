@@ -49,11 +49,11 @@
  * </ul>
  * <p>
  * Data that one release has stored must be readable by every later release.
- * {@code SpecFormTests}, {@code ReleasedStatesTests} and {@code StoredValuesTests} have
- * examples. JSON without a trailing line break was written by release {@code c2f0cb6} or
- * an older one, whose format depended on Jackson annotations that were meant for the web
- * ({@code StoredDocument}). A change of the table requires a new column, or a new value
- * of {@code FORMAT}.
+ * {@code StoredSpecSerializerTests}, {@code ReleasedStatesTests} and
+ * {@code StoredValuesTests} have examples. JSON without a trailing line break was written
+ * by release {@code c2f0cb6} or an older one, whose format depended on Jackson
+ * annotations that were meant for the web ({@code StoredDocument}). A change of the table
+ * requires a new column, or a new value of {@code FORMAT}.
  */
 @NullMarked
 package io.processhub.store;

@@ -42,8 +42,8 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	 * Return whether this activation may start a new instance. A stored process may only
 	 * start with a state that was loaded from the store.
 	 */
-	boolean mayBegin() {
-		return this.source == StateSource.TAKEN
+	boolean canStartInstance() {
+		return this.source == StateSource.LOADED
 				|| (this.source == StateSource.HANDOVER && StatePersistence.acceptsHandover(this.type.states()));
 	}
 
@@ -52,8 +52,8 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	 * replicated register of the process.
 	 * @param handover the serialized state, or {@code null} if there is none
 	 */
-	public Activation taken(byte @Nullable [] handover) {
-		return with(handover, StateSource.TAKEN);
+	public Activation withLoadedState(byte @Nullable [] handover) {
+		return with(handover, StateSource.LOADED);
 	}
 
 	public Activation withHandover(byte @Nullable [] handover) {
@@ -63,7 +63,7 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	/**
 	 * Return a copy that lets a running instance continue, but never starts a new one.
 	 */
-	public Activation continuing() {
+	public Activation forRunningInstance() {
 		return with(this.handover, StateSource.INSTANCE);
 	}
 
@@ -72,7 +72,7 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 				source, this.cause);
 	}
 
-	public Activation because(ProcessStart cause) {
+	public Activation withCause(ProcessStart cause) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
 				this.source, cause);
 	}
@@ -92,7 +92,7 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 		 * The state comes from the process store or the replicated register, and is known
 		 * to be the newest.
 		 */
-		TAKEN,
+		LOADED,
 
 		/**
 		 * The state is held by the running instance, so no new instance may start.

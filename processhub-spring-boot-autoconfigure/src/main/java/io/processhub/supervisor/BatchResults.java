@@ -71,7 +71,7 @@ final class BatchResults<V> {
 	/**
 	 * Complete the batch with the results that have arrived so far.
 	 */
-	void end() {
+	void completeNow() {
 		synchronized (this) {
 			this.pending = Math.min(this.pending, 1);
 		}
@@ -92,10 +92,10 @@ final class BatchResults<V> {
 	 * @return a future that completes when all results have arrived, or with the partial
 	 * results after the timeout
 	 */
-	CompletableFuture<Map<String, V>> seal(HubScheduler scheduler, Duration limit) {
+	CompletableFuture<Map<String, V>> seal(HubScheduler scheduler, Duration timeout) {
 		skip();
 		if (!this.outcome.isDone()) {
-			Cancellable timer = scheduler.schedule(limit, this::end);
+			Cancellable timer = scheduler.schedule(timeout, this::completeNow);
 			this.outcome.whenComplete((all, failure) -> timer.cancel());
 		}
 		return this.outcome;

@@ -40,7 +40,7 @@ final class Bulkhead {
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
 	private final TypeLoad load;
 
@@ -67,8 +67,8 @@ final class Bulkhead {
 
 	private boolean checking;
 
-	Bulkhead(Supervision supervision, TypeLoad load, ProcessType type) {
-		this.supervision = supervision;
+	Bulkhead(SupervisorContext context, TypeLoad load, ProcessType type) {
+		this.context = context;
 		this.load = load;
 		this.limit = type.maxConcurrency();
 		this.flag = 2 << Math.floorMod(type.name().hashCode(), 30);
@@ -97,14 +97,14 @@ final class Bulkhead {
 			return true;
 		}
 		this.waiting.add(cell);
-		called(cell, callers);
+		recordCall(cell, callers);
 		return false;
 	}
 
 	/**
 	 * Record the flags of a call that has arrived for a waiting cell.
 	 */
-	synchronized void called(Cell cell, int callers) {
+	synchronized void recordCall(Cell cell, int callers) {
 		if (callers != 0 && this.waiting.contains(cell)) {
 			this.calledByHandler.add(cell);
 			if ((callers & this.flag) != 0) {
@@ -148,12 +148,12 @@ final class Bulkhead {
 	private void grant() {
 		grant(this.waiting, this.permits.size());
 		if (!this.calledByHandler.isEmpty()) {
-			long now = this.supervision.scheduler.nanoTime();
+			long now = this.context.scheduler.nanoTime();
 			grant(this.calledByType, countExceptWaiting(now, 0));
 			grant(this.calledByHandler, countExceptWaiting(now, LONG_WAIT_NANOS));
 			if (!this.checking && countExceptWaiting(now, 0) < this.permits.size()) {
 				this.checking = true;
-				this.supervision.scheduler.schedule(CHECK_INTERVAL, this::check);
+				this.context.scheduler.schedule(CHECK_INTERVAL, this::check);
 			}
 		}
 	}
@@ -172,14 +172,14 @@ final class Bulkhead {
 			Cell cell = cells.iterator().next();
 			dequeue(cell);
 			this.permits.put(cell, new Permit());
-			this.supervision.execute(GroupedTask.of(this.load, () -> resume(cell)));
+			this.context.execute(GroupedTask.of(this.load, () -> resume(cell)));
 		}
 	}
 
 	private void resume(Cell cell) {
 		Turn turn;
 		synchronized (cell) {
-			turn = cell.claim();
+			turn = cell.claimTurn();
 			if (turn == null) {
 				releaseIfUnused(cell);
 				return;
@@ -210,10 +210,10 @@ final class Bulkhead {
 		/**
 		 * Record that the handler, or a callback of one of its calls, makes a call.
 		 */
-		void calling(Future<?> reply) {
+		void recordCall(Future<?> reply) {
 			synchronized (Bulkhead.this) {
 				if (!isWaiting()) {
-					this.waitingSince = Bulkhead.this.supervision.scheduler.nanoTime();
+					this.waitingSince = Bulkhead.this.context.scheduler.nanoTime();
 				}
 				this.replies.add(reply);
 				grant();

@@ -41,9 +41,9 @@ public final class CallOrigin {
 	 * @param reply the future of the reply
 	 * @return the {@linkplain Envelope#callers() flags} to send with the call
 	 */
-	public int calling(Future<?> reply) {
+	public int recordCall(Future<?> reply) {
 		for (Bulkhead.Permit permit : this.permits) {
-			permit.calling(reply);
+			permit.recordCall(reply);
 		}
 		return this.flags;
 	}

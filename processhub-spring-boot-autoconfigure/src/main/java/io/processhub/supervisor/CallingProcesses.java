@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallingProcesses {
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
 	private final TransactionListener transactions;
 
 	private final ThreadLocal<@Nullable CallOrigin> inheritedOrigin = new ThreadLocal<>();
 
-	CallingProcesses(Supervision supervision) {
-		this.supervision = supervision;
-		this.transactions = new TransactionDispatcher(supervision);
+	CallingProcesses(SupervisorContext context) {
+		this.context = context;
+		this.transactions = new TransactionDispatcher(context);
 	}
 
 	/**
@@ -36,26 +36,26 @@ public final class CallingProcesses {
 	 * processes.
 	 * @param ids the ids of the awaited processes
 	 * @param starts whether it waits for their start rather than for their replies
-	 * @param refuse aborts the wait if it later turns out to be part of a deadlock
+	 * @param abort aborts the wait if it later turns out to be part of a deadlock
 	 * @return {@code false} if the wait would deadlock, because one of the awaited
 	 * processes waits for the current process
 	 */
-	public boolean beginToWait(Collection<String> ids, boolean starts, Runnable refuse) {
-		return this.supervision.waits.begin(ids, starts, refuse);
+	public boolean beginWait(Collection<String> ids, boolean starts, Runnable abort) {
+		return this.context.waits.begin(ids, starts, abort);
 	}
 
 	/**
 	 * Record that the current process has stopped waiting.
 	 */
-	public void endToWait() {
-		this.supervision.waits.end();
+	public void endWait() {
+		this.context.waits.end();
 	}
 
 	/**
 	 * Return the ongoing waits of all processes on this node.
 	 */
-	public Collection<Wait> waits() {
-		return this.supervision.waits.all();
+	public Collection<ProcessWait> waits() {
+		return this.context.waits.all();
 	}
 
 	/**
@@ -63,8 +63,8 @@ public final class CallingProcesses {
 	 * @param starting whether to return the wait only if the process is still starting
 	 * @return the wait, or {@code null} if there is none
 	 */
-	public @Nullable Wait waiting(String id, boolean starting) {
-		return (!starting || this.supervision.isStarting(id)) ? this.supervision.waits.of(id) : null;
+	public @Nullable ProcessWait waitOf(String id, boolean starting) {
+		return (!starting || this.context.isStarting(id)) ? this.context.waits.of(id) : null;
 	}
 
 	/**
@@ -72,15 +72,15 @@ public final class CallingProcesses {
 	 * The message is sent immediately unless the replies of that process wait for
 	 * persistence. A buffered message is never sent if the state is lost.
 	 * @param size the size of the message in bytes
-	 * @param sending the action that sends the message
+	 * @param sendAction the action that sends the message
 	 */
-	public void sendWhenSafe(int size, Runnable sending) {
-		Turn current = this.supervision.waits.present();
+	public void sendWhenPersisted(int size, Runnable sendAction) {
+		Turn current = this.context.waits.currentTurn();
 		if (current != null) {
-			current.send(sending, size);
+			current.send(sendAction, size);
 		}
 		else {
-			sending.run();
+			sendAction.run();
 		}
 	}
 
@@ -90,12 +90,12 @@ public final class CallingProcesses {
 	 * @return the handlers on whose behalf the call is made
 	 */
 	public CallOrigin beginCall() {
-		Turn current = this.supervision.waits.present();
+		Turn current = this.context.waits.currentTurn();
 		if (current == null) {
 			CallOrigin origin = this.inheritedOrigin.get();
 			return (origin != null) ? origin : CallOrigin.OUTSIDE;
 		}
-		current.sendNow();
+		current.flushMessages();
 		int flags = Bulkhead.FROM_HANDLER;
 		List<Bulkhead.Permit> permits = new ArrayList<>(0);
 		for (Turn turn = current; turn != null; turn = turn.callingTurn()) {
@@ -115,10 +115,10 @@ public final class CallingProcesses {
 	 * Send the buffered messages of the current handler immediately, because its next
 	 * operation must not overtake them.
 	 */
-	public void sendNow() {
-		Turn current = this.supervision.waits.present();
+	public void flushMessages() {
+		Turn current = this.context.waits.currentTurn();
 		if (current != null) {
-			current.sendNow();
+			current.flushMessages();
 		}
 	}
 
@@ -136,14 +136,14 @@ public final class CallingProcesses {
 	 * while the handler was running
 	 */
 	public @Nullable StoredSender storedSender() {
-		Turn current = this.supervision.waits.present();
+		Turn current = this.context.waits.currentTurn();
 		if (current == null || current.cell().persistence().storeCommits() == null) {
 			return null;
 		}
 		Cell cell = current.cell();
 		synchronized (cell) {
 			if (cell.phase() == CellPhase.Phase.GONE) {
-				throw this.supervision.unavailable(cell.id);
+				throw this.context.unavailable(cell.id);
 			}
 			return (current.current() != null) ? StoredSender.of(cell) : null;
 		}
@@ -152,8 +152,8 @@ public final class CallingProcesses {
 	/**
 	 * Return whether the given process is the current process of the calling thread.
 	 */
-	public boolean isAt(String id) {
-		Turn current = this.supervision.waits.present();
+	public boolean isCurrentProcess(String id) {
+		Turn current = this.context.waits.currentTurn();
 		return current != null && current.cell().id.equals(id);
 	}
 

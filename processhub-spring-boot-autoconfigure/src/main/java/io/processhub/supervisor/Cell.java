@@ -27,16 +27,17 @@ import io.processhub.supervisor.persistence.StatePersistence;
  * <p>
  * All decisions are made under the monitor of the cell, and no user code is called there.
  * A request only records what it needs, and claims a {@link Turn} if none is in progress.
- * The turn then calls {@link #next()} to determine the next piece of work. A terminated
- * cell is never reused, so a stuck thread that eventually returns finds that it has lost
- * its turn.
+ * The turn then calls {@link #nextWork()} to determine the next piece of work. A
+ * terminated cell is never reused, so a stuck thread that eventually returns finds that
+ * it has lost its turn.
  */
-final class Cell extends CellEnding {
+final class Cell extends StoppableCell {
 
 	private static final int SENDER_SPINS = 100;
 
 	/**
-	 * The resolution of {@link #neededAt}. An {@code int} of such ticks spans six years.
+	 * The resolution of {@link #lastActiveAt}. An {@code int} of such ticks spans six
+	 * years.
 	 */
 	private static final long NANOS_PER_TICK = 100_000_000;
 
@@ -45,28 +46,28 @@ final class Cell extends CellEnding {
 	/**
 	 * The callback of a pending query whether the process may move.
 	 */
-	private @Nullable Consumer<Boolean> asking;
+	private @Nullable Consumer<Boolean> moveQuery;
 
 	/**
 	 * The time of the last activity, in ticks of the monotonic clock and rounded up, so
 	 * that passivation is never early. Only maintained for on-demand processes.
 	 */
-	private int neededAt;
+	private int lastActiveAt;
 
 	/**
 	 * Whether message handling is blocked until the process is stopped or replaced.
 	 */
 	private boolean blocked;
 
-	Cell(Supervision supervision, Activation activation, StartBatch starting) {
-		super(supervision, Assigned.of(activation), NextStart.of(activation, starting), Phase.BEHIND);
+	Cell(SupervisorContext context, Activation activation, StartBatch starting) {
+		super(context, CellDescriptor.of(activation), NextStart.of(activation, starting), Phase.BEHIND);
 	}
 
 	/**
 	 * Create a suspended cell to replace one that got stuck while it was being suspended.
 	 */
-	Cell(CellEnding stuck) {
-		super(stuck.supervision, stuck.assigned(), null, Phase.SUSPENDED);
+	Cell(StoppableCell stuck) {
+		super(stuck.context, stuck.descriptor(), null, Phase.SUSPENDED);
 	}
 
 	// Work
@@ -83,9 +84,9 @@ final class Cell extends CellEnding {
 			if (!change.getAsBoolean()) {
 				return false;
 			}
-			next = claim();
+			next = claimTurn();
 		}
-		begin(next);
+		submitTurn(next);
 		return true;
 	}
 
@@ -101,19 +102,19 @@ final class Cell extends CellEnding {
 	/**
 	 * Schedule a turn if the cell has work.
 	 */
-	void wake() {
+	void scheduleIfNeeded() {
 		change(() -> true);
 	}
 
 	/**
 	 * Claim a turn if the cell has work and no turn is in progress. Called under the
 	 * monitor.
-	 * @return the turn, which the caller must run or pass to {@link #begin}, or
+	 * @return the turn, which the caller must run or pass to {@link #submitTurn}, or
 	 * {@code null}
 	 */
-	@Nullable Turn claim() {
+	@Nullable Turn claimTurn() {
 		assert Thread.holdsLock(this);
-		if (this.turn != null || phase() == Phase.GONE || next() == Work.NONE) {
+		if (this.turn != null || phase() == Phase.GONE || nextWork() == Work.NONE) {
 			return null;
 		}
 		Turn claimed = new Turn(this);
@@ -121,18 +122,18 @@ final class Cell extends CellEnding {
 		return claimed;
 	}
 
-	void begin(@Nullable Turn next) {
+	void submitTurn(@Nullable Turn next) {
 		if (next != null) {
-			this.supervision.execute(next);
+			this.context.execute(next);
 		}
 	}
 
 	/**
 	 * Release a turn that has no more work. Called under the monitor.
 	 */
-	void leave(Turn over) {
+	void releaseTurn(Turn finished) {
 		assert Thread.holdsLock(this);
-		if (this.turn == over) {
+		if (this.turn == finished) {
 			this.turn = null;
 		}
 	}
@@ -164,7 +165,7 @@ final class Cell extends CellEnding {
 	/**
 	 * Determine the next piece of work. Called under the monitor.
 	 */
-	Work next() {
+	Work nextWork() {
 		assert Thread.holdsLock(this);
 		Instance running = instance();
 		boolean looping = running != null && running.isClosed() && running.loop() != null;
@@ -179,14 +180,14 @@ final class Cell extends CellEnding {
 		}
 		return switch (phase()) {
 			case STARTING -> Work.START;
-			case WAITING -> (suspending() != null && !isMisread()) ? Work.SUSPEND : Work.NONE;
-			case UP -> (running != null) ? next(running) : Work.NONE;
+			case WAITING -> (suspendBatch() != null && !isRestoreFailing()) ? Work.SUSPEND : Work.NONE;
+			case UP -> (running != null) ? nextWork(running) : Work.NONE;
 			default -> Work.NONE;
 		};
 	}
 
-	private Work next(Instance running) {
-		boolean leaving = running.crash() != null || running.isEnded() || suspending() != null;
+	private Work nextWork(Instance running) {
+		boolean leaving = running.crash() != null || running.isEnded() || suspendBatch() != null;
 		StatePersistence persistence = persistence();
 		if (persistence.isWriting() && (leaving || isEnding())) {
 			// The write in flight decides which state the next instance starts with
@@ -201,25 +202,25 @@ final class Cell extends CellEnding {
 		if (running.isEnded()) {
 			return Work.END;
 		}
-		if (suspending() != null) {
+		if (suspendBatch() != null) {
 			return Work.SUSPEND;
 		}
 		if (persistence.hasUnsavedReminders()) {
-			return Work.KEEP;
+			return Work.SAVE_REMINDERS;
 		}
-		if (this.asking != null) {
-			return Work.ASK;
+		if (this.moveQuery != null) {
+			return Work.ASK_MAY_MOVE;
 		}
-		boolean anything = running.isRoleUntold() || isToBeCopied() || !isEmpty();
-		if (this.blocked || !anything || this.supervision.pulse.isStalled()
+		boolean anything = running.isRoleChangePending() || isSnapshotRequested() || !isEmpty();
+		if (this.blocked || !anything || this.context.pauseDetector.isStalled()
 				|| !persistence.acceptsMessage(isDurableNext())) {
 			return Work.NONE;
 		}
-		if (running.isRoleUntold() || isToBeCopied()) {
-			return running.isRoleUntold() ? Work.TELL_ROLE : Work.COPY;
+		if (running.isRoleChangePending() || isSnapshotRequested()) {
+			return running.isRoleChangePending() ? Work.NOTIFY_ROLE : Work.SNAPSHOT;
 		}
 		Bulkhead bulkhead = this.load.bulkhead;
-		return (bulkhead != null && bulkhead.isWaiting(this) && !isErrandNext()) ? Work.NONE : Work.HANDLE;
+		return (bulkhead != null && bulkhead.isWaiting(this) && !isStreamTaskNext()) ? Work.NONE : Work.HANDLE;
 	}
 
 	/**
@@ -228,7 +229,7 @@ final class Cell extends CellEnding {
 	 */
 	@Nullable Envelope beginMessage() {
 		Bulkhead bulkhead = this.load.bulkhead;
-		if (bulkhead != null && !isErrandNext() && !isEmpty() && !bulkhead.acquire(this, callers())) {
+		if (bulkhead != null && !isStreamTaskNext() && !isEmpty() && !bulkhead.acquire(this, callers())) {
 			return null;
 		}
 		Envelope next = dequeue();
@@ -253,8 +254,8 @@ final class Cell extends CellEnding {
 	 * now would overwrite the last checkpoint with that state. The delay is short,
 	 * because a state that stays unreadable is discarded after a few attempts.
 	 */
-	private boolean isMisread() {
-		return persistence().canFallBackToCheckpoint() && nextStart() != null && nextStart().isMisread();
+	private boolean isRestoreFailing() {
+		return persistence().canFallBackToCheckpoint() && nextStart() != null && nextStart().isRestoreFailing();
 	}
 
 	private boolean isUnsaved(@Nullable Instance running) {
@@ -265,7 +266,7 @@ final class Cell extends CellEnding {
 	// Messages
 
 	boolean isFull() {
-		return waiting() >= this.supervision.settings.mailboxCapacity();
+		return waiting() >= this.context.settings.mailboxCapacity();
 	}
 
 	/**
@@ -278,7 +279,7 @@ final class Cell extends CellEnding {
 	@Nullable DeliveryResult offer(int replica, Envelope envelope, boolean mayRunHere) {
 		int size = envelope.size();
 		boolean inline = mayRunHere && type().callerRuns() && this.load.bulkhead == null
-				&& this.supervision.nesting()[0] < Handling.MAX_NESTING;
+				&& this.context.nesting()[0] < HandlerInvocation.MAX_NESTING;
 		if (inline) {
 			awaitSender();
 		}
@@ -291,34 +292,34 @@ final class Cell extends CellEnding {
 			if (phase() == Phase.GONE || isEnding() || replica().number() != replica) {
 				return DeliveryResult.ABSENT;
 			}
-			if (inline && phase() == Phase.UP && this.turn == null && !this.blocked && isEmpty() && next() == Work.NONE
-					&& persistence().acceptsMessage(false)) {
+			if (inline && phase() == Phase.UP && this.turn == null && !this.blocked && isEmpty()
+					&& nextWork() == Work.NONE && persistence().acceptsMessage(false)) {
 				here = new Turn(this, envelope);
 				this.turn = here;
 			}
 			else if (isFull()) {
-				this.supervision.expired.purgeLater();
+				this.context.expired.purgeLater();
 				return DeliveryResult.FULL;
 			}
 			else if (!hasRoomFor(envelope)) {
-				this.supervision.expired.purgeLater();
+				this.context.expired.purgeLater();
 				return DeliveryResult.NO_MEMORY;
 			}
 			else {
 				enqueue(envelope);
 				if (size > MemoryBudget.ALLOWANCE) {
-					this.supervision.expired.purgeIfScarce();
+					this.context.expired.purgeIfScarce();
 				}
 				if (this.load.bulkhead != null) {
-					this.load.bulkhead.called(this, envelope.callers());
+					this.load.bulkhead.recordCall(this, envelope.callers());
 				}
-				next = claim();
+				next = claimTurn();
 			}
 		}
 		if (here != null) {
-			here.handleHere();
+			here.handleOnCallersThread();
 		}
-		begin(next);
+		submitTurn(next);
 		return DeliveryResult.ACCEPTED;
 	}
 
@@ -338,12 +339,12 @@ final class Cell extends CellEnding {
 
 	/**
 	 * Enqueue the message of a timer.
-	 * @param of the instance that owns the timer
+	 * @param owner the instance that owns the timer
 	 * @return whether the message was enqueued
 	 */
-	boolean tick(Instance of, InstanceTimer timer) {
+	boolean tick(Instance owner, InstanceTimer timer) {
 		return change(() -> {
-			if (instance() != of || isFull() || !timer.put()) {
+			if (instance() != owner || isFull() || !timer.onEnqueue()) {
 				return false;
 			}
 			enqueue(timer);
@@ -390,7 +391,7 @@ final class Cell extends CellEnding {
 		first.start();
 	}
 
-	void endPause() {
+	void onBackoffElapsed() {
 		change(() -> {
 			if (phase() != Phase.WAITING) {
 				return false;
@@ -415,10 +416,10 @@ final class Cell extends CellEnding {
 			}
 			displaced = messagesForOthers(activation.replica());
 			this.blocked = false;
-			beginAnew(activation, batch);
+			resetFrom(activation, batch);
 			queueAgain();
 		}
-		CellEnd.displace(this, displaced);
+		CellFinalizer.forward(this, displaced);
 		return true;
 	}
 
@@ -432,9 +433,9 @@ final class Cell extends CellEnding {
 			if (phase() != Phase.SUSPENDED || isEnding() || instance() == null) {
 				return false;
 			}
-			assign(assigned().continued(activation, replica()));
+			assign(descriptor().withEpochOf(activation, replica()));
 			comeUpAgain();
-			listenToReminders();
+			startReminders();
 			return true;
 		});
 	}
@@ -450,19 +451,19 @@ final class Cell extends CellEnding {
 		Replica next = activation.replica();
 		boolean raised = change(() -> {
 			boolean other = next.number() != replica().number();
-			if (activation.token() == 0 || activation.token() != assigned().token()
-					|| activation.epoch() < assigned().epoch() || phase() == Phase.GONE || phase() == Phase.SUSPENDED
-					|| isEnding() || suspending() != null || (activation.handover() != null && other)) {
+			if (activation.token() == 0 || activation.token() != descriptor().token()
+					|| activation.epoch() < descriptor().epoch() || phase() == Phase.GONE || phase() == Phase.SUSPENDED
+					|| isEnding() || suspendBatch() != null || (activation.handover() != null && other)) {
 				return false;
 			}
 			// A block applied only to the previous replica number, so lift it when the
 			// number changes
 			this.blocked &= !other;
 			displaced.addAll(messagesForOthers(next));
-			assign(assigned().continued(activation, next));
+			assign(descriptor().withEpochOf(activation, next));
 			return true;
 		});
-		CellEnd.displace(this, displaced);
+		CellFinalizer.forward(this, displaced);
 		return raised;
 	}
 
@@ -478,11 +479,11 @@ final class Cell extends CellEnding {
 
 	/**
 	 * Ask the process, between two messages, whether it may move.
-	 * @param answer receives the decision
+	 * @param callback receives the decision
 	 */
-	void ask(Consumer<Boolean> answer) {
+	void askMayMove(Consumer<Boolean> callback) {
 		change(() -> {
-			this.asking = answer;
+			this.moveQuery = callback;
 			return true;
 		});
 	}
@@ -491,28 +492,28 @@ final class Cell extends CellEnding {
 	 * Invoke the callback that decides whether the process may move, and report the
 	 * decision. Called by the thread that has the turn.
 	 */
-	void answer() {
-		Consumer<Boolean> answer;
+	void replyToMoveQuery() {
+		Consumer<Boolean> callback;
 		synchronized (this) {
-			answer = this.asking;
-			this.asking = null;
+			callback = this.moveQuery;
+			this.moveQuery = null;
 		}
-		if (answer != null) {
-			answer.accept(Callbacks.mayMove(requiredInstance()));
+		if (callback != null) {
+			callback.accept(InstanceCallbacks.mayMove(requiredInstance()));
 		}
 	}
 
 	@Override
 	public void retryElsewhere(List<MessageOutput> calls) {
 		List<Envelope> envelopes = calls.stream().map((call) -> ((HandlerOutput) call).envelope()).toList();
-		envelopes.forEach(Envelope::repeat);
-		CellEnd.turnAway(this, envelopes, false);
+		envelopes.forEach(Envelope::markRetried);
+		CellFinalizer.reject(this, envelopes, false);
 	}
 
 	/**
 	 * Request that the state be checkpointed or persisted again.
 	 */
-	void saveAgain() {
+	void requestResave() {
 		change(() -> {
 			persistence().onSnapshotLost(phase() == Phase.UP);
 			return true;
@@ -522,7 +523,7 @@ final class Cell extends CellEnding {
 	// Queries
 
 	synchronized boolean isUp(long epoch) {
-		return phase() == Phase.UP && assigned().epoch() == epoch;
+		return phase() == Phase.UP && descriptor().epoch() == epoch;
 	}
 
 	synchronized boolean isStarting() {
@@ -536,7 +537,7 @@ final class Cell extends CellEnding {
 	/**
 	 * Return whether the process is suspended and has messages in its mailbox.
 	 */
-	synchronized boolean isKeeping() {
+	synchronized boolean isSuspendedWithMessages() {
 		return isSuspended() && !isEmpty();
 	}
 
@@ -548,7 +549,7 @@ final class Cell extends CellEnding {
 		return this.turn != null || switch (phase()) {
 			case GONE -> false;
 			case WAITING -> waiting;
-			case UP -> !isEmpty() || next() != Work.NONE || persistence().isFlushing();
+			case UP -> !isEmpty() || nextWork() != Work.NONE || persistence().isFlushing();
 			default -> true;
 		};
 	}
@@ -557,19 +558,19 @@ final class Cell extends CellEnding {
 	 * Return the batch that waits for the process to stop, if only the write of the final
 	 * state delays the stop.
 	 */
-	@Nullable StopBatch unsavedFor() {
+	@Nullable StopBatch batchAwaitingFinalWrite() {
 		Turn current = this.turn;
 		boolean working = current != null && current.thread() != null;
-		return (!working && persistence().gatesOutput()) ? stopping() : null;
+		return (!working && persistence().gatesOutput()) ? stopBatch() : null;
 	}
 
 	/**
 	 * Record activity of the process, which postpones its passivation.
 	 * @param nanos the current value of the monotonic clock
 	 */
-	void needed(long nanos) {
+	void recordActivity(long nanos) {
 		if (type().onDemand() != null) {
-			this.neededAt = (int) Math.floorDiv(nanos + NANOS_PER_TICK - 1, NANOS_PER_TICK);
+			this.lastActiveAt = (int) Math.floorDiv(nanos + NANOS_PER_TICK - 1, NANOS_PER_TICK);
 		}
 	}
 
@@ -580,11 +581,11 @@ final class Cell extends CellEnding {
 	 */
 	synchronized boolean isIdle(long now) {
 		Duration idle = type().idle(this.id);
-		int ticks = (int) Math.floorDiv(now, NANOS_PER_TICK) - this.neededAt;
+		int ticks = (int) Math.floorDiv(now, NANOS_PER_TICK) - this.lastActiveAt;
 		if (idle == null || ticks * NANOS_PER_TICK < TimeUnit.NANOSECONDS.convert(idle)) {
 			return false;
 		}
-		return phase() == Phase.UP && this.turn == null && !isEnding() && next() == Work.NONE && isEmpty()
+		return phase() == Phase.UP && this.turn == null && !isEnding() && nextWork() == Work.NONE && isEmpty()
 				&& !requiredInstance().hasSubscribers() && persistence().canPassivate();
 	}
 

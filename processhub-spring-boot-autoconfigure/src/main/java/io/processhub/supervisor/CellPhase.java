@@ -27,8 +27,8 @@ abstract class CellPhase extends Mailbox {
 
 	private Phase phase;
 
-	CellPhase(Supervision supervision, ProcessType type, Phase first) {
-		super(supervision, type);
+	CellPhase(SupervisorContext context, ProcessType type, Phase first) {
+		super(context, type);
 		this.phase = first;
 	}
 

@@ -28,52 +28,52 @@ import io.processhub.supervisor.persistence.StateWriter;
  * of the process. Guarded by the monitor of the cell, except for data that only the
  * thread with the turn uses.
  */
-abstract sealed class CellProcess extends CellPhase implements CellHandle permits CellEnding {
+abstract sealed class CellProcess extends CellPhase implements CellHandle permits StoppableCell {
 
 	final String id;
 
-	private Assigned assigned;
+	private CellDescriptor descriptor;
 
 	private @Nullable NextStart nextStart;
 
 	private @Nullable Instance instance;
 
-	private @Nullable Restarts restarts;
+	private @Nullable RestartHistory restarts;
 
 	private final StatePersistence persistence;
 
 	/**
 	 * The batch that has requested a snapshot of the state.
 	 */
-	private @Nullable StateCopies copying;
+	private @Nullable SnapshotBatch snapshotBatch;
 
-	private @Nullable Reminding reminding;
+	private @Nullable ReminderScheduler reminderScheduler;
 
-	CellProcess(Supervision supervision, Assigned assigned, @Nullable NextStart nextStart, Phase first) {
-		super(supervision, assigned.type(), first);
-		this.id = assigned.spec().id();
-		this.assigned = assigned;
+	CellProcess(SupervisorContext context, CellDescriptor descriptor, @Nullable NextStart nextStart, Phase first) {
+		super(context, descriptor.type(), first);
+		this.id = descriptor.spec().id();
+		this.descriptor = descriptor;
 		this.nextStart = nextStart;
-		this.persistence = StatePersistence.of(whole(), assigned.type().states());
-		this.restarts = (nextStart != null) ? supervision.recalled.take(this.id) : null;
+		this.persistence = StatePersistence.of(asCell(), descriptor.type().states());
+		this.restarts = (nextStart != null) ? context.retainedRestarts.take(this.id) : null;
 	}
 
-	private Cell whole() {
+	private Cell asCell() {
 		return (Cell) this;
 	}
 
 	// The assignment
 
-	Assigned assigned() {
-		return this.assigned;
+	CellDescriptor descriptor() {
+		return this.descriptor;
 	}
 
 	StoredSpec spec() {
-		return this.assigned.spec();
+		return this.descriptor.spec();
 	}
 
 	ProcessType type() {
-		return this.assigned.type();
+		return this.descriptor.type();
 	}
 
 	@Override
@@ -82,27 +82,27 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	Replica replica() {
-		return this.assigned.replica();
+		return this.descriptor.replica();
 	}
 
 	synchronized long epoch() {
-		return this.assigned.epoch();
+		return this.descriptor.epoch();
 	}
 
-	synchronized long takenEpoch() {
-		return this.assigned.takenEpoch();
+	synchronized long initialEpoch() {
+		return this.descriptor.initialEpoch();
 	}
 
 	synchronized Assignment assignment() {
-		return this.assigned.assignment();
+		return this.descriptor.assignment();
 	}
 
 	/**
 	 * Switch to another assignment, and pass its epoch and role on to the instance.
 	 */
-	void assign(Assigned next) {
+	void assign(CellDescriptor next) {
 		assert Thread.holdsLock(this);
-		this.assigned = next;
+		this.descriptor = next;
 		if (this.instance != null) {
 			this.instance.epoch(next.epoch());
 			this.instance.role(next.replica());
@@ -148,7 +148,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	 */
 	void releaseInstance() {
 		assert Thread.holdsLock(this);
-		cancelPause();
+		cancelBackoff();
 		this.instance = null;
 		closeReminders();
 	}
@@ -160,7 +160,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		return this.nextStart;
 	}
 
-	synchronized void startNext(NextStart next) {
+	synchronized void setNextStart(NextStart next) {
 		this.nextStart = next;
 	}
 
@@ -181,9 +181,9 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	/**
 	 * Reset the assignment, the restart history and the next start from an activation.
 	 */
-	void beginAnew(Activation activation, StartBatch batch) {
+	void resetFrom(Activation activation, StartBatch batch) {
 		assert Thread.holdsLock(this);
-		this.assigned = Assigned.of(activation);
+		this.descriptor = CellDescriptor.of(activation);
 		this.restarts = null;
 		this.nextStart = NextStart.of(activation, batch);
 	}
@@ -193,40 +193,41 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	 */
 	Instance beginInstance(ProcessStart cause, Snapshot state) {
 		assert Thread.holdsLock(this);
-		Instance made = new Instance(whole(), spec(), this.assigned.epoch(), replica().role(), cause);
-		this.instance = made;
+		Instance created = new Instance(asCell(), spec(), this.descriptor.epoch(), replica().role(), cause);
+		this.instance = created;
 		this.persistence.onStart(state);
-		return made;
+		return created;
 	}
 
 	/**
 	 * Record that the instance has started. Called under the monitor.
 	 */
-	void instanceIsUp() {
+	void markInstanceUp() {
 		assert Thread.holdsLock(this);
 		comeUp();
 		this.nextStart = null;
-		listenToReminders();
+		startReminders();
 	}
 
 	/**
 	 * Discard the instance that has ended, and prepare the start of the next one.
-	 * @param counted the restart history, including this restart
-	 * @param pause the backoff before the restart
-	 * @return whether the caller must call {@link Cell#endPause} after the backoff
+	 * @param history the restart history, including this restart
+	 * @param backoff the backoff before the restart
+	 * @return whether the caller must call {@link Cell#onBackoffElapsed} after the
+	 * backoff
 	 */
-	synchronized boolean restartAfter(Restarts counted, Duration pause) {
+	synchronized boolean restartAfter(RestartHistory history, Duration backoff) {
 		if (phase() == Phase.GONE) {
 			return false;
 		}
 		this.instance = null;
 		Snapshot persisted = this.persistence.stateAfterCrash();
 		if (persisted != null) {
-			this.nextStart = NextStart.again(this.nextStart, persisted);
+			this.nextStart = NextStart.fromPersisted(this.nextStart, persisted);
 		}
 		this.persistence.onStateChanged();
-		this.restarts = counted;
-		if (pause.isZero() || pause.isNegative()) {
+		this.restarts = history;
+		if (backoff.isZero() || backoff.isNegative()) {
 			startAgain();
 			return false;
 		}
@@ -234,21 +235,21 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		return true;
 	}
 
-	void cancelPause() {
+	void cancelBackoff() {
 		if (this.restarts != null) {
 			this.restarts.cancelPending();
 		}
 	}
 
-	@Nullable Restarts restarts() {
+	@Nullable RestartHistory restarts() {
 		return this.restarts;
 	}
 
 	/**
 	 * Return the restart history, whose total includes restarts on other nodes.
 	 */
-	Restarts restartsSoFar() {
-		return (this.restarts != null) ? this.restarts : new Restarts(this.assigned.restarts());
+	RestartHistory restartHistory() {
+		return (this.restarts != null) ? this.restarts : new RestartHistory(this.descriptor.restarts());
 	}
 
 	// State
@@ -264,72 +265,72 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 
 	@Override
 	public PersistenceContext persistenceContext() {
-		return this.supervision.persistence;
+		return this.context.persistence;
 	}
 
 	@Override
 	public StateWriter stateWriter() {
-		return this.supervision.listener.stateWriter(type());
+		return this.context.listener.stateWriter(type());
 	}
 
 	@Override
 	public Reminders reminders() {
-		return (this.reminding != null) ? this.reminding.reminders() : Reminders.NONE;
+		return (this.reminderScheduler != null) ? this.reminderScheduler.reminders() : Reminders.NONE;
 	}
 
 	@Override
 	public void restoreReminders(Reminders reminders) {
-		if (this.reminding != null || !reminders.isEmpty()) {
-			reminding().restore(reminders);
+		if (this.reminderScheduler != null || !reminders.isEmpty()) {
+			reminderScheduler().restore(reminders);
 		}
 	}
 
 	/**
 	 * Return the reminder scheduler, creating it if necessary. Called under the monitor.
 	 */
-	Reminding reminding() {
-		Reminding current = this.reminding;
+	ReminderScheduler reminderScheduler() {
+		ReminderScheduler current = this.reminderScheduler;
 		if (current == null) {
-			current = new Reminding(whole());
-			this.reminding = current;
+			current = new ReminderScheduler(asCell());
+			this.reminderScheduler = current;
 			if (phase() == Phase.UP) {
-				current.listen();
+				current.start();
 			}
 		}
 		return current;
 	}
 
-	void listenToReminders() {
-		if (this.reminding != null) {
-			this.reminding.listen();
+	void startReminders() {
+		if (this.reminderScheduler != null) {
+			this.reminderScheduler.start();
 		}
 	}
 
 	void closeReminders() {
-		if (this.reminding != null) {
-			this.reminding.close();
+		if (this.reminderScheduler != null) {
+			this.reminderScheduler.close();
 		}
 	}
 
 	/**
 	 * Request a snapshot of the state for a batch. Called under the monitor.
 	 */
-	void copyFor(StateCopies copies) {
+	void requestSnapshot(SnapshotBatch copies) {
 		assert Thread.holdsLock(this);
-		this.copying = copies;
+		this.snapshotBatch = copies;
 	}
 
-	boolean isToBeCopied() {
-		return this.copying != null;
+	boolean isSnapshotRequested() {
+		return this.snapshotBatch != null;
 	}
 
 	/**
 	 * Remove and return the batch that has requested a snapshot. The caller takes the
 	 * snapshot next.
 	 */
-	@Nullable StateCopies takeCopying() {
-		StateCopies copies = this.copying;
-		this.copying = null;
+	@Nullable SnapshotBatch takeSnapshotBatch() {
+		SnapshotBatch copies = this.snapshotBatch;
+		this.snapshotBatch = null;
 		this.persistence.onCopying();
 		return copies;
 	}
@@ -338,7 +339,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	 * Return the number of replies and sent messages that are buffered until the state
 	 * has been persisted.
 	 */
-	synchronized int heldAnswers() {
+	synchronized int bufferedOutputCount() {
 		return this.persistence.bufferedOutput();
 	}
 

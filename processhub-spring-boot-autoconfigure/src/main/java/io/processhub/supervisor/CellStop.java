@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StopReason;
 import io.processhub.supervisor.CellPhase.Phase;
-import io.processhub.supervisor.StopBatch.Keep;
+import io.processhub.supervisor.StopBatch.Retention;
 
 /**
  * Operations that request or force the stop or the suspension of a cell.
@@ -35,10 +35,10 @@ final class CellStop {
 				return false;
 			}
 			batch.expect();
-			if (batch.keep() == Keep.STATE || cell.isRunnable()) {
-				batch.watch(cell);
+			if (batch.retention() == Retention.STATE || cell.isRunnable()) {
+				batch.enforceTimeout(cell);
 			}
-			if (batch.closesAtOnce() || cell.isRunnable()) {
+			if (batch.closesImmediately() || cell.isRunnable()) {
 				cell.closeInstance();
 			}
 			return true;
@@ -50,13 +50,13 @@ final class CellStop {
 	 * once the instance has been closed, as happens to a background process.
 	 * @param batch the batch that has requested the suspension
 	 */
-	static void continueHere(Cell cell, StopBatch batch) {
-		boolean going = cell.change(() -> {
+	static void cancelSuspension(Cell cell, StopBatch batch) {
+		boolean cancelled = cell.change(() -> {
 			Instance instance = cell.instance();
 			return (instance == null || !instance.isClosed()) && cell.endSuspending(batch, false, false);
 		});
-		if (going) {
-			batch.gone();
+		if (cancelled) {
+			batch.skip();
 		}
 	}
 
@@ -67,22 +67,22 @@ final class CellStop {
 	 * suspended
 	 */
 	static @Nullable List<Envelope> evict(Cell cell, StopBatch batch) {
-		List<Envelope> left = new ArrayList<>();
+		List<Envelope> remaining = new ArrayList<>();
 		boolean evicted = cell.change(() -> {
 			if (cell.phase() != Phase.SUSPENDED || cell.isEnding()) {
 				return false;
 			}
-			left.addAll(cell.takeMessages());
+			remaining.addAll(cell.takeMessages());
 			if (cell.instance() == null) {
-				cell.gone();
+				cell.markTerminated();
 			}
 			else {
-				cell.addWhenGone(batch.expect());
-				end(cell, new Ending(StopReason.MIGRATED, batch, null, false));
+				cell.addTerminationCallback(batch.expect());
+				beginStop(cell, new StopRequest(StopReason.MIGRATED, batch, null, false));
 			}
 			return true;
 		});
-		return evicted ? left : null;
+		return evicted ? remaining : null;
 	}
 
 	/**
@@ -90,13 +90,13 @@ final class CellStop {
 	 * @param starting the batch that has started the process
 	 * @param batch the batch that enforces the shutdown timeout
 	 */
-	static void withdraw(Cell cell, StartBatch starting, StopBatch batch) {
+	static void cancelStart(Cell cell, StartBatch starting, StopBatch batch) {
 		if (!stop(cell, StopReason.FENCED, batch, null, starting)) {
 			return;
 		}
-		cell.supervision.cells.remove(cell.id, cell);
-		starting.failed(cell.id, new ProcessUnavailableException(cell.supervision.hub, cell.id,
-				cell.supervision.text(cell.id, "it did not start in time")));
+		cell.context.cells.remove(cell.id, cell);
+		starting.failed(cell.id, new ProcessUnavailableException(cell.context.hub, cell.id,
+				cell.context.describe(cell.id, "it did not start in time")));
 	}
 
 	/**
@@ -113,7 +113,7 @@ final class CellStop {
 
 	private static boolean stop(Cell cell, StopReason reason, StopBatch batch, @Nullable Cell successor,
 			@Nullable StartBatch starting) {
-		List<Envelope> left;
+		List<Envelope> remaining;
 		Turn turn;
 		synchronized (cell) {
 			if (cell.phase() == Phase.GONE || (successor != null && cell.isEnding())
@@ -124,35 +124,35 @@ final class CellStop {
 				// The start is cancelled, so it must no longer report to its batch
 				cell.takeStartBatch();
 			}
-			cell.addWhenGone(batch.expect());
+			cell.addTerminationCallback(batch.expect());
 			if (cell.isEnding()) {
 				return true;
 			}
-			left = cell.takeMessages();
-			end(cell, new Ending(reason, batch, successor, cell.phase() == Phase.UP));
-			turn = cell.claim();
+			remaining = cell.takeMessages();
+			beginStop(cell, new StopRequest(reason, batch, successor, cell.phase() == Phase.UP));
+			turn = cell.claimTurn();
 		}
 		// Transfer the messages before the turn runs, because the successor may start as
 		// soon as this cell has terminated
 		if (successor != null && successor.mayHandleFor(cell)) {
-			successor.inherit(left);
+			successor.inherit(remaining);
 		}
 		else {
-			CellEnd.turnAway(cell, left, reason == StopReason.STOPPED);
+			CellFinalizer.reject(cell, remaining, reason == StopReason.STOPPED);
 		}
-		cell.begin(turn);
+		cell.submitTurn(turn);
 		return true;
 	}
 
-	private static void end(Cell cell, Ending ending) {
-		StopBatch batch = ending.batch();
+	private static void beginStop(Cell cell, StopRequest request) {
+		StopBatch batch = request.batch();
 		if (batch != null) {
-			batch.watch(cell);
+			batch.enforceTimeout(cell);
 		}
-		cell.supervision.stopping.put(cell.id, cell);
-		cell.end(ending);
+		cell.context.stopping.put(cell.id, cell);
+		cell.requestStop(request);
 		cell.closeInstance();
-		cell.cancelPause();
+		cell.cancelBackoff();
 	}
 
 	/**
@@ -161,7 +161,7 @@ final class CellStop {
 	 */
 	static boolean interrupt(Cell cell, StopBatch batch) {
 		synchronized (cell) {
-			if (!cell.isEndedFor(batch)) {
+			if (!cell.isAwaitedBy(batch)) {
 				return false;
 			}
 			Turn turn = cell.turn();
@@ -189,7 +189,7 @@ final class CellStop {
 		Envelope stuck;
 		Cell successor = null;
 		synchronized (cell) {
-			if (!cell.isEndedFor(batch)) {
+			if (!cell.isAwaitedBy(batch)) {
 				return false;
 			}
 			instance = cell.instance();
@@ -202,21 +202,21 @@ final class CellStop {
 				cell.closeInstance();
 				successor = cell.replaceStuck();
 			}
-			cell.gone();
+			cell.markTerminated();
 		}
-		cell.supervision.startQueue.abandoned(cell);
+		cell.context.startQueue.abandoned(cell);
 		if (turn != null && stuck != null) {
-			cell.supervision.execute(() -> {
+			cell.context.execute(() -> {
 				turn.abandon();
-				CellEnd.fail(cell, List.of(stuck), false);
+				CellFinalizer.fail(cell, List.of(stuck), false);
 			});
 		}
-		if (successor != null && !cell.supervision.cells.replace(cell.id, cell, successor)) {
-			CellEnd.fail(successor, successor.takeMessages(), false);
+		if (successor != null && !cell.context.cells.replace(cell.id, cell, successor)) {
+			CellFinalizer.fail(successor, successor.takeMessages(), false);
 		}
-		CellEnd.leave(cell, false, null);
+		CellFinalizer.cleanUp(cell, false, null);
 		if (successor != null) {
-			batch.suspended(cell.id, new Suspended(successor.epoch(), null));
+			batch.suspended(cell.id, new CapturedState(successor.epoch(), null));
 		}
 		return instance != null;
 	}

@@ -60,14 +60,14 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
-	 * {@linkplain #giveBack() Give back} the durable messages in a list.
+	 * {@linkplain #leaveInStore() Give back} the durable messages in a list.
 	 * @return the remaining messages
 	 */
-	static List<Envelope> giveBack(List<Envelope> messages) {
+	static List<Envelope> leaveInStore(List<Envelope> messages) {
 		List<Envelope> others = new ArrayList<>(messages.size());
 		for (Envelope message : messages) {
 			if (message instanceof DurableDelivery delivery) {
-				delivery.giveBack();
+				delivery.leaveInStore();
 			}
 			else {
 				others.add(message);
@@ -79,7 +79,7 @@ public final class DurableDelivery implements Envelope {
 	/**
 	 * Leave the message in the store as unhandled, unless it already has a result.
 	 */
-	public void giveBack() {
+	public void leaveInStore() {
 		this.result.complete(Result.UNHANDLED);
 	}
 
@@ -172,12 +172,12 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	@Override
-	public void reply(@Nullable Object answer) {
+	public void reply(@Nullable Object value) {
 	}
 
 	@Override
 	public void fail(Throwable error) {
-		giveBack();
+		leaveInStore();
 	}
 
 	/**

@@ -75,7 +75,7 @@ public interface Envelope {
 	 * Return whether the message must be dropped, because the call has been withdrawn or
 	 * has been sent to another instance instead.
 	 */
-	default boolean isVoid() {
+	default boolean shouldDrop() {
 		return false;
 	}
 
@@ -100,7 +100,7 @@ public interface Envelope {
 	 * Return whether this is a retry of a message that a previous instance may have
 	 * handled.
 	 */
-	default boolean isRepeated() {
+	default boolean isRetried() {
 		return false;
 	}
 
@@ -108,7 +108,7 @@ public interface Envelope {
 	 * Mark the message as retried, because it was handled but the resulting state may not
 	 * have been persisted.
 	 */
-	default void repeat() {
+	default void markRetried() {
 	}
 
 	/**
@@ -151,9 +151,9 @@ public interface Envelope {
 	/**
 	 * Send the reply to a call. Never called for a one-way message. At most one of this
 	 * method and {@link #fail} is called, and only once.
-	 * @param answer the return value of the handler
+	 * @param value the return value of the handler
 	 */
-	void reply(@Nullable Object answer);
+	void reply(@Nullable Object value);
 
 	/**
 	 * Report that the message was not handled, or that its handler has failed. A one-way

@@ -22,12 +22,12 @@ final class ExpiredCalls {
 
 	private static final Duration INTERVAL = Duration.ofMillis(500);
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
 	private final AtomicBoolean scheduled = new AtomicBoolean();
 
-	ExpiredCalls(Supervision supervision) {
-		this.supervision = supervision;
+	ExpiredCalls(SupervisorContext context) {
+		this.context = context;
 	}
 
 	/**
@@ -35,13 +35,13 @@ final class ExpiredCalls {
 	 */
 	CallTimeoutException drop(Cell cell) {
 		cell.monitor().expired();
-		return new CallTimeoutException(this.supervision.hub, cell.id,
+		return new CallTimeoutException(this.context.hub, cell.id,
 				"Process '%s' in hub '%s' did not answer in time: the call waited in its mailbox for too long"
-					.formatted(cell.id, this.supervision.hub));
+					.formatted(cell.id, this.context.hub));
 	}
 
 	void purgeIfScarce() {
-		MemoryBudget memory = this.supervision.memory;
+		MemoryBudget memory = this.context.memory;
 		if (memory.used() > memory.limit() / 4) {
 			purgeLater();
 		}
@@ -49,14 +49,14 @@ final class ExpiredCalls {
 
 	void purgeLater() {
 		if (!this.scheduled.get() && this.scheduled.compareAndSet(false, true)) {
-			this.supervision.scheduler.schedule(INTERVAL, () -> this.supervision.execute(this::purge));
+			this.context.scheduler.schedule(INTERVAL, () -> this.context.execute(this::purge));
 		}
 	}
 
 	private void purge() {
 		this.scheduled.set(false);
-		long now = this.supervision.scheduler.nanoTime();
-		for (Cell cell : this.supervision.cells.values()) {
+		long now = this.context.scheduler.nanoTime();
+		for (Cell cell : this.context.cells.values()) {
 			List<Envelope> expired;
 			synchronized (cell) {
 				expired = cell.takeExpired(now);
@@ -65,7 +65,7 @@ final class ExpiredCalls {
 				}
 			}
 			for (Envelope call : expired) {
-				Outcome.undeliverable(this.supervision, cell.id, call, drop(cell)).answer(this.supervision, cell.id);
+				Outcome.undeliverable(this.context, cell.id, call, drop(cell)).report(this.context, cell.id);
 			}
 		}
 	}

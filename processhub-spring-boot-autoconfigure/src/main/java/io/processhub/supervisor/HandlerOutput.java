@@ -60,7 +60,7 @@ final class HandlerOutput implements MessageOutput {
 		if (envelope instanceof ReminderTick) {
 			return Source.REMINDER;
 		}
-		return (envelope instanceof Errand) ? Source.STREAM_TASK : Source.MESSAGE;
+		return (envelope instanceof StreamTask) ? Source.STREAM_TASK : Source.MESSAGE;
 	}
 
 	@Override
@@ -108,7 +108,7 @@ final class HandlerOutput implements MessageOutput {
 	@Override
 	public void release() {
 		this.sent.forEach(this::runSafely);
-		this.outcome.answer(this.cell.supervision, this.cell.id);
+		this.outcome.report(this.cell.context, this.cell.id);
 	}
 
 	@Override
@@ -133,8 +133,8 @@ final class HandlerOutput implements MessageOutput {
 			sending.run();
 		}
 		catch (Throwable ex) {
-			SafeLog.warn(Supervision.logger,
-					this.cell.supervision.text(this.cell.id, "a reply or a message could not be sent"), ex);
+			SafeLog.warn(SupervisorContext.logger,
+					this.cell.context.describe(this.cell.id, "a reply or a message could not be sent"), ex);
 		}
 	}
 

@@ -56,9 +56,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	private volatile ProcessRole role;
 
-	private boolean roleUntold;
+	private boolean roleChangePending;
 
-	private boolean worked;
+	private boolean handledSuccessfully;
 
 	private final ProcessStart cause;
 
@@ -121,15 +121,15 @@ final class Instance implements ProcessContext, InstanceHandle {
 	void role(Replica replica) {
 		if (this.role != replica.role()) {
 			this.role = replica.role();
-			this.roleUntold = replica.told();
+			this.roleChangePending = replica.notifiedOfRole();
 		}
 	}
 
 	/**
 	 * Return whether the instance has yet to be notified of a role change.
 	 */
-	boolean isRoleUntold() {
-		return this.roleUntold;
+	boolean isRoleChangePending() {
+		return this.roleChangePending;
 	}
 
 	void target(Object target) {
@@ -162,7 +162,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	 * Return whether the next snapshot gets a thorough check. Only the 1st, 2nd, 4th, 8th
 	 * and so on do, because the check takes as long as persisting the snapshot.
 	 */
-	boolean isToBeCheckedClosely() {
+	boolean isThoroughCheckDue() {
 		synchronized (this.cell) {
 			return Integer.bitCount(++this.checks) == 1;
 		}
@@ -170,17 +170,17 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public @Nullable EncodedState captureState() {
-		return Callbacks.serialize(this);
+		return InstanceCallbacks.serialize(this);
 	}
 
 	@Override
 	public void verifyState(EncodedState state) {
-		Callbacks.check(this, state);
+		InstanceCallbacks.check(this, state);
 	}
 
 	@Override
 	public @Nullable Snapshot copyState() {
-		return this.cell.supervision.stateWatch.copy(this);
+		return this.cell.context.stateMonitor.copy(this);
 	}
 
 	@Override
@@ -207,28 +207,28 @@ final class Instance implements ProcessContext, InstanceHandle {
 			close();
 			looping = loop() != null;
 		}
-		watchLoop(looping);
+		startLoopTimeout(looping);
 	}
 
 	/**
 	 * Start the timeout after which a loop that does not return is abandoned.
 	 */
-	private void watchLoop(boolean looping) {
+	private void startLoopTimeout(boolean looping) {
 		if (looping && this.loop != null) {
-			this.loop.watch();
+			this.loop.startTimeout();
 		}
 	}
 
 	/**
 	 * Notify the instance of its current role. Called by the thread that has the turn.
 	 */
-	void tellRole() {
+	void notifyRoleChange() {
 		ProcessRole next;
 		synchronized (this.cell) {
-			this.roleUntold = false;
+			this.roleChangePending = false;
 			next = this.role;
 		}
-		Throwable error = Callbacks.roleChanged(this, next);
+		Throwable error = InstanceCallbacks.roleChanged(this, next);
 		if (error != null) {
 			crash(error);
 		}
@@ -237,12 +237,12 @@ final class Instance implements ProcessContext, InstanceHandle {
 	/**
 	 * Record that the instance has handled a message successfully.
 	 */
-	void worked() {
-		this.worked = true;
+	void handledSuccessfully() {
+		this.handledSuccessfully = true;
 	}
 
-	boolean hasWorked() {
-		return this.worked;
+	boolean hasHandledSuccessfully() {
+		return this.handledSuccessfully;
 	}
 
 	/**
@@ -259,11 +259,12 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	/**
 	 * End the streams, if there are any. Called by the thread that has the turn.
-	 * @param forGood whether the process stops permanently, so that no instance follows
+	 * @param permanently whether the process stops permanently, so that no instance
+	 * follows
 	 */
-	void endStreams(boolean forGood) {
+	void endStreams(boolean permanently) {
 		if (this.streams != null) {
-			this.streams.end(forGood);
+			this.streams.end(permanently);
 		}
 	}
 
@@ -454,19 +455,19 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public String hub() {
-		return this.cell.supervision.hub;
+		return this.cell.context.hub;
 	}
 
 	@Override
 	public HubNode node() {
-		return this.cell.supervision.node;
+		return this.cell.context.node;
 	}
 
 	@Override
 	public @Nullable Object argument() {
 		byte[] argument = this.spec.argument();
 		return (argument != null) ? JsonStateSerializer.readArgument(this.cell.type().states().json(), argument,
-				this.cell.supervision.codec::decode) : null;
+				this.cell.context.codec::decode) : null;
 	}
 
 	@Override
@@ -474,7 +475,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		Assert.notNull(type, "'type' must not be null");
 		Object argument = argument();
 		if (!type.isInstance(argument)) {
-			throw new IllegalStateException(this.cell.supervision.text(id(), "the argument is %s, not a %s"
+			throw new IllegalStateException(this.cell.context.describe(id(), "the argument is %s, not a %s"
 				.formatted((argument != null) ? "a " + argument.getClass().getName() : "missing", type.getName())));
 		}
 		return type.cast(argument);
@@ -512,7 +513,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public ProcessReference self() {
-		return this.cell.supervision.references.apply(id());
+		return this.cell.context.references.apply(id());
 	}
 
 	@Override
@@ -529,7 +530,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		Envelope current = current();
 		return (current != null && current.isCall() && current.message() instanceof StreamCall call
 				&& call.lastItem().length > 0)
-						? Optional.ofNullable(type.cast(this.cell.supervision.codec.decode(call.lastItem())))
+						? Optional.ofNullable(type.cast(this.cell.context.codec.decode(call.lastItem())))
 						: Optional.empty();
 	}
 
@@ -555,18 +556,18 @@ final class Instance implements ProcessContext, InstanceHandle {
 		Assert.hasText(name, "'name' must not be empty");
 		Assert.notNull(when, "'when' must not be null");
 		Assert.notNull(message, "'message' must not be null");
-		Reminding.set(this, name, when, message);
+		ReminderScheduler.set(this, name, when, message);
 	}
 
 	@Override
 	public boolean cancelReminder(String name) {
 		Assert.notNull(name, "'name' must not be null");
-		return Reminding.cancel(this, name);
+		return ReminderScheduler.cancel(this, name);
 	}
 
 	@Override
 	public Map<String, Instant> reminders() {
-		return Reminding.due(this.cell);
+		return ReminderScheduler.due(this.cell);
 	}
 
 	@Override
@@ -583,7 +584,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 			looping[0] = loop() != null;
 			return true;
 		});
-		watchLoop(looping[0]);
+		startLoopTimeout(looping[0]);
 	}
 
 	@Override
@@ -617,7 +618,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 			if (this.timers == null) {
 				this.timers = new ArrayList<>(1);
 			}
-			Assert.state(this.timers.size() < MAX_TIMERS, () -> this.cell.supervision.text(id(),
+			Assert.state(this.timers.size() < MAX_TIMERS, () -> this.cell.context.describe(id(),
 					"it has %d timers already, which is the maximum".formatted(MAX_TIMERS)));
 			this.timers.add(timer);
 		}
@@ -635,7 +636,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public String toString() {
-		return this.cell.supervision.text(id(), "epoch " + this.epoch);
+		return this.cell.context.describe(id(), "epoch " + this.epoch);
 	}
 
 }

@@ -36,17 +36,17 @@ final class InstanceLoop implements Runnable {
 	 */
 	void start() {
 		Cell cell = this.instance.cell();
-		Thread made = cell.supervision.loopThreads.newThread(this);
-		Assert.state(made != null, "The thread factory for loops returned null");
-		made.setName("processhub-%s-%s".formatted(this.instance.hub(), cell.id));
+		Thread created = cell.context.loopThreads.newThread(this);
+		Assert.state(created != null, "The thread factory for loops returned null");
+		created.setName("processhub-%s-%s".formatted(this.instance.hub(), cell.id));
 		synchronized (cell) {
 			if (this.instance.isClosed()) {
 				return;
 			}
-			this.thread = made;
+			this.thread = created;
 		}
 		try {
-			made.start();
+			created.start();
 		}
 		catch (Throwable ex) {
 			synchronized (cell) {
@@ -56,7 +56,7 @@ final class InstanceLoop implements Runnable {
 		}
 		synchronized (cell) {
 			if (this.instance.isClosed()) {
-				made.interrupt();
+				created.interrupt();
 			}
 		}
 	}
@@ -64,7 +64,7 @@ final class InstanceLoop implements Runnable {
 	@Override
 	public void run() {
 		Throwable error = null;
-		Propagation.Scope label = this.instance.cell().supervision.propagation.label(this.instance.hub(),
+		Propagation.Scope label = this.instance.cell().context.propagation.label(this.instance.hub(),
 				this.instance.id());
 		try (label) {
 			this.runnable.run(this.instance);
@@ -92,16 +92,16 @@ final class InstanceLoop implements Runnable {
 	 * Start the timeout after which the interrupted loop is abandoned if it has not
 	 * returned.
 	 */
-	void watch() {
+	void startTimeout() {
 		Cell cell = this.instance.cell();
-		Duration patience = Duration.ofMillis(cell.shutdownMillis()).plus(StopBatch.AFTER_INTERRUPT);
-		cell.supervision.scheduler.schedule(patience, () -> {
+		Duration timeout = Duration.ofMillis(cell.shutdownMillis()).plus(StopBatch.INTERRUPT_GRACE_PERIOD);
+		cell.context.scheduler.schedule(timeout, () -> {
 			Thread stuck;
 			synchronized (cell) {
 				stuck = this.thread;
 			}
 			if (stuck != null) {
-				Supervision.logger.error(cell.supervision.text(cell.id,
+				SupervisorContext.logger.error(cell.context.describe(cell.id,
 						"its loop did not return when it was interrupted, and was abandoned; it may still run"
 								+ StopBatch.describe(cell.id, stuck)));
 				ended(null);

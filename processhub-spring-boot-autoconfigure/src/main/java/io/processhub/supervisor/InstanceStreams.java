@@ -34,7 +34,7 @@ public final class InstanceStreams {
 	/**
 	 * The streams with items that depend on a state which may not be persisted yet.
 	 */
-	private final Set<Stream> unsafe = new LinkedHashSet<>();
+	private final Set<Stream> unreleased = new LinkedHashSet<>();
 
 	private boolean ended;
 
@@ -57,7 +57,7 @@ public final class InstanceStreams {
 	public void remove(Stream stream) {
 		synchronized (this.cell) {
 			this.streams.remove(stream);
-			this.cell.needed(this.cell.supervision.scheduler.nanoTime());
+			this.cell.recordActivity(this.cell.context.scheduler.nanoTime());
 		}
 	}
 
@@ -66,7 +66,7 @@ public final class InstanceStreams {
 	}
 
 	boolean hasUnreleasedItems() {
-		return !this.unsafe.isEmpty();
+		return !this.unreleased.isEmpty();
 	}
 
 	boolean hasEnded() {
@@ -107,19 +107,19 @@ public final class InstanceStreams {
 		boolean queued = this.cell.change(() -> {
 			boolean present = !this.ended && isPresent();
 			if (present) {
-				this.cell.enqueue(new Errand(this, task, readOnly));
+				this.cell.enqueue(new StreamTask(this, task, readOnly));
 			}
 			return present;
 		});
 		if (!queued) {
-			this.cell.supervision.execute(task);
+			this.cell.context.execute(task);
 		}
 	}
 
 	/**
 	 * Return whether items must be buffered until the state has been persisted.
 	 */
-	public boolean isSavedFirst() {
+	public boolean gatesItems() {
 		return this.cell.persistence().gatesOutput() && !this.instance.isRunnable();
 	}
 
@@ -128,13 +128,13 @@ public final class InstanceStreams {
 	 * current handler has returned, and to be released once the resulting state has been
 	 * persisted. The items may have been emitted on any thread.
 	 */
-	public void releaseWhenSafe(Stream stream) {
+	public void releaseWhenPersisted(Stream stream) {
 		this.cell.change(() -> {
-			boolean first = this.unsafe.isEmpty();
-			if (this.ended || !isPresent() || !this.unsafe.add(stream) || !first) {
+			boolean first = this.unreleased.isEmpty();
+			if (this.ended || !isPresent() || !this.unreleased.add(stream) || !first) {
 				return false;
 			}
-			this.cell.enqueueFirst(new Errand(this, this::mark, true));
+			this.cell.enqueueFirst(new StreamTask(this, this::mark, true));
 			return true;
 		});
 	}
@@ -143,8 +143,8 @@ public final class InstanceStreams {
 		List<Stream> waiting;
 		Turn turn;
 		synchronized (this.cell) {
-			waiting = List.copyOf(this.unsafe);
-			this.unsafe.clear();
+			waiting = List.copyOf(this.unreleased);
+			this.unreleased.clear();
 			turn = this.cell.turn();
 		}
 		List<Runnable> releases = waiting.stream().map(Stream::mark).toList();
@@ -156,9 +156,10 @@ public final class InstanceStreams {
 	/**
 	 * End the streams before the instance is notified of its stop. Called by the thread
 	 * that has the turn.
-	 * @param forGood whether the process stops permanently, so that no instance follows
+	 * @param permanently whether the process stops permanently, so that no instance
+	 * follows
 	 */
-	void end(boolean forGood) {
+	void end(boolean permanently) {
 		List<Stream> open;
 		boolean safe;
 		synchronized (this.cell) {
@@ -168,7 +169,7 @@ public final class InstanceStreams {
 			safe = this.instance.crash() == null && !this.instance.isRolledBack() && !persistence.hasUnflushedChanges()
 					&& !persistence.isWriting();
 		}
-		open.forEach((stream) -> stream.instanceEnds(safe || forGood, forGood));
+		open.forEach((stream) -> stream.instanceEnds(safe || permanently, permanently));
 	}
 
 	/**
@@ -187,10 +188,10 @@ public final class InstanceStreams {
 		 * not throw.
 		 * @param safe whether the buffered items may be released, because the state that
 		 * they depend on is persisted or no longer matters
-		 * @param forGood whether the process stops permanently, so that no instance
+		 * @param permanently whether the process stops permanently, so that no instance
 		 * follows
 		 */
-		void instanceEnds(boolean safe, boolean forGood);
+		void instanceEnds(boolean safe, boolean permanently);
 
 	}
 

@@ -53,7 +53,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	InstanceTimer(Instance instance, Object message, Kind kind, Duration period) {
 		this.instance = instance;
 		this.message = message;
-		this.context = instance.cell().supervision.propagation.capture();
+		this.context = instance.cell().context.propagation.capture();
 		this.kind = kind;
 		this.period = bounded((period.compareTo(MIN_PERIOD) < 0) ? MIN_PERIOD : period);
 	}
@@ -127,7 +127,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	}
 
 	@Override
-	public boolean put() {
+	public boolean onEnqueue() {
 		if (this.queued || this.cancelled) {
 			return false;
 		}
@@ -136,7 +136,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	}
 
 	@Override
-	public boolean taken() {
+	public boolean onDequeue() {
 		this.queued = false;
 		return !this.cancelled;
 	}
@@ -161,7 +161,7 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	}
 
 	private HubScheduler scheduler() {
-		return this.instance.cell().supervision.scheduler;
+		return this.instance.cell().context.scheduler;
 	}
 
 	@Override

@@ -53,11 +53,11 @@ final class LoadInspection {
 	 * @param withStacks whether to take stack traces, each of which pauses the JVM
 	 * briefly
 	 */
-	static ProcessLoad run(Supervision supervision, boolean withStacks) {
-		LoadInspection inspection = new LoadInspection(supervision.scheduler.nanoTime());
-		supervision.cells.values().forEach(inspection::visit);
-		supervision.stopping.forEach((id, cell) -> {
-			if (supervision.cells.get(id) != cell) {
+	static ProcessLoad run(SupervisorContext context, boolean withStacks) {
+		LoadInspection inspection = new LoadInspection(context.scheduler.nanoTime());
+		context.cells.values().forEach(inspection::visit);
+		context.stopping.forEach((id, cell) -> {
+			if (context.cells.get(id) != cell) {
 				inspection.visit(cell);
 			}
 		});
@@ -88,7 +88,7 @@ final class LoadInspection {
 	private void visit(Turn turn, TypeTally type) {
 		type.busyThreads += (turn.thread() != null) ? 1 : 0;
 		MethodStatistics method = turn.method();
-		long nanos = this.now - turn.methodBegan();
+		long nanos = this.now - turn.methodStartedAt();
 		if (method != null && nanos >= SLOW_NANOS) {
 			type.longestNanos = Math.max(type.longestNanos, nanos);
 			this.slowest.merge(method, new Slow(turn.cell().id, method, nanos, turn.thread(), 1), Slow::plus);

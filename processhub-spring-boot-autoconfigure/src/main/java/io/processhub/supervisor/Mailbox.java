@@ -20,7 +20,7 @@ import io.processhub.observation.ProcessMonitor;
  */
 abstract class Mailbox {
 
-	final Supervision supervision;
+	final SupervisorContext context;
 
 	final TypeLoad load;
 
@@ -43,9 +43,9 @@ abstract class Mailbox {
 	 */
 	private int callers;
 
-	Mailbox(Supervision supervision, ProcessType type) {
-		this.supervision = supervision;
-		this.load = supervision.load(type);
+	Mailbox(SupervisorContext context, ProcessType type) {
+		this.context = context;
+		this.load = context.load(type);
 	}
 
 	/**
@@ -72,7 +72,7 @@ abstract class Mailbox {
 	}
 
 	private void resize(long change) {
-		this.supervision.memory.resize(this.bytes, this.bytes + change);
+		this.context.memory.resize(this.bytes, this.bytes + change);
 		this.bytes += change;
 	}
 
@@ -80,7 +80,7 @@ abstract class Mailbox {
 	 * Return whether the memory budget admits a message.
 	 */
 	final boolean hasRoomFor(Envelope envelope) {
-		MemoryBudget memory = this.supervision.memory;
+		MemoryBudget memory = this.context.memory;
 		return envelope.isCall() ? memory.admitsCall(this.bytes, envelope.size())
 				: memory.admitsMessage(this.bytes, envelope.size());
 	}
@@ -101,7 +101,7 @@ abstract class Mailbox {
 	}
 
 	private int stamp() {
-		return monitor().isActive() ? this.supervision.scheduler.stamp() : 0;
+		return monitor().isActive() ? this.context.scheduler.stamp() : 0;
 	}
 
 	private void append(Node node) {
@@ -139,9 +139,9 @@ abstract class Mailbox {
 			if (this.head == null) {
 				this.tail = null;
 			}
-			if (!(node.envelope instanceof Tick tick) || tick.taken()) {
+			if (!(node.envelope instanceof Tick tick) || tick.onDequeue()) {
 				if (monitor().isActive()) {
-					monitor().waited(this.supervision.scheduler.nanosSince(node.stamp));
+					monitor().waited(this.context.scheduler.nanosSince(node.stamp));
 				}
 				this.currentSize += node.envelope.size();
 				return node.envelope;
@@ -160,9 +160,9 @@ abstract class Mailbox {
 	 * Return whether the next message is a stream task, after dropping the tasks of
 	 * streams that have ended.
 	 */
-	final boolean isErrandNext() {
-		while (this.head != null && this.head.envelope instanceof Errand errand) {
-			if (errand.taken()) {
+	final boolean isStreamTaskNext() {
+		while (this.head != null && this.head.envelope instanceof StreamTask task) {
+			if (task.onDequeue()) {
 				return true;
 			}
 			this.head = this.head.next;
@@ -186,13 +186,13 @@ abstract class Mailbox {
 
 	/**
 	 * Remove and return all messages other than ticks.
-	 * @param leavesTicks whether ticks stay in the mailbox rather than being dropped
+	 * @param keepTicks whether ticks stay in the mailbox rather than being dropped
 	 */
-	final List<Envelope> takeMessages(boolean leavesTicks) {
+	final List<Envelope> takeMessages(boolean keepTicks) {
 		if (this.head == null) {
 			return List.of();
 		}
-		List<Envelope> taken = take((envelope) -> !leavesTicks || !(envelope instanceof Tick));
+		List<Envelope> taken = take((envelope) -> !keepTicks || !(envelope instanceof Tick));
 		taken.removeIf(Tick.class::isInstance);
 		return taken;
 	}

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.process.ProcessStart;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 
 /**
  * The initial state of the next instance of a process, and the batch that waits for its
@@ -25,7 +25,7 @@ final class NextStart {
 	 * the default backoff they take several seconds, which allows for a brief outage of a
 	 * resource that the restore needs.
 	 */
-	private static final int MAX_READINGS = 12;
+	private static final int MAX_RESTORE_ATTEMPTS = 12;
 
 	private final ProcessStart cause;
 
@@ -35,7 +35,7 @@ final class NextStart {
 
 	private Origin origin;
 
-	private int misreadings;
+	private int restoreFailures;
 
 	private @Nullable StartBatch batch;
 
@@ -52,7 +52,7 @@ final class NextStart {
 	 */
 	static NextStart of(Activation activation, StartBatch batch) {
 		return new NextStart(activation.cause(), activation.handover(),
-				(activation.source() == Activation.StateSource.TAKEN) ? Origin.TAKEN : Origin.SAVED, batch);
+				(activation.source() == Activation.StateSource.LOADED) ? Origin.LOADED : Origin.SAVED, batch);
 	}
 
 	/**
@@ -85,7 +85,7 @@ final class NextStart {
 	 * @param before the previous start if it has failed, or {@code null} if the previous
 	 * instance was up
 	 */
-	static NextStart again(@Nullable NextStart before, Snapshot snapshot) {
+	static NextStart fromPersisted(@Nullable NextStart before, Snapshot snapshot) {
 		return new NextStart((before != null) ? before.cause : ProcessStart.RESTARTED, SnapshotFormat.write(snapshot),
 				Origin.SAVED, null);
 	}
@@ -124,22 +124,22 @@ final class NextStart {
 	 * Return whether the state comes from an instance that has ended and has yet to be
 	 * restored successfully. Until then, it must not overwrite the last checkpoint.
 	 */
-	boolean isUntried() {
+	boolean isUnverified() {
 		return this.origin == Origin.ENDED;
 	}
 
 	/**
 	 * Return whether the state is known to be newer than any that was left on this node.
 	 */
-	boolean isTaken() {
-		return this.origin == Origin.TAKEN;
+	boolean isLoaded() {
+		return this.origin == Origin.LOADED;
 	}
 
 	/**
 	 * Return whether restoring the state has failed and will be retried.
 	 */
-	boolean isMisread() {
-		return this.misreadings > 0 && isUntried();
+	boolean isRestoreFailing() {
+		return this.restoreFailures > 0 && isUnverified();
 	}
 
 	/**
@@ -156,7 +156,7 @@ final class NextStart {
 	 * if the last message left it inconsistent
 	 */
 	boolean failed(boolean read, Throwable error) {
-		if (!isUntried()) {
+		if (!isUnverified()) {
 			return false;
 		}
 		if (read) {
@@ -164,7 +164,7 @@ final class NextStart {
 			// checkpoint
 			this.origin = (this.retained != null) ? Origin.ENDED : Origin.SAVED;
 		}
-		else if (error instanceof UnopenedStateException && ++this.misreadings >= MAX_READINGS) {
+		else if (error instanceof UnreadableStateException && ++this.restoreFailures >= MAX_RESTORE_ATTEMPTS) {
 			this.origin = Origin.LOST;
 		}
 		return isLost();
@@ -198,7 +198,7 @@ final class NextStart {
 		/**
 		 * The state was taken from the store or the register.
 		 */
-		TAKEN,
+		LOADED,
 
 		/**
 		 * The state comes from the instance that has just ended, and exists nowhere else.

@@ -79,11 +79,11 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 	 * Return the outcome of a message for which no handler can be invoked. An error that
 	 * is not a hub exception is reported as a deserialization failure.
 	 */
-	static Outcome undeliverable(Supervision supervision, String processId, Envelope envelope, Throwable error) {
+	static Outcome undeliverable(SupervisorContext context, String processId, Envelope envelope, Throwable error) {
 		Throwable typed = error;
 		if (!(error instanceof ProcessHubException)) {
-			typed = new MessageSerializationException(supervision.hub, processId,
-					supervision.text(processId, "a message cannot be deserialized: " + ErrorText.of(error)), error);
+			typed = new MessageSerializationException(context.hub, processId,
+					context.describe(processId, "a message cannot be deserialized: " + ErrorText.of(error)), error);
 		}
 		return new Outcome(Kind.UNDELIVERABLE, envelope, null, typed);
 	}
@@ -118,7 +118,7 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 	 * Report this outcome to the caller or to the durable delivery. An undeliverable
 	 * one-way message is logged instead.
 	 */
-	void answer(Supervision supervision, String processId) {
+	void report(SupervisorContext context, String processId) {
 		if (this.kind == Kind.DROPPED) {
 			return;
 		}
@@ -127,7 +127,7 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 				delivery.handled(this.error);
 			}
 			else if (this.reply != null) {
-				this.reply.sending().run();
+				this.reply.sendAction().run();
 			}
 			else if (this.envelope.isCall()) {
 				if (this.error != null) {
@@ -141,11 +141,12 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 				// The message about a missing handler needs no stack trace
 				Throwable shown = (this.error instanceof MessageHandlerException) ? null : this.error;
 				String text = "A message was dropped. " + ErrorText.message(this.error);
-				supervision.dropped.warn(() -> text, shown);
+				context.dropped.warn(() -> text, shown);
 			}
 		}
 		catch (Throwable ex) {
-			SafeLog.warn(Supervision.logger, supervision.text(processId, "a reply or a message could not be sent"), ex);
+			SafeLog.warn(SupervisorContext.logger,
+					context.describe(processId, "a reply or a message could not be sent"), ex);
 		}
 	}
 

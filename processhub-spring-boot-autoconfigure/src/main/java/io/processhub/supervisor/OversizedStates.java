@@ -35,7 +35,7 @@ public final class OversizedStates {
 	 */
 	private static final Duration RETENTION = Duration.ofMinutes(2);
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
 	/**
 	 * Serialization temporarily needs a multiple of the size of a state, so only one
@@ -45,8 +45,8 @@ public final class OversizedStates {
 
 	private final Map<String, Staged> staged = new HashMap<>();
 
-	OversizedStates(Supervision supervision) {
-		this.supervision = supervision;
+	OversizedStates(SupervisorContext context) {
+		this.context = context;
 	}
 
 	/**
@@ -54,7 +54,7 @@ public final class OversizedStates {
 	 * refuse messages.
 	 */
 	long growthLimit() {
-		return Math.min(this.supervision.memory.limit() / 3, MAX_GROWTH);
+		return Math.min(this.context.memory.limit() / 3, MAX_GROWTH);
 	}
 
 	/**
@@ -72,11 +72,11 @@ public final class OversizedStates {
 		this.serializing.acquireUninterruptibly();
 		try {
 			EncodedState state = SizeLimit.raisedTo(handoverLimit(),
-					() -> retained.encode(cell.type().serializer(this.supervision.codec)));
+					() -> retained.encode(cell.type().serializer(this.context.codec)));
 			return new StateCapture(cell.persistence().snapshot(state), null);
 		}
 		catch (Throwable ex) {
-			Callbacks.keepInterrupt(ex);
+			InstanceCallbacks.restoreInterrupt(ex);
 			return new StateCapture(null, ex);
 		}
 		finally {
@@ -107,7 +107,7 @@ public final class OversizedStates {
 		synchronized (this) {
 			this.staged.put(id, new Staged(key, token, snapshot, state.bytes().length));
 		}
-		this.supervision.scheduler.schedule(RETENTION, () -> expire(id, key));
+		this.context.scheduler.schedule(RETENTION, () -> expire(id, key));
 	}
 
 	private synchronized void expire(String id, Object key) {

@@ -24,7 +24,7 @@ final class PauseDetector implements Runnable {
 	/**
 	 * The longest gap between two heartbeats that does not count as a pause.
 	 */
-	static final Duration LIMIT = Duration.ofSeconds(1);
+	static final Duration PAUSE_THRESHOLD = Duration.ofSeconds(1);
 
 	private static final Duration INTERVAL = Duration.ofMillis(100);
 
@@ -34,15 +34,15 @@ final class PauseDetector implements Runnable {
 
 	private final AtomicBoolean stalled = new AtomicBoolean();
 
-	private volatile boolean beating;
+	private volatile boolean running;
 
-	private volatile long last;
+	private volatile long lastHeartbeat;
 
 	/**
 	 * The offset of the wall clock from the monotonic clock at the last heartbeat, in
 	 * milliseconds. The monotonic clock does not advance while a machine is suspended.
 	 */
-	private volatile long lead;
+	private volatile long clockOffset;
 
 	PauseDetector(HubScheduler scheduler, Runnable onStall) {
 		this.scheduler = scheduler;
@@ -53,21 +53,21 @@ final class PauseDetector implements Runnable {
 	 * Start the heartbeat. No pause is detected before this call.
 	 */
 	void start() {
-		beat(this.scheduler.nanoTime());
-		this.beating = true;
+		recordHeartbeat(this.scheduler.nanoTime());
+		this.running = true;
 		this.scheduler.schedule(INTERVAL, this);
 	}
 
 	void stop() {
-		this.beating = false;
+		this.running = false;
 	}
 
 	@Override
 	public void run() {
-		if (this.beating) {
+		if (this.running) {
 			long now = this.scheduler.nanoTime();
-			isRegular(now);
-			beat(now);
+			mayHandleMessages(now);
+			recordHeartbeat(now);
 			this.scheduler.schedule(INTERVAL, this);
 		}
 	}
@@ -77,8 +77,8 @@ final class PauseDetector implements Runnable {
 	 * @param now the current value of the monotonic clock
 	 * @return whether messages may be handled
 	 */
-	boolean isRegular(long now) {
-		if (this.beating && (now - this.last > LIMIT.toNanos() || isSuspended(now))
+	boolean mayHandleMessages(long now) {
+		if (this.running && (now - this.lastHeartbeat > PAUSE_THRESHOLD.toNanos() || isSuspended(now))
 				&& this.stalled.compareAndSet(false, true)) {
 			this.onStall.run();
 		}
@@ -91,17 +91,17 @@ final class PauseDetector implements Runnable {
 	 * clocks.
 	 */
 	private boolean isSuspended(long now) {
-		return lead(now) - this.lead > LIMIT.toMillis()
-				&& lead(this.scheduler.nanoTime()) - this.lead > LIMIT.toMillis();
+		return clockOffset(now) - this.clockOffset > PAUSE_THRESHOLD.toMillis()
+				&& clockOffset(this.scheduler.nanoTime()) - this.clockOffset > PAUSE_THRESHOLD.toMillis();
 	}
 
-	private long lead(long now) {
+	private long clockOffset(long now) {
 		return this.scheduler.currentTimeMillis() - now / 1_000_000;
 	}
 
-	private void beat(long now) {
-		this.lead = lead(now);
-		this.last = now;
+	private void recordHeartbeat(long now) {
+		this.clockOffset = clockOffset(now);
+		this.lastHeartbeat = now;
 	}
 
 	boolean isStalled() {
@@ -112,7 +112,7 @@ final class PauseDetector implements Runnable {
 	 * Resume message handling after a pause.
 	 */
 	void recover() {
-		beat(this.scheduler.nanoTime());
+		recordHeartbeat(this.scheduler.nanoTime());
 		this.stalled.set(false);
 	}
 

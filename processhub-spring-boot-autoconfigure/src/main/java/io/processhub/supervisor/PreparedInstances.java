@@ -33,7 +33,7 @@ final class PreparedInstances {
 	 */
 	static final int CAPACITY = 4096;
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
 	private final Queue<Task> queue = new ConcurrentLinkedQueue<>();
 
@@ -43,29 +43,29 @@ final class PreparedInstances {
 
 	private int expected;
 
-	private int makers;
+	private int activeCreators;
 
-	private int era;
+	private int generation;
 
-	PreparedInstances(Supervision supervision) {
-		this.supervision = supervision;
+	PreparedInstances(SupervisorContext context) {
+		this.context = context;
 	}
 
 	/**
 	 * Create instances asynchronously.
 	 * @param types the process types by process id
-	 * @param limit the timeout; an instance whose creation completes later is destroyed
+	 * @param timeout the timeout; an instance whose creation completes later is destroyed
 	 * @param retention how long an instance is kept
 	 * @return a stage that completes with the failures by process id when all creations
 	 * have finished or the timeout has expired
 	 */
-	CompletionStage<Map<String, Throwable>> prepare(Map<String, ProcessType> types, Duration limit,
+	CompletionStage<Map<String, Throwable>> prepare(Map<String, ProcessType> types, Duration timeout,
 			Duration retention) {
 		Batch batch;
 		boolean full;
 		synchronized (this) {
 			full = this.ready.size() + this.expected + types.size() > CAPACITY;
-			batch = new Batch(types, retention, this.era);
+			batch = new Batch(types, retention, this.generation);
 			if (!full) {
 				this.expected += types.size();
 			}
@@ -75,60 +75,60 @@ final class PreparedInstances {
 			return batch.outcome;
 		}
 		batch.tasks.forEach(this.queue::add);
-		Cancellable timer = this.supervision.scheduler.schedule(limit,
+		Cancellable timer = this.context.scheduler.schedule(timeout,
 				() -> batch.failAll("not prepared in time: creating its instance takes too long"));
 		batch.outcome.whenComplete((failures, failure) -> timer.cancel());
-		batch.one();
-		wake(types.size());
+		batch.countDown();
+		startCreators(types.size());
 		return batch.outcome;
 	}
 
-	private void wake(int added) {
-		int max = Math.max(1, this.supervision.settings.maxConcurrentStarts());
+	private void startCreators(int added) {
+		int max = Math.max(1, this.context.settings.maxConcurrentStarts());
 		for (int i = 0; i < added; i++) {
 			synchronized (this) {
-				if (this.makers >= max) {
+				if (this.activeCreators >= max) {
 					return;
 				}
-				this.makers++;
+				this.activeCreators++;
 			}
-			this.supervision.execute(this::makeNext);
+			this.context.execute(this::createNext);
 		}
 	}
 
-	private void makeNext() {
+	private void createNext() {
 		Task task = this.queue.poll();
 		if (task != null) {
-			make(task);
+			create(task);
 		}
 		synchronized (this) {
 			if (this.queue.isEmpty()) {
-				this.makers--;
+				this.activeCreators--;
 				return;
 			}
 		}
-		this.supervision.execute(this::makeNext);
+		this.context.execute(this::createNext);
 	}
 
-	private void make(Task task) {
-		Object made = null;
+	private void create(Task task) {
+		Object created = null;
 		Throwable error = null;
 		if (task.batch.awaits(task.id)) {
 			try {
-				made = task.type.factory().prepare();
+				created = task.type.factory().prepare();
 			}
 			catch (Throwable ex) {
-				Callbacks.keepInterrupt(ex);
+				InstanceCallbacks.restoreInterrupt(ex);
 				error = ex;
 			}
 		}
 		Prepared unused = null;
 		synchronized (this) {
 			this.expected--;
-			if (made != null) {
-				Prepared fresh = new Prepared(task.id, task.type, made);
-				unused = (task.batch.era == this.era && task.batch.done(task.id)) ? keep(fresh, task.batch.retention)
-						: fresh;
+			if (created != null) {
+				Prepared fresh = new Prepared(task.id, task.type, created);
+				unused = (task.batch.generation == this.generation && task.batch.done(task.id))
+						? keep(fresh, task.batch.retention) : fresh;
 			}
 			else if (error == null) {
 				// This instance is created only when its process starts
@@ -138,12 +138,12 @@ final class PreparedInstances {
 		if (unused != null) {
 			destroy(unused);
 		}
-		task.batch.made(task.id, error);
+		task.batch.onCreated(task.id, error);
 	}
 
 	private @Nullable Prepared keep(Prepared prepared, Duration retention) {
 		Prepared before = this.ready.put(prepared.id, prepared);
-		prepared.timer = this.supervision.scheduler.schedule(retention, () -> expire(prepared));
+		prepared.timer = this.context.scheduler.schedule(retention, () -> expire(prepared));
 		if (before != null && before.timer != null) {
 			before.timer.cancel();
 		}
@@ -156,7 +156,7 @@ final class PreparedInstances {
 			current = this.ready.remove(prepared.id, prepared);
 		}
 		if (current) {
-			this.supervision.execute(() -> destroy(prepared));
+			this.context.execute(() -> destroy(prepared));
 		}
 	}
 
@@ -191,7 +191,7 @@ final class PreparedInstances {
 	void discardAll() {
 		List<String> ids;
 		synchronized (this) {
-			this.era++;
+			this.generation++;
 			ids = List.copyOf(this.ready.keySet());
 		}
 		discard(ids);
@@ -204,7 +204,7 @@ final class PreparedInstances {
 		for (String id : ids) {
 			Prepared prepared = remove(id);
 			if (prepared != null) {
-				this.supervision.execute(() -> destroy(prepared));
+				this.context.execute(() -> destroy(prepared));
 			}
 		}
 	}
@@ -218,9 +218,9 @@ final class PreparedInstances {
 			prepared.type.factory().destroy(prepared.instance);
 		}
 		catch (Throwable ex) {
-			Callbacks.keepInterrupt(ex);
-			SafeLog.warn(Supervision.logger,
-					this.supervision.text(prepared.id, "its prepared instance could not be destroyed"), ex);
+			InstanceCallbacks.restoreInterrupt(ex);
+			SafeLog.warn(SupervisorContext.logger,
+					this.context.describe(prepared.id, "its prepared instance could not be destroyed"), ex);
 		}
 	}
 
@@ -263,7 +263,7 @@ final class PreparedInstances {
 
 		private final Duration retention;
 
-		private final int era;
+		private final int generation;
 
 		// Guarded by this
 
@@ -273,14 +273,14 @@ final class PreparedInstances {
 
 		private int pending;
 
-		private Batch(Map<String, ProcessType> types, Duration retention, int era) {
+		private Batch(Map<String, ProcessType> types, Duration retention, int generation) {
 			this.awaited = new HashMap<>(types);
 			this.tasks = types.entrySet()
 				.stream()
 				.map((entry) -> new Task(entry.getKey(), entry.getValue(), this))
 				.toList();
 			this.retention = retention;
-			this.era = era;
+			this.generation = generation;
 			this.pending = types.size() + 1;
 		}
 
@@ -292,16 +292,16 @@ final class PreparedInstances {
 			return this.awaited.remove(id) != null;
 		}
 
-		private void made(String id, @Nullable Throwable error) {
+		private void onCreated(String id, @Nullable Throwable error) {
 			synchronized (this) {
 				if (error != null && this.awaited.remove(id) != null) {
 					this.failures.put(id, error);
 				}
 			}
-			one();
+			countDown();
 		}
 
-		private void one() {
+		private void countDown() {
 			synchronized (this) {
 				this.pending--;
 				if (this.pending > 0) {
@@ -311,13 +311,13 @@ final class PreparedInstances {
 			failAll("not prepared, because the hub is stopping or has no quorum");
 		}
 
-		private void failAll(String why) {
+		private void failAll(String reason) {
 			Map<String, Throwable> failed;
 			synchronized (this) {
 				this.awaited.keySet()
 					.forEach((id) -> this.failures.put(id,
-							new ProcessUnavailableException(PreparedInstances.this.supervision.hub, id,
-									PreparedInstances.this.supervision.text(id, why))));
+							new ProcessUnavailableException(PreparedInstances.this.context.hub, id,
+									PreparedInstances.this.context.describe(id, reason))));
 				this.awaited.clear();
 				failed = new LinkedHashMap<>(this.failures);
 			}

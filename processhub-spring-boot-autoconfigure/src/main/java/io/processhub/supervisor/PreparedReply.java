@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * A reply that later messages can no longer change.
  *
  * @param value the serialized return value, or {@code null} if there is none
- * @param sending the action that sends the reply
+ * @param sendAction the action that sends the reply
  * @since 0.1.0
  * @see Envelope#prepareReply
  */
-public record PreparedReply(byte @Nullable [] value, Runnable sending) {
+public record PreparedReply(byte @Nullable [] value, Runnable sendAction) {
 
 }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.supervisor.persistence.SavedMark;
+import io.processhub.supervisor.persistence.SaveStatistics;
 
 /**
  * Gives the engine access to the state of the processes on this node: which state has
@@ -27,10 +27,10 @@ import io.processhub.supervisor.persistence.SavedMark;
  */
 public final class ProcessStates {
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
-	ProcessStates(Supervision supervision) {
-		this.supervision = supervision;
+	ProcessStates(SupervisorContext context) {
+		this.context = context;
 	}
 
 	/**
@@ -38,30 +38,30 @@ public final class ProcessStates {
 	 * last snapshot. Only processes with periodic checkpoints are tracked.
 	 */
 	public List<String> takeChanged() {
-		List<String> ids = new ArrayList<>(this.supervision.changed);
-		ids.forEach(this.supervision.changed::remove);
+		List<String> ids = new ArrayList<>(this.context.changed);
+		ids.forEach(this.context.changed::remove);
 		return ids;
 	}
 
 	/**
 	 * Take snapshots of running processes, each between two of its messages. Background
 	 * processes are skipped.
-	 * @param limit the timeout for busy processes, which are marked as changed again if
+	 * @param timeout the timeout for busy processes, which are marked as changed again if
 	 * they miss it
 	 * @param deferred receives, on any thread, the processes that were skipped because
 	 * the other snapshots take too much memory; they are marked as changed again
 	 * @return a stage that completes with the snapshots by process id
 	 */
-	public CompletionStage<Map<String, Suspended>> copyStates(Collection<String> ids, Duration limit,
+	public CompletionStage<Map<String, CapturedState>> takeSnapshots(Collection<String> ids, Duration timeout,
 			Consumer<String> deferred) {
-		StateCopies copies = new StateCopies(deferred);
+		SnapshotBatch copies = new SnapshotBatch(deferred);
 		for (String id : ids) {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell != null && !copies.request(cell) && !cell.isRunnable()) {
-				this.supervision.changed.add(id);
+				this.context.changed.add(id);
 			}
 		}
-		return copies.seal(this.supervision.scheduler, limit);
+		return copies.seal(this.context.scheduler, timeout);
 	}
 
 	/**
@@ -69,7 +69,7 @@ public final class ProcessStates {
 	 * @return a live view of the reasons by process id
 	 */
 	public Map<String, String> unserializable() {
-		return this.supervision.stateWatch.reasons();
+		return this.context.stateMonitor.reasons();
 	}
 
 	/**
@@ -77,20 +77,20 @@ public final class ProcessStates {
 	 * @return a live view of the reasons by process id
 	 */
 	public Map<String, String> unreadable() {
-		return this.supervision.stateWatch.unreadable();
+		return this.context.stateMonitor.unreadable();
 	}
 
 	public OversizedStates oversized() {
-		return this.supervision.oversized;
+		return this.context.oversized;
 	}
 
 	/**
 	 * Record that snapshots have been persisted.
 	 * @param copies the snapshots by process id
 	 */
-	public void copied(Map<String, Suspended> copies) {
+	public void onSnapshotsSaved(Map<String, CapturedState> copies) {
 		copies.forEach((id, copy) -> {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell != null) {
 				byte[] state = copy.state();
 				cell.persistence().onSaved((state != null) ? state.length : 0);
@@ -102,19 +102,19 @@ public final class ProcessStates {
 	 * Return statistics of the persisted snapshots of a process.
 	 * @return the statistics, or {@code null} if this node has not persisted a snapshot
 	 */
-	public @Nullable SavedMark saved(String id) {
-		Cell cell = this.supervision.cells.get(id);
+	public @Nullable SaveStatistics saved(String id) {
+		Cell cell = this.context.cells.get(id);
 		return (cell != null) ? cell.persistence().saved() : null;
 	}
 
 	/**
 	 * Request new snapshots of processes, because their last ones may have been lost.
 	 */
-	public void copyAgain(Collection<String> ids) {
+	public void requestSnapshots(Collection<String> ids) {
 		for (String id : ids) {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell != null) {
-				cell.saveAgain();
+				cell.requestResave();
 			}
 		}
 	}
@@ -126,17 +126,17 @@ public final class ProcessStates {
 	 * instance. A process that starts again under the same assignment continues with this
 	 * state.
 	 */
-	public Map<String, UnmergedState> leftStates() {
-		return new TreeMap<>(this.supervision.left);
+	public Map<String, UnmergedState> unmergedStates() {
+		return new TreeMap<>(this.context.unmergedStates);
 	}
 
 	/**
-	 * Remove an entry from the {@linkplain #leftStates() state left by stopped
+	 * Remove an entry from the {@linkplain #unmergedStates() state left by stopped
 	 * instances}.
 	 * @return {@code false} if the entry has already been removed or replaced
 	 */
-	public boolean takeLeftState(String id, UnmergedState state) {
-		return this.supervision.left.remove(id, state);
+	public boolean removeUnmergedState(String id, UnmergedState state) {
+		return this.context.unmergedStates.remove(id, state);
 	}
 
 }

@@ -38,8 +38,8 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
 import io.processhub.process.MoveAware;
 import io.processhub.propagation.Propagation;
-import io.processhub.state.UnopenedStateException;
-import io.processhub.supervisor.StopBatch.Keep;
+import io.processhub.state.UnreadableStateException;
+import io.processhub.supervisor.StopBatch.Retention;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -53,7 +53,7 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 public final class ProcessSupervisor {
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
 	private final CallingProcesses callers;
 
@@ -85,10 +85,10 @@ public final class ProcessSupervisor {
 			HubScheduler scheduler, Executor workers, ThreadFactory loopThreads, RandomGenerator random,
 			Function<String, ProcessReference> references, SupervisorListener listener, HubObservations observations,
 			Propagation propagation, MemoryBudget memory) {
-		this.supervision = new Supervision(hub, node, settings, codec, scheduler, workers, loopThreads, random,
+		this.context = new SupervisorContext(hub, node, settings, codec, scheduler, workers, loopThreads, random,
 				references, listener, observations, propagation, memory);
-		this.callers = new CallingProcesses(this.supervision);
-		this.states = new ProcessStates(this.supervision);
+		this.callers = new CallingProcesses(this.context);
+		this.states = new ProcessStates(this.context);
 	}
 
 	public CallingProcesses callers() {
@@ -101,11 +101,11 @@ public final class ProcessSupervisor {
 	 * @param withStacks whether to include the stack traces of the handlers
 	 */
 	public ProcessLoad inspect(boolean withStacks) {
-		return LoadInspection.run(this.supervision, withStacks);
+		return LoadInspection.run(this.context, withStacks);
 	}
 
 	public MessageStatistics statistics() {
-		return this.supervision.statistics;
+		return this.context.statistics;
 	}
 
 	public ProcessStates states() {
@@ -121,15 +121,15 @@ public final class ProcessSupervisor {
 	 * new instance. One that is suspended with an older epoch is resumed.
 	 * <p>
 	 * The caller keeps the state until a process is up. A process that cannot restore
-	 * that state is never restarted: it fails with an {@link UnopenedStateException}, and
-	 * its messages are passed to the listener.
-	 * @param persistent whether a process that fails to start is restarted as after a
-	 * crash, rather than reported as failed
+	 * that state is never restarted: it fails with an {@link UnreadableStateException},
+	 * and its messages are passed to the listener.
+	 * @param restartOnFailure whether a process that fails to start is restarted as after
+	 * a crash, rather than reported as failed
 	 * @return a stage that completes with the failures by process id when all processes
 	 * are up or have failed; a failed process is no longer present
 	 */
-	public CompletionStage<Map<String, Throwable>> start(Collection<Activation> activations, boolean persistent) {
-		return start(activations, StartBatch.ofKeptStates(persistent), false);
+	public CompletionStage<Map<String, Throwable>> start(Collection<Activation> activations, boolean restartOnFailure) {
+		return start(activations, StartBatch.ofKeptStates(restartOnFailure), false);
 	}
 
 	/**
@@ -147,7 +147,7 @@ public final class ProcessSupervisor {
 		StartBatch batch = StartBatch.onTrial();
 		CompletionStage<Map<String, Throwable>> started = start(activations, batch, false);
 		if (!started.toCompletableFuture().isDone()) {
-			Cancellable end = this.supervision.scheduler.schedule(trial, () -> endTrial(activations, batch, confirm));
+			Cancellable end = this.context.scheduler.schedule(trial, () -> endTrial(activations, batch, confirm));
 			started.whenComplete((failures, failure) -> end.cancel());
 		}
 		return started;
@@ -155,14 +155,14 @@ public final class ProcessSupervisor {
 
 	private void endTrial(Collection<Activation> activations, StartBatch batch, boolean confirm) {
 		if (!confirm) {
-			batch.persist();
+			batch.enableRestarts();
 			return;
 		}
-		StopBatch withdrawn = new StopBatch(this.supervision);
+		StopBatch withdrawn = new StopBatch(this.context);
 		for (Activation activation : activations) {
-			Cell cell = this.supervision.cells.get(activation.spec().id());
+			Cell cell = this.context.cells.get(activation.spec().id());
 			if (cell != null) {
-				CellStop.withdraw(cell, batch, withdrawn);
+				CellStop.cancelStart(cell, batch, withdrawn);
 			}
 		}
 		withdrawn.seal();
@@ -173,17 +173,17 @@ public final class ProcessSupervisor {
 	 * start of such a process uses its prepared instance, and unused instances are
 	 * destroyed.
 	 * @param types the process types by process id
-	 * @param limit the timeout for creating the instances
+	 * @param timeout the timeout for creating the instances
 	 * @param retention how long an instance is kept for its process
 	 * @return a stage that completes with the failures by process id when all creations
 	 * have finished or the timeout has expired
 	 */
-	public CompletionStage<Map<String, Throwable>> prepare(Map<String, ProcessType> types, Duration limit,
+	public CompletionStage<Map<String, Throwable>> prepare(Map<String, ProcessType> types, Duration timeout,
 			Duration retention) {
-		CompletionStage<Map<String, Throwable>> prepared = this.supervision.preparation.prepare(types, limit,
+		CompletionStage<Map<String, Throwable>> prepared = this.context.preparedInstances.prepare(types, timeout,
 				retention);
 		if (this.closed || this.forbidden) {
-			this.supervision.preparation.discardAll();
+			this.context.preparedInstances.discardAll();
 		}
 		return prepared;
 	}
@@ -192,14 +192,14 @@ public final class ProcessSupervisor {
 	 * Return the number of prepared instances that wait for their processes.
 	 */
 	public int prepared() {
-		return this.supervision.preparation.size();
+		return this.context.preparedInstances.size();
 	}
 
 	/**
 	 * Destroy the prepared instances of processes that will not move to this node.
 	 */
 	public void discard(Collection<String> ids) {
-		this.supervision.preparation.discard(ids);
+		this.context.preparedInstances.discard(ids);
 	}
 
 	private CompletionStage<Map<String, Throwable>> start(Collection<Activation> activations, StartBatch batch,
@@ -209,8 +209,8 @@ public final class ProcessSupervisor {
 			for (Activation activation : activations) {
 				String id = activation.spec().id();
 				batch.expect();
-				batch.failed(id, new HubNotRunningException(this.supervision.hub, id,
-						this.supervision.text(id, "not started, as its hub is stopping on this node")));
+				batch.failed(id, new HubNotRunningException(this.context.hub, id,
+						this.context.describe(id, "not started, as its hub is stopping on this node")));
 			}
 			return batch.seal();
 		}
@@ -222,11 +222,11 @@ public final class ProcessSupervisor {
 			}
 			return batch.seal();
 		}
-		StopBatch fenced = new StopBatch(this.supervision);
-		CellPlacer placer = new CellPlacer(this.supervision, batch, fenced, resuming);
-		activations.forEach(placer::place);
+		StopBatch fenced = new StopBatch(this.context);
+		CellActivator placer = new CellActivator(this.context, batch, fenced, resuming);
+		activations.forEach(placer::activate);
 		fenced.seal();
-		this.supervision.startQueue.wake(activations.size());
+		this.context.startQueue.wake(activations.size());
 		if (this.closed || this.forbidden) {
 			// A concurrent shutdown or loss of quorum may have missed the new cells, so
 			// stop them here
@@ -249,7 +249,7 @@ public final class ProcessSupervisor {
 	 */
 	public DeliveryResult deliver(String id, int replica, Envelope envelope, boolean mayRunHere) {
 		while (true) {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell == null) {
 				return DeliveryResult.ABSENT;
 			}
@@ -267,7 +267,7 @@ public final class ProcessSupervisor {
 	 * node
 	 */
 	public @Nullable Recipient recipient(String id) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		return (cell != null) ? Recipient.of(cell) : null;
 	}
 
@@ -276,9 +276,9 @@ public final class ProcessSupervisor {
 	 * passivated.
 	 */
 	public List<String> idle() {
-		long now = this.supervision.scheduler.nanoTime();
+		long now = this.context.scheduler.nanoTime();
 		List<String> idle = new ArrayList<>();
-		this.supervision.cells.forEach((id, cell) -> {
+		this.context.cells.forEach((id, cell) -> {
 			if (cell.isIdle(now)) {
 				idle.add(id);
 			}
@@ -288,22 +288,22 @@ public final class ProcessSupervisor {
 
 	/**
 	 * Ask processes, each between two of its messages, whether they may move now.
-	 * @param limit the timeout for busy processes
+	 * @param timeout the timeout for busy processes
 	 * @return a stage that completes with the ids of the processes that have declined or
 	 * have not responded in time
 	 */
-	public CompletionStage<Set<String>> unwilling(Collection<String> ids, Duration limit) {
-		BatchResults<Boolean> answers = new BatchResults<>();
+	public CompletionStage<Set<String>> findUnwillingToMove(Collection<String> ids, Duration timeout) {
+		BatchResults<Boolean> replies = new BatchResults<>();
 		Set<String> unwilling = new HashSet<>();
 		for (String id : ids) {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell != null && cell.target() instanceof MoveAware) {
 				unwilling.add(id);
-				answers.expect();
-				cell.ask((may) -> answers.add(id, may));
+				replies.expect();
+				cell.askMayMove((may) -> replies.add(id, may));
 			}
 		}
-		return answers.seal(this.supervision.scheduler, limit).thenApply((all) -> {
+		return replies.seal(this.context.scheduler, timeout).thenApply((all) -> {
 			unwilling.removeIf((id) -> all.getOrDefault(id, false));
 			return unwilling;
 		});
@@ -318,7 +318,7 @@ public final class ProcessSupervisor {
 	 * processes are suspended; processes that are absent, already suspended or have ended
 	 * in the meantime are omitted
 	 */
-	public CompletionStage<Map<String, Suspended>> suspend(Collection<String> ids) {
+	public CompletionStage<Map<String, CapturedState>> suspend(Collection<String> ids) {
 		return suspend(ids, StopReason.MIGRATED);
 	}
 
@@ -326,17 +326,17 @@ public final class ProcessSupervisor {
 	 * Suspend processes like {@link #suspend(Collection)}, with a custom stop reason.
 	 * @param reason the reason that is passed to the instances
 	 */
-	public CompletionStage<Map<String, Suspended>> suspend(Collection<String> ids, StopReason reason) {
-		return suspend(ids, new StopBatch(this.supervision, reason));
+	public CompletionStage<Map<String, CapturedState>> suspend(Collection<String> ids, StopReason reason) {
+		return suspend(ids, new StopBatch(this.context, reason));
 	}
 
 	/**
 	 * Suspend processes like {@link #suspend(Collection)}, and also export state that is
 	 * too large for the directory.
-	 * @see Suspended#oversized()
+	 * @see CapturedState#oversized()
 	 */
-	public CompletionStage<Map<String, Suspended>> suspendWithOversized(Collection<String> ids) {
-		return suspend(ids, new StopBatch(this.supervision).acceptingOversized());
+	public CompletionStage<Map<String, CapturedState>> suspendWithOversized(Collection<String> ids) {
+		return suspend(ids, new StopBatch(this.context).acceptingOversized());
 	}
 
 	/**
@@ -345,15 +345,15 @@ public final class ProcessSupervisor {
 	 * @param refusals receives, on any thread, the id and the reason for each process
 	 * that keeps running
 	 */
-	public CompletionStage<Map<String, Suspended>> suspendWithState(Collection<String> ids,
+	public CompletionStage<Map<String, CapturedState>> suspendWithState(Collection<String> ids,
 			BiConsumer<String, String> refusals) {
-		return suspend(ids, new StopBatch(this.supervision, Keep.STATE, refusals));
+		return suspend(ids, new StopBatch(this.context, Retention.STATE, refusals));
 	}
 
-	private CompletionStage<Map<String, Suspended>> suspend(Collection<String> ids, StopBatch batch) {
+	private CompletionStage<Map<String, CapturedState>> suspend(Collection<String> ids, StopBatch batch) {
 		Assert.notNull(ids, "'ids' must not be null");
 		for (String id : ids) {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell != null) {
 				CellStop.suspend(cell, batch);
 			}
@@ -368,11 +368,12 @@ public final class ProcessSupervisor {
 	 * be paused, so they are interrupted and only their state is kept.
 	 * @param withState whether to take a snapshot of the state; a process whose snapshot
 	 * fails keeps running
-	 * @param limit the timeout; a process that is still handling a message by then keeps
-	 * running and is omitted from the result
+	 * @param timeout the timeout; a process that is still handling a message by then
+	 * keeps running and is omitted from the result
 	 */
-	public CompletionStage<Map<String, Suspended>> pause(Collection<String> ids, boolean withState, Duration limit) {
-		return pause(ids, withState, limit, null);
+	public CompletionStage<Map<String, CapturedState>> pause(Collection<String> ids, boolean withState,
+			Duration timeout) {
+		return pause(ids, withState, timeout, null);
 	}
 
 	/**
@@ -380,22 +381,22 @@ public final class ProcessSupervisor {
 	 * @param refusals the callback as for {@link #suspendWithState}, or {@code null} to
 	 * suspend background processes even if that loses their state
 	 */
-	public CompletionStage<Map<String, Suspended>> pause(Collection<String> ids, boolean withState, Duration limit,
-			@Nullable BiConsumer<String, String> refusals) {
+	public CompletionStage<Map<String, CapturedState>> pause(Collection<String> ids, boolean withState,
+			Duration timeout, @Nullable BiConsumer<String, String> refusals) {
 		Assert.notNull(ids, "'ids' must not be null");
 		StopBatch batch = withState
-				? new StopBatch(this.supervision, Keep.INSTANCE_AND_STATE, refusals).acceptingOversized()
-				: new StopBatch(this.supervision, Keep.INSTANCE, null);
+				? new StopBatch(this.context, Retention.INSTANCE_AND_STATE, refusals).acceptingOversized()
+				: new StopBatch(this.context, Retention.INSTANCE, null);
 		List<Cell> cells = new ArrayList<>(ids.size());
 		for (String id : ids) {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell != null) {
 				cells.add(cell);
 				CellStop.suspend(cell, batch);
 			}
 		}
-		CompletableFuture<Map<String, Suspended>> paused = batch.seal();
-		batch.limit(limit, cells);
+		CompletableFuture<Map<String, CapturedState>> paused = batch.seal();
+		batch.cancelAfter(timeout, cells);
 		return paused;
 	}
 
@@ -403,8 +404,8 @@ public final class ProcessSupervisor {
 	 * Return the number of replies and sent messages that are buffered until the state
 	 * that they depend on has been persisted.
 	 */
-	public int heldAnswers() {
-		return this.supervision.cells.values().stream().mapToInt(Cell::heldAnswers).sum();
+	public int bufferedOutputCount() {
+		return this.context.cells.values().stream().mapToInt(Cell::bufferedOutputCount).sum();
 	}
 
 	/**
@@ -425,15 +426,15 @@ public final class ProcessSupervisor {
 	 * not suspended
 	 */
 	public List<Envelope> evict(String id) {
-		Cell cell = this.supervision.cells.get(id);
-		StopBatch batch = new StopBatch(this.supervision);
+		Cell cell = this.context.cells.get(id);
+		StopBatch batch = new StopBatch(this.context);
 		List<Envelope> messages = (cell != null) ? CellStop.evict(cell, batch) : null;
 		if (cell == null || messages == null) {
 			return List.of();
 		}
-		this.supervision.cells.remove(id, cell);
+		this.context.cells.remove(id, cell);
 		batch.seal();
-		return DurableDelivery.giveBack(messages);
+		return DurableDelivery.leaveInStore(messages);
 	}
 
 	/**
@@ -448,15 +449,15 @@ public final class ProcessSupervisor {
 	public CompletionStage<Void> stop(Map<String, Long> epochById, StopReason reason) {
 		Assert.notNull(epochById, "'epochById' must not be null");
 		Assert.notNull(reason, "'reason' must not be null");
-		StopBatch batch = new StopBatch(this.supervision);
+		StopBatch batch = new StopBatch(this.context);
 		epochById.forEach((id, epoch) -> {
-			Cell cell = this.supervision.cells.get(id);
+			Cell cell = this.context.cells.get(id);
 			if (cell != null) {
 				stop(cell, epoch, reason, batch);
 			}
-			Cell stopping = this.supervision.stopping.get(id);
+			Cell stopping = this.context.stopping.get(id);
 			if (stopping != null && stopping != cell) {
-				stopping.whenGone(batch);
+				stopping.whenTerminated(batch);
 			}
 		});
 		return batch.seal().thenAccept((suspended) -> {
@@ -468,22 +469,22 @@ public final class ProcessSupervisor {
 			return;
 		}
 		CellStop.stop(cell, reason, batch, null);
-		this.supervision.cells.remove(cell.id, cell);
+		this.context.cells.remove(cell.id, cell);
 	}
 
 	/**
 	 * Start the detection of JVM pauses. After a pause of more than a second, message
 	 * handling is blocked and the listener is notified.
 	 */
-	public void watch() {
-		this.supervision.pulse.start();
+	public void startPauseDetection() {
+		this.context.pauseDetector.start();
 	}
 
 	/**
 	 * Stop the detection of JVM pauses.
 	 */
-	public void unwatch() {
-		this.supervision.pulse.stop();
+	public void stopPauseDetection() {
+		this.context.pauseDetector.stop();
 	}
 
 	/**
@@ -493,7 +494,7 @@ public final class ProcessSupervisor {
 	 * until it is stopped or replaced
 	 */
 	public void recover(BiPredicate<String, Assignment> isOutdated) {
-		for (Cell cell : this.supervision.cells.values()) {
+		for (Cell cell : this.context.cells.values()) {
 			if (isOutdated.test(cell.id, cell.assignment())) {
 				cell.block();
 			}
@@ -502,13 +503,13 @@ public final class ProcessSupervisor {
 	}
 
 	private void recover() {
-		this.supervision.pulse.recover();
-		this.supervision.cells.values().forEach(Cell::wake);
+		this.context.pauseDetector.recover();
+		this.context.cells.values().forEach(Cell::scheduleIfNeeded);
 	}
 
 	private HubPartitionedException partitioned(String id) {
-		return new HubPartitionedException(this.supervision.hub, id,
-				this.supervision.text(id, "not started, as this side of the cluster has no quorum"));
+		return new HubPartitionedException(this.context.hub, id,
+				this.context.describe(id, "not started, as this side of the cluster has no quorum"));
 	}
 
 	/**
@@ -520,7 +521,7 @@ public final class ProcessSupervisor {
 	 */
 	public CompletionStage<Void> forbid() {
 		this.forbidden = true;
-		this.supervision.preparation.discardAll();
+		this.context.preparedInstances.discardAll();
 		return stopAll(StopReason.PARTITIONED);
 	}
 
@@ -538,8 +539,8 @@ public final class ProcessSupervisor {
 	 */
 	public CompletionStage<Void> shutdown(StopReason reason) {
 		this.closed = true;
-		this.supervision.preparation.discardAll();
-		this.supervision.pulse.stop();
+		this.context.preparedInstances.discardAll();
+		this.context.pauseDetector.stop();
 		recover();
 		return stopAll(reason);
 	}
@@ -549,10 +550,10 @@ public final class ProcessSupervisor {
 	 * persisted.
 	 */
 	public void abandonUnsaved() {
-		for (Cell cell : List.copyOf(this.supervision.stopping.values())) {
+		for (Cell cell : List.copyOf(this.context.stopping.values())) {
 			StopBatch batch;
 			synchronized (cell) {
-				batch = cell.unsavedFor();
+				batch = cell.batchAwaitingFinalWrite();
 			}
 			if (batch != null) {
 				CellStop.abandon(cell, batch, new ArrayList<>());
@@ -562,8 +563,8 @@ public final class ProcessSupervisor {
 
 	private CompletionStage<Void> stopAll(StopReason reason) {
 		Map<String, Long> all = new HashMap<>();
-		this.supervision.stopping.keySet().forEach((id) -> all.put(id, 0L));
-		this.supervision.cells.keySet().forEach((id) -> all.put(id, 0L));
+		this.context.stopping.keySet().forEach((id) -> all.put(id, 0L));
+		this.context.cells.keySet().forEach((id) -> all.put(id, 0L));
 		return stop(all, reason);
 	}
 
@@ -572,14 +573,14 @@ public final class ProcessSupervisor {
 	 * therefore accepts messages.
 	 */
 	public boolean contains(String id) {
-		return this.supervision.cells.containsKey(id);
+		return this.context.cells.containsKey(id);
 	}
 
 	/**
 	 * Return the epoch of a process, or 0 if the process is absent.
 	 */
 	public long epoch(String id) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		return (cell != null) ? cell.epoch() : 0;
 	}
 
@@ -588,16 +589,16 @@ public final class ProcessSupervisor {
 	 * process is absent. Unlike the current epoch, it does not change when the sides of a
 	 * network partition merge.
 	 */
-	public long takenEpoch(String id) {
-		Cell cell = this.supervision.cells.get(id);
-		return (cell != null) ? cell.takenEpoch() : 0;
+	public long initialEpoch(String id) {
+		Cell cell = this.context.cells.get(id);
+		return (cell != null) ? cell.initialEpoch() : 0;
 	}
 
 	/**
 	 * Return the assignment of a process, or {@code null} if the process is absent.
 	 */
 	public @Nullable Assignment assignment(String id) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		return (cell != null) ? cell.assignment() : null;
 	}
 
@@ -606,8 +607,8 @@ public final class ProcessSupervisor {
 	 * entry. A process that supports passivation counts as fenced rather than stopped,
 	 * because another instance may have been passivated and its state still exists.
 	 */
-	public StopReason reasonWithoutEntry(String id) {
-		Cell cell = this.supervision.cells.get(id);
+	public StopReason stopReasonWithoutEntry(String id) {
+		Cell cell = this.context.cells.get(id);
 		return (cell != null && cell.type().idle(id) != null) ? StopReason.FENCED : StopReason.STOPPED;
 	}
 
@@ -616,14 +617,14 @@ public final class ProcessSupervisor {
 	 * the node has not recovered yet.
 	 */
 	public boolean isStalled() {
-		return !this.supervision.pulse.isRegular(this.supervision.scheduler.nanoTime());
+		return !this.context.pauseDetector.mayHandleMessages(this.context.scheduler.nanoTime());
 	}
 
 	/**
 	 * Return whether a process is up on this node with the given epoch.
 	 */
 	public boolean isUp(String id, long epoch) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		return cell != null && cell.isUp(epoch);
 	}
 
@@ -631,7 +632,7 @@ public final class ProcessSupervisor {
 	 * Return whether the given replica of a process is suspended on this node.
 	 */
 	public boolean isSuspended(String id, int replica) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		return cell != null && cell.isSuspended() && cell.assignment().replica() == replica;
 	}
 
@@ -639,17 +640,17 @@ public final class ProcessSupervisor {
 	 * Return whether the given replica of a process is suspended on this node and has
 	 * messages in its mailbox.
 	 */
-	public boolean isKeeping(String id, int replica) {
-		Cell cell = this.supervision.cells.get(id);
-		return cell != null && cell.isKeeping() && cell.assignment().replica() == replica;
+	public boolean isSuspendedWithMessages(String id, int replica) {
+		Cell cell = this.context.cells.get(id);
+		return cell != null && cell.isSuspendedWithMessages() && cell.assignment().replica() == replica;
 	}
 
 	/**
 	 * Return whether a process is a background process on this node. Such a process runs
 	 * on its own thread and cannot be paused.
 	 */
-	public boolean isLoop(String id) {
-		Cell cell = this.supervision.cells.get(id);
+	public boolean isBackgroundProcess(String id) {
+		Cell cell = this.context.cells.get(id);
 		return cell != null && cell.isRunnable();
 	}
 
@@ -657,7 +658,7 @@ public final class ProcessSupervisor {
 	 * Return whether a process is currently handling a message on this node.
 	 */
 	public boolean isHandling(String id) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		if (cell == null) {
 			return false;
 		}
@@ -671,7 +672,7 @@ public final class ProcessSupervisor {
 	 * although it supports state handover.
 	 */
 	public boolean lacksState(String id) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		return cell != null && cell.lacksState();
 	}
 
@@ -679,7 +680,7 @@ public final class ProcessSupervisor {
 	 * Return a copy of the ids of the processes on this node.
 	 */
 	public Collection<String> ids() {
-		return new ArrayList<>(this.supervision.cells.keySet());
+		return new ArrayList<>(this.context.cells.keySet());
 	}
 
 	/**
@@ -687,7 +688,7 @@ public final class ProcessSupervisor {
 	 * not up on this node.
 	 */
 	public @Nullable Object instance(String id) {
-		Cell cell = this.supervision.cells.get(id);
+		Cell cell = this.context.cells.get(id);
 		return (cell != null) ? cell.target() : null;
 	}
 
@@ -698,8 +699,8 @@ public final class ProcessSupervisor {
 	 * backoff
 	 */
 	public Collection<String> active(boolean waiting) {
-		Set<String> active = new HashSet<>(this.supervision.stopping.keySet());
-		this.supervision.cells.forEach((id, cell) -> {
+		Set<String> active = new HashSet<>(this.context.stopping.keySet());
+		this.context.cells.forEach((id, cell) -> {
 			if (cell.isActive(waiting)) {
 				active.add(id);
 			}
@@ -711,14 +712,14 @@ public final class ProcessSupervisor {
 	 * Return the number of processes on this node.
 	 */
 	public int size() {
-		return this.supervision.cells.size();
+		return this.context.cells.size();
 	}
 
 	/**
 	 * Return the total number of messages that wait in the mailboxes.
 	 */
 	public int mailboxDepth() {
-		return this.supervision.loads.values().stream().mapToInt((load) -> load.waiting.intValue()).sum();
+		return this.context.loads.values().stream().mapToInt((load) -> load.waiting.intValue()).sum();
 	}
 
 }

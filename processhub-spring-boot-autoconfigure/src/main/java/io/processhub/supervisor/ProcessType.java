@@ -64,13 +64,13 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 				PersistenceSettings.NONE, null, List.of(), 0);
 	}
 
-	public ProcessType continuing(ErrorPolicy onError) {
+	public ProcessType withErrorPolicy(ErrorPolicy onError) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels,
 				this.maxConcurrency);
 	}
 
-	public ProcessType monitoredBy(ProcessMonitor monitor) {
+	public ProcessType withMonitor(ProcessMonitor monitor) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, monitor, this.callerRuns, this.states, this.onDemand, this.labels, this.maxConcurrency);
 	}
@@ -78,21 +78,22 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	/**
 	 * Return a copy whose quick handlers may run on the thread of a caller.
 	 */
-	public ProcessType runByCallers() {
+	public ProcessType withCallerRuns() {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, true, this.states, this.onDemand, this.labels, this.maxConcurrency);
 	}
 
-	public ProcessType durable(Durability durability) {
-		return keeping(
+	public ProcessType withDurability(Durability durability) {
+		return withPersistence(
 				new PersistenceSettings(durability, this.states.version(), this.states.json(), this.states.access()));
 	}
 
 	/**
 	 * Return a copy with the given JSON serializer for the state.
 	 */
-	public ProcessType storedAs(JsonStateSerializer form) {
-		return keeping(new PersistenceSettings(durability(), this.states.version(), form, this.states.access()));
+	public ProcessType withJsonSerializer(JsonStateSerializer json) {
+		return withPersistence(
+				new PersistenceSettings(durability(), this.states.version(), json, this.states.access()));
 	}
 
 	/**
@@ -102,15 +103,15 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType forHub(PeerVersions peers) {
 		JsonStateSerializer json = this.states.json();
-		return (json != null) ? storedAs(json.forHub(peers)) : this;
+		return (json != null) ? withJsonSerializer(json.forHub(peers)) : this;
 	}
 
-	public ProcessType keeping(PersistenceSettings states) {
+	public ProcessType withPersistence(PersistenceSettings states) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels, this.maxConcurrency);
 	}
 
-	public ProcessType startedBy(@Nullable OnDemand onDemand) {
+	public ProcessType withOnDemand(@Nullable OnDemand onDemand) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, onDemand, this.labels, this.maxConcurrency);
 	}
@@ -118,7 +119,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	/**
 	 * Return a copy whose processes run only on nodes that have the given labels.
 	 */
-	public ProcessType needing(List<String> labels) {
+	public ProcessType withLabels(List<String> labels) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, List.copyOf(labels),
 				this.maxConcurrency);
@@ -129,7 +130,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 * @param maxConcurrency how many handlers may run at once on this node, or 0 for no
 	 * limit
 	 */
-	public ProcessType limitedTo(int maxConcurrency) {
+	public ProcessType withMaxConcurrency(int maxConcurrency) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels, maxConcurrency);
 	}

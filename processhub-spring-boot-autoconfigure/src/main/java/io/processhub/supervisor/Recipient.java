@@ -32,7 +32,7 @@ public final class Recipient {
 	static @Nullable Recipient of(Cell cell) {
 		synchronized (cell) {
 			Instance instance = cell.instance();
-			boolean ready = cell.phase() == CellPhase.Phase.UP && !cell.isEnding() && cell.suspending() == null
+			boolean ready = cell.phase() == CellPhase.Phase.UP && !cell.isEnding() && cell.suspendBatch() == null
 					&& cell.replica().number() == 0 && !cell.isFull();
 			return (ready && instance != null && instance.crash() == null) ? new Recipient(cell, instance, cell.epoch())
 					: null;
@@ -65,7 +65,7 @@ public final class Recipient {
 	}
 
 	void warn(String what, Throwable cause) {
-		SafeLog.warn(Supervision.logger, this.cell.supervision.text(this.cell.id, what), cause);
+		SafeLog.warn(SupervisorContext.logger, this.cell.context.describe(this.cell.id, what), cause);
 	}
 
 }

@@ -41,7 +41,7 @@ final class ReminderTick implements Tick {
 
 	@Override
 	public Object message() {
-		return this.cell.type().readMessage(this.reminder, this.cell.supervision.codec);
+		return this.cell.type().readMessage(this.reminder, this.cell.context.codec);
 	}
 
 	@Override
@@ -50,12 +50,12 @@ final class ReminderTick implements Tick {
 	}
 
 	@Override
-	public boolean put() {
+	public boolean onEnqueue() {
 		return true;
 	}
 
 	@Override
-	public boolean taken() {
+	public boolean onDequeue() {
 		Reminder current = this.cell.reminders().get(this.name);
 		boolean valid = current != null && current.due() == this.reminder.due();
 		if (current != null && valid) {
@@ -63,7 +63,7 @@ final class ReminderTick implements Tick {
 			this.reminder = current;
 		}
 		else {
-			this.cell.reminding().silence(this.name);
+			this.cell.reminderScheduler().markDequeued(this.name);
 		}
 		return valid;
 	}
@@ -76,8 +76,8 @@ final class ReminderTick implements Tick {
 		synchronized (this.cell) {
 			if (!this.begun) {
 				this.begun = true;
-				this.next = this.reminder.next(this.cell.supervision.scheduler);
-				this.cell.reminding().change(this.name, this.next);
+				this.next = this.reminder.next(this.cell.context.scheduler);
+				this.cell.reminderScheduler().change(this.name, this.next);
 			}
 		}
 	}
@@ -88,12 +88,12 @@ final class ReminderTick implements Tick {
 		begin();
 		synchronized (this.cell) {
 			if (again) {
-				comeAgain();
+				scheduleRetry();
 			}
 			if (failed) {
 				this.cell.persistence().onReminderFailed(this.name, this.cell.reminders().get(this.name));
 			}
-			this.cell.reminding().silence(this.name);
+			this.cell.reminderScheduler().markDequeued(this.name);
 		}
 	}
 
@@ -101,15 +101,15 @@ final class ReminderTick implements Tick {
 	 * Schedule a retry of the failed reminder, unless its handler has changed the
 	 * reminder and the changes of the handler are kept.
 	 */
-	private void comeAgain() {
+	private void scheduleRetry() {
 		if (!this.cell.persistence().isDiscardingChanges() && this.cell.reminders().get(this.name) != this.next) {
 			return;
 		}
-		Reminder after = this.reminder.afterFailure(this.cell.supervision.scheduler);
-		this.cell.reminding().change(this.name, after);
+		Reminder after = this.reminder.afterFailure(this.cell.context.scheduler);
+		this.cell.reminderScheduler().change(this.name, after);
 		if (after == null) {
-			SafeLog.error(Supervision.logger,
-					this.cell.supervision.text(this.cell.id,
+			SafeLog.error(SupervisorContext.logger,
+					this.cell.context.describe(this.cell.id,
 							"its reminder '%s' is dropped: every attempt to handle it has failed for a day"
 								.formatted(this.name)),
 					null);

@@ -12,10 +12,10 @@ import io.processhub.ProcessRole;
  *
  * @param number the number of the replica, which is 0 for the primary
  * @param role the role of the instance
- * @param told whether the instance is notified of its role
+ * @param notifiedOfRole whether the instance is notified of its role
  * @since 0.1.0
  */
-public record Replica(int number, ProcessRole role, boolean told) {
+public record Replica(int number, ProcessRole role, boolean notifiedOfRole) {
 
 	/**
 	 * The primary instance, which is active and is not notified of its role.

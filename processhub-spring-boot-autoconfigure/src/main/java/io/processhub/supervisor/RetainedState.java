@@ -12,7 +12,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.process.HandoverAware;
 import io.processhub.state.EncodedState;
 import io.processhub.state.StateSerializer;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 
 /**
  * A state that cannot be serialized, and is passed by reference to the next instance of
@@ -30,12 +30,12 @@ record RetainedState(Object value, String reason) {
 	 */
 	static @Nullable RetainedState of(Instance instance, String reason) {
 		try {
-			Object state = Callbacks.state(instance);
+			Object state = InstanceCallbacks.state(instance);
 			return (state != null) ? new RetainedState(state, reason) : null;
 		}
 		catch (Throwable ex) {
 			// The caller reports the loss with the original failure
-			Callbacks.keepInterrupt(ex);
+			InstanceCallbacks.restoreInterrupt(ex);
 			return null;
 		}
 	}
@@ -47,14 +47,14 @@ record RetainedState(Object value, String reason) {
 	@SuppressWarnings("unchecked")
 	<S> void restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec) {
 		if (this.value instanceof EncodedState encoded) {
-			Callbacks.restore(target, type, codec, encoded);
+			InstanceCallbacks.restore(target, type, codec, encoded);
 			return;
 		}
 		try {
 			target.restoreState((S) this.value);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			throw new UnopenedStateException(ErrorText.of(ex), ex);
+			throw new UnreadableStateException(ErrorText.of(ex), ex);
 		}
 	}
 

@@ -51,12 +51,12 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 		ProcessType type = instance.cell().type();
 		StateAccess fields = type.states().access();
 		try {
-			return fields != null && Callbacks.restore(fields.of(instance.requiredTarget()), type,
-					instance.cell().supervision.codec, state);
+			return fields != null && InstanceCallbacks.restore(fields.of(instance.requiredTarget()), type,
+					instance.cell().context.codec, state);
 		}
 		catch (RuntimeException ex) {
-			Callbacks.warn(instance, "its state could not be restored after a rollback, so the instance is replaced",
-					ex);
+			InstanceCallbacks.warn(instance,
+					"its state could not be restored after a rollback, so the instance is replaced", ex);
 			return false;
 		}
 	}
@@ -85,7 +85,7 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 					&& json.supersedes(this.state, this.abandoned.state(), current.state());
 		}
 		catch (RuntimeException ex) {
-			Callbacks.warn(instance, "its state could not be compared with the one before a rollback", ex);
+			InstanceCallbacks.warn(instance, "its state could not be compared with the one before a rollback", ex);
 			return false;
 		}
 	}
@@ -95,10 +95,10 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 	 */
 	static @Nullable Snapshot capture(Instance instance) {
 		try {
-			return Snapshot.of(Callbacks.serializeTarget(instance), Reminders.NONE);
+			return Snapshot.of(InstanceCallbacks.serializeTarget(instance), Reminders.NONE);
 		}
 		catch (Throwable ex) {
-			Callbacks.keepInterrupt(ex);
+			InstanceCallbacks.restoreInterrupt(ex);
 			return null;
 		}
 	}

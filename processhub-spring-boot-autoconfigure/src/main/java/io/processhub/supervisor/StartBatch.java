@@ -20,24 +20,24 @@ final class StartBatch {
 
 	private final boolean stateKept;
 
-	private volatile boolean persistent;
+	private volatile boolean restartOnFailure;
 
-	StartBatch(boolean persistent) {
-		this(persistent, false, false);
+	StartBatch(boolean restartOnFailure) {
+		this(restartOnFailure, false, false);
 	}
 
-	private StartBatch(boolean persistent, boolean onTrial, boolean stateKept) {
-		this.persistent = persistent;
+	private StartBatch(boolean restartOnFailure, boolean onTrial, boolean stateKept) {
+		this.restartOnFailure = restartOnFailure;
 		this.onTrial = onTrial;
 		this.stateKept = stateKept;
 	}
 
 	/**
 	 * Create a batch whose caller keeps the state until the processes are up.
-	 * @param persistent whether a process that fails to start is restarted
+	 * @param restartOnFailure whether a process that fails to start is restarted
 	 */
-	static StartBatch ofKeptStates(boolean persistent) {
-		return new StartBatch(persistent, false, true);
+	static StartBatch ofKeptStates(boolean restartOnFailure) {
+		return new StartBatch(restartOnFailure, false, true);
 	}
 
 	/**
@@ -66,15 +66,15 @@ final class StartBatch {
 	/**
 	 * From now on, restart a process that fails to start instead of reporting it.
 	 */
-	void persist() {
-		this.persistent = true;
+	void enableRestarts() {
+		this.restartOnFailure = true;
 	}
 
 	/**
 	 * Return whether a process that fails to start is restarted as after a crash.
 	 */
-	boolean isPersistent() {
-		return this.persistent;
+	boolean restartsOnFailure() {
+		return this.restartOnFailure;
 	}
 
 	void expect() {

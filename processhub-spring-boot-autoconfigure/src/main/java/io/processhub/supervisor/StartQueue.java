@@ -33,24 +33,24 @@ final class StartQueue {
 
 	private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-	private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
 	private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/**
 	 * The maximum number of concurrent starts up to which a type may bypass the limit.
 	 */
-	private static final int BYPASSING = 4;
+	private static final int MAX_BYPASSING_STARTS = 4;
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
 	private final Queue<Cell> queue = new ConcurrentLinkedQueue<>();
 
 	private final AtomicInteger starters = new AtomicInteger();
 
-	private final Set<Starting> running = ConcurrentHashMap.newKeySet();
+	private final Set<StarterTask> running = ConcurrentHashMap.newKeySet();
 
-	private final AtomicBoolean looking = new AtomicBoolean();
+	private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
 	/**
 	 * The cells that are being started outside the limit.
@@ -62,8 +62,8 @@ final class StartQueue {
 	 */
 	private volatile long progressAt;
 
-	StartQueue(Supervision supervision) {
-		this.supervision = supervision;
+	StartQueue(SupervisorContext context) {
+		this.context = context;
 	}
 
 	void add(Cell cell) {
@@ -71,45 +71,45 @@ final class StartQueue {
 	}
 
 	void wake(int added) {
-		int max = Math.max(1, this.supervision.settings.maxConcurrentStarts());
+		int max = Math.max(1, this.context.settings.maxConcurrentStarts());
 		for (int i = 0; i < added; i++) {
 			int running = this.starters.get();
 			if (running >= max) {
-				lookLater();
+				scheduleCheck();
 				return;
 			}
 			if (this.starters.compareAndSet(running, running + 1)) {
-				this.supervision.execute(new Starting());
+				this.context.execute(new StarterTask());
 			}
 		}
 	}
 
-	private void lookLater() {
-		if (this.looking.compareAndSet(false, true)) {
-			this.supervision.scheduler.schedule(LOOK_AGAIN, this::look);
+	private void scheduleCheck() {
+		if (this.checkScheduled.compareAndSet(false, true)) {
+			this.context.scheduler.schedule(CHECK_INTERVAL, this::check);
 		}
 	}
 
-	private void look() {
-		this.looking.set(false);
+	private void check() {
+		this.checkScheduled.set(false);
 		if (!this.queue.isEmpty()) {
-			this.running.forEach(Starting::passIfWaiting);
-			if (!this.running.isEmpty() && this.supervision.scheduler.nanoTime() - this.progressAt > STALL_NANOS) {
+			this.running.forEach(StarterTask::releaseSlotIfWaiting);
+			if (!this.running.isEmpty() && this.context.scheduler.nanoTime() - this.progressAt > STALL_NANOS) {
 				bypass();
 			}
-			lookLater();
+			scheduleCheck();
 		}
 	}
 
 	private void bypass() {
 		Map<TypeLoad, Integer> starts = new HashMap<>();
-		Stream.concat(this.running.stream().map(Starting::current), this.bypassing.stream())
+		Stream.concat(this.running.stream().map(StarterTask::current), this.bypassing.stream())
 			.filter(Objects::nonNull)
 			.forEach((cell) -> starts.merge(cell.load, 1, Integer::sum));
 		for (Cell cell : this.queue) {
-			if (starts.merge(cell.load, 1, Integer::sum) <= BYPASSING && this.queue.remove(cell)) {
+			if (starts.merge(cell.load, 1, Integer::sum) <= MAX_BYPASSING_STARTS && this.queue.remove(cell)) {
 				this.bypassing.add(cell);
-				this.supervision.execute(GroupedTask.of(cell.load, () -> {
+				this.context.execute(GroupedTask.of(cell.load, () -> {
 					cell.start();
 					this.bypassing.remove(cell);
 				}));
@@ -123,8 +123,8 @@ final class StartQueue {
 	 */
 	void abandoned(Cell cell) {
 		this.bypassing.remove(cell);
-		for (Starting starting : this.running) {
-			if (starting.abandon(cell)) {
+		for (StarterTask starter : this.running) {
+			if (starter.abandon(cell)) {
 				ended();
 			}
 		}
@@ -140,7 +140,7 @@ final class StartQueue {
 	/**
 	 * A starter task, which starts queued cells one after the other for one time slice.
 	 */
-	private final class Starting implements Runnable {
+	private final class StarterTask implements Runnable {
 
 		private @Nullable Cell current;
 
@@ -157,12 +157,12 @@ final class StartQueue {
 			this.worker = worker;
 			StartQueue queue = StartQueue.this;
 			queue.running.add(this);
-			long began = queue.supervision.scheduler.nanoTime();
+			long began = queue.context.scheduler.nanoTime();
 			queue.progressAt = began;
 			while (next()) {
-				if (queue.supervision.scheduler.nanoTime() - began > SLICE_NANOS) {
+				if (queue.context.scheduler.nanoTime() - began > SLICE_NANOS) {
 					queue.running.remove(this);
-					queue.supervision.execute(new Starting());
+					queue.context.execute(new StarterTask());
 					return;
 				}
 			}
@@ -192,7 +192,7 @@ final class StartQueue {
 			return this.current;
 		}
 
-		void passIfWaiting() {
+		void releaseSlotIfWaiting() {
 			Worker worker = this.worker;
 			Cell cell = current();
 			if (worker != null && cell != null && worker.isWaiting() && abandon(cell)) {

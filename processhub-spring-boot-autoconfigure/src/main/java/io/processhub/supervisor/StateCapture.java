@@ -29,9 +29,9 @@ record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 	 */
 	static StateCapture of(Instance instance, boolean readBack) {
 		try {
-			EncodedState state = Callbacks.serialize(instance);
+			EncodedState state = InstanceCallbacks.serialize(instance);
 			if (readBack && state != null) {
-				StateSerializer serializer = instance.cell().type().serializer(instance.cell().supervision.codec);
+				StateSerializer serializer = instance.cell().type().serializer(instance.cell().context.codec);
 				if (serializer.isVerifying()) {
 					serializer.verify(state, true);
 				}
@@ -42,7 +42,7 @@ record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 			return new StateCapture(instance.cell().persistence().snapshot(state), null);
 		}
 		catch (Throwable ex) {
-			Callbacks.keepInterrupt(ex);
+			InstanceCallbacks.restoreInterrupt(ex);
 			return new StateCapture(null, ex);
 		}
 	}

@@ -24,19 +24,19 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 final class StopBatch {
 
-	static final Duration AFTER_INTERRUPT = Duration.ofSeconds(5);
+	static final Duration INTERRUPT_GRACE_PERIOD = Duration.ofSeconds(5);
 
 	private static final int SHOWN_IDS = 10;
 
 	private static final int SHOWN_STACKS = 3;
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
-	private final BatchResults<Suspended> suspended = new BatchResults<>();
+	private final BatchResults<CapturedState> suspended = new BatchResults<>();
 
 	private final Map<Long, List<Cell>> cellsByTimeout = new TreeMap<>();
 
-	private final Keep keep;
+	private final Retention retention;
 
 	private final StopReason reason;
 
@@ -44,16 +44,16 @@ final class StopBatch {
 
 	private boolean acceptsOversized;
 
-	StopBatch(Supervision supervision) {
-		this(supervision, StopReason.MIGRATED);
+	StopBatch(SupervisorContext context) {
+		this(context, StopReason.MIGRATED);
 	}
 
 	/**
 	 * Create a batch that destroys suspended instances and keeps only their state.
 	 * @param reason the stop reason that is passed to suspended instances
 	 */
-	StopBatch(Supervision supervision, StopReason reason) {
-		this(supervision, Keep.STATE, reason, null);
+	StopBatch(SupervisorContext context, StopReason reason) {
+		this(context, Retention.STATE, reason, null);
 	}
 
 	/**
@@ -62,15 +62,15 @@ final class StopBatch {
 	 * because its state cannot be serialized, or {@code null} if the move cannot be
 	 * postponed
 	 */
-	StopBatch(Supervision supervision, Keep keep, @Nullable BiConsumer<String, String> refusals) {
-		this(supervision, keep, StopReason.MIGRATED, refusals);
+	StopBatch(SupervisorContext context, Retention retention, @Nullable BiConsumer<String, String> refusals) {
+		this(context, retention, StopReason.MIGRATED, refusals);
 	}
 
-	private StopBatch(Supervision supervision, Keep keep, StopReason reason,
+	private StopBatch(SupervisorContext context, Retention retention, StopReason reason,
 			@Nullable BiConsumer<String, String> refusals) {
 		this.refusals = refusals;
-		this.supervision = supervision;
-		this.keep = keep;
+		this.context = context;
+		this.retention = retention;
 		this.reason = reason;
 	}
 
@@ -91,23 +91,23 @@ final class StopBatch {
 		return this.reason;
 	}
 
-	Keep keep() {
-		return this.keep;
+	Retention retention() {
+		return this.retention;
 	}
 
 	/**
 	 * Return whether the move can be postponed, so that a process keeps running if
 	 * suspending it would lose its state.
 	 */
-	boolean canWait() {
+	boolean canPostpone() {
 		return this.refusals != null;
 	}
 
 	/**
 	 * Return whether instances are closed even before their state has been serialized.
 	 */
-	boolean closesAtOnce() {
-		return this.keep == Keep.STATE && !canWait();
+	boolean closesImmediately() {
+		return this.retention == Retention.STATE && !canPostpone();
 	}
 
 	/**
@@ -117,7 +117,7 @@ final class StopBatch {
 		if (this.refusals != null) {
 			this.refusals.accept(id, reason);
 		}
-		gone();
+		skip();
 	}
 
 	/**
@@ -133,19 +133,19 @@ final class StopBatch {
 	 * Enforce the shutdown timeout of a cell, which starts when the batch is sealed.
 	 * Called by the thread that has created the batch.
 	 */
-	void watch(Cell cell) {
+	void enforceTimeout(Cell cell) {
 		this.cellsByTimeout.computeIfAbsent(cell.shutdownMillis(), (timeout) -> new ArrayList<>()).add(cell);
 	}
 
-	void suspended(String id, Suspended rest) {
-		this.suspended.add(id, rest);
+	void suspended(String id, CapturedState state) {
+		this.suspended.add(id, state);
 	}
 
 	/**
 	 * Count down a process that was not suspended, because it has terminated or keeps
 	 * running.
 	 */
-	void gone() {
+	void skip() {
 		this.suspended.skip();
 	}
 
@@ -154,8 +154,8 @@ final class StopBatch {
 	 * @return a future that completes with the state of the suspended processes when all
 	 * processes have finished
 	 */
-	CompletableFuture<Map<String, Suspended>> seal() {
-		this.cellsByTimeout.forEach((timeout, cells) -> later(Duration.ofMillis(timeout), () -> interrupt(cells)));
+	CompletableFuture<Map<String, CapturedState>> seal() {
+		this.cellsByTimeout.forEach((timeout, cells) -> schedule(Duration.ofMillis(timeout), () -> interrupt(cells)));
 		return this.suspended.seal();
 	}
 
@@ -163,21 +163,21 @@ final class StopBatch {
 	 * Start a timeout after which the pending suspensions are cancelled. Called by the
 	 * thread that has created the batch, after sealing it.
 	 */
-	void limit(Duration limit, List<Cell> cells) {
-		later(limit, () -> cells.forEach((cell) -> CellStop.continueHere(cell, this)));
+	void cancelAfter(Duration timeout, List<Cell> cells) {
+		schedule(timeout, () -> cells.forEach((cell) -> CellStop.cancelSuspension(cell, this)));
 	}
 
 	/**
 	 * Enforce the shutdown timeout of a cell, starting now.
 	 */
-	void watchNow(Cell cell) {
-		later(Duration.ofMillis(cell.shutdownMillis()), () -> interrupt(List.of(cell)));
+	void enforceTimeoutNow(Cell cell) {
+		schedule(Duration.ofMillis(cell.shutdownMillis()), () -> interrupt(List.of(cell)));
 	}
 
-	private void later(Duration delay, Runnable task) {
+	private void schedule(Duration delay, Runnable task) {
 		CompletableFuture<?> outcome = this.suspended.outcome();
 		if (!outcome.isDone()) {
-			Cancellable timer = this.supervision.scheduler.schedule(delay, task);
+			Cancellable timer = this.context.scheduler.schedule(delay, task);
 			outcome.whenComplete((all, failure) -> timer.cancel());
 		}
 	}
@@ -185,9 +185,9 @@ final class StopBatch {
 	private void interrupt(List<Cell> cells) {
 		List<Cell> late = cells.stream().filter((cell) -> CellStop.interrupt(cell, this)).toList();
 		if (!late.isEmpty()) {
-			Supervision.logger.warn("Hub '%s': %d processes took longer than their shutdown timeout and were "
-				.formatted(this.supervision.hub, late.size()) + "interrupted: " + ids(late));
-			later(AFTER_INTERRUPT, () -> abandon(late));
+			SupervisorContext.logger.warn("Hub '%s': %d processes took longer than their shutdown timeout and were "
+				.formatted(this.context.hub, late.size()) + "interrupted: " + ids(late));
+			schedule(INTERRUPT_GRACE_PERIOD, () -> abandon(late));
 		}
 	}
 
@@ -204,9 +204,10 @@ final class StopBatch {
 			}
 		}
 		if (!abandoned.isEmpty()) {
-			Supervision.logger.error(("Hub '%s': %d processes did not stop within their shutdown timeout, nor when "
-					+ "interrupted, and were abandoned; they may still run and hold resources: %s%s")
-				.formatted(this.supervision.hub, abandoned.size(), ids(abandoned), stacks));
+			SupervisorContext.logger
+				.error(("Hub '%s': %d processes did not stop within their shutdown timeout, nor when "
+						+ "interrupted, and were abandoned; they may still run and hold resources: %s%s")
+					.formatted(this.context.hub, abandoned.size(), ids(abandoned), stacks));
 		}
 	}
 
@@ -221,7 +222,7 @@ final class StopBatch {
 	/**
 	 * Defines what is kept of a suspended instance.
 	 */
-	enum Keep {
+	enum Retention {
 
 		/**
 		 * Only the state is kept, and the instance is destroyed.

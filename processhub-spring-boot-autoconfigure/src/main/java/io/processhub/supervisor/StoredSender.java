@@ -59,7 +59,7 @@ public final class StoredSender {
 	 * @return a supplier of an object that stays the same for the duration of one wait,
 	 * or of {@code null} if the handler is running or has ended
 	 */
-	public Supplier<@Nullable Object> obstacle() {
+	public Supplier<@Nullable Object> blockedOn() {
 		Cell cell = this.instance.cell();
 		Envelope handled = cell.current();
 		return () -> {

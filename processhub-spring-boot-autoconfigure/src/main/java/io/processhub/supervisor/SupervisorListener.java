@@ -53,9 +53,9 @@ public interface SupervisorListener {
 	 * Called when a process has crashed and its latest state is lost. The process has
 	 * been removed from the supervisor, and the listener must restart it from its last
 	 * checkpoint.
-	 * @param pause the backoff before the restart
+	 * @param backoff the backoff before the restart
 	 */
-	default void stateLost(String id, long epoch, Duration pause) {
+	default void stateLost(String id, long epoch, Duration backoff) {
 	}
 
 	/**
@@ -82,9 +82,9 @@ public interface SupervisorListener {
 	/**
 	 * Called when a fenced instance has stopped and has left a state that can be merged
 	 * into the instance that replaced it.
-	 * @see ProcessStates#leftStates()
+	 * @see ProcessStates#unmergedStates()
 	 */
-	void leftState(String id);
+	void unmergedStateRetained(String id);
 
 	/**
 	 * Called when a JVM pause has been detected. No message is handled until

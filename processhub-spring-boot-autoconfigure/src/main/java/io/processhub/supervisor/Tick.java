@@ -17,13 +17,13 @@ interface Tick extends Envelope {
 	 * Called under the monitor of the cell before the message is enqueued.
 	 * @return whether to enqueue the message
 	 */
-	boolean put();
+	boolean onEnqueue();
 
 	/**
 	 * Called under the monitor of the cell when the message is dequeued.
 	 * @return whether to handle the message
 	 */
-	boolean taken();
+	boolean onDequeue();
 
 	/**
 	 * Called when the message has been handled, or has turned out to be undeliverable.
@@ -37,7 +37,7 @@ interface Tick extends Envelope {
 	}
 
 	@Override
-	default void reply(@Nullable Object answer) {
+	default void reply(@Nullable Object value) {
 	}
 
 	@Override

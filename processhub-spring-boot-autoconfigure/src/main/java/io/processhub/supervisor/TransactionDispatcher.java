@@ -21,10 +21,10 @@ import io.processhub.supervisor.persistence.StoreCommits;
  */
 final class TransactionDispatcher implements TransactionListener {
 
-	private final Supervision supervision;
+	private final SupervisorContext context;
 
-	TransactionDispatcher(Supervision supervision) {
-		this.supervision = supervision;
+	TransactionDispatcher(SupervisorContext context) {
+		this.context = context;
 	}
 
 	@Override
@@ -41,7 +41,7 @@ final class TransactionDispatcher implements TransactionListener {
 
 	private void beforeHandlerTransaction(Turn turn, StoreCommits commits) {
 		Instance instance = turn.cell().requiredInstance();
-		boolean redelivered = Handling.isRedelivered(turn.current());
+		boolean redelivered = HandlerInvocation.isRedelivered(turn.current());
 		if (instance.incompleteReversal() == null) {
 			// The removal of a durable message or a reminder must be part of the commit
 			if (turn.isHandlerReadOnly() && !redelivered) {
@@ -54,9 +54,9 @@ final class TransactionDispatcher implements TransactionListener {
 		}
 		// An advice retries the handler on a state that could not be reverted
 		Assert.state(!redelivered && !commits.isAtomicityRequested() && turn.cell().type().states().access() == null,
-				() -> this.supervision.text(instance.id(), "a rollback cannot restore a HandoverAware state in place, "
+				() -> this.context.describe(instance.id(), "a rollback cannot restore a HandoverAware state in place, "
 						+ "so the handler cannot be retried; retry the call, or use @ProcessState fields"));
-		this.supervision.unreverted.warn(() -> this.supervision.text(instance.id(),
+		this.context.unreverted.warn(() -> this.context.describe(instance.id(),
 				"its handler is retried with the changes of the attempt that was rolled back, because a HandoverAware "
 						+ "state cannot be restored in place; use @ProcessState fields, or retry the call"));
 		// Call this before cancelling the reversal, so that it captures the earlier
@@ -97,7 +97,8 @@ final class TransactionDispatcher implements TransactionListener {
 	public void afterRollback(String name) {
 		dispatch((turn, commits) -> {
 			if (turn.isAroundHandler(name)) {
-				commits.afterHandlerRollback(Handling.isRedelivered(turn.current()), turn.isHandlerAsynchronous());
+				commits.afterHandlerRollback(HandlerInvocation.isRedelivered(turn.current()),
+						turn.isHandlerAsynchronous());
 			}
 		});
 	}
@@ -111,7 +112,7 @@ final class TransactionDispatcher implements TransactionListener {
 	}
 
 	private void dispatch(BiConsumer<Turn, StoreCommits> event) {
-		Turn turn = this.supervision.waits.present();
+		Turn turn = this.context.waits.currentTurn();
 		StoreCommits commits = (turn != null) ? turn.cell().persistence().storeCommits() : null;
 		if (turn != null && commits != null) {
 			event.accept(turn, commits);

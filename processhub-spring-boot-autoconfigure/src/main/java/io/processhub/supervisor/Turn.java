@@ -62,7 +62,7 @@ final class Turn implements GroupedTask {
 	/**
 	 * The observation of a message whose handler has returned an incomplete stage.
 	 */
-	private HubObservation promised = HubObservation.NONE;
+	private HubObservation asyncObservation = HubObservation.NONE;
 
 	/**
 	 * The messages from the current handler that are buffered until the state has been
@@ -85,7 +85,7 @@ final class Turn implements GroupedTask {
 	 */
 	private @Nullable MethodStatistics method;
 
-	private long methodBegan;
+	private long methodStartedAt;
 
 	Turn(Cell cell) {
 		this.cell = cell;
@@ -114,7 +114,7 @@ final class Turn implements GroupedTask {
 	 * Publish the method that is being handled, for diagnostics on other threads.
 	 */
 	void method(@Nullable MethodStatistics method, long began) {
-		this.methodBegan = began;
+		this.methodStartedAt = began;
 		// Another thread must not see the method before its start time
 		VarHandle.releaseFence();
 		this.method = method;
@@ -124,8 +124,8 @@ final class Turn implements GroupedTask {
 		return this.method;
 	}
 
-	long methodBegan() {
-		return this.methodBegan;
+	long methodStartedAt() {
+		return this.methodStartedAt;
 	}
 
 	boolean isOnCallersThread() {
@@ -158,15 +158,15 @@ final class Turn implements GroupedTask {
 		}
 	}
 
-	void promise(HubObservation observation) {
-		this.promised = observation;
+	void observeAsync(HubObservation observation) {
+		this.asyncObservation = observation;
 	}
 
 	/**
 	 * End the observation of an asynchronous handler whose result is no longer awaited.
 	 */
 	void abandon() {
-		this.promised.end(ObservationOutcome.UNKNOWN, null);
+		this.asyncObservation.end(ObservationOutcome.UNKNOWN, null);
 	}
 
 	/**
@@ -210,25 +210,25 @@ final class Turn implements GroupedTask {
 	 * Send a message immediately, or buffer it if output has to wait until the state has
 	 * been persisted. A buffered message is never sent if the state is lost.
 	 */
-	void send(Runnable sending, int size) {
+	void send(Runnable sendAction, int size) {
 		if (this.sent != null) {
-			this.sent.add(sending);
+			this.sent.add(sendAction);
 			this.sentBytes += size;
 		}
 		else {
-			sending.run();
+			sendAction.run();
 		}
 	}
 
 	/**
 	 * Send the buffered messages of the current handler immediately.
 	 */
-	void sendNow() {
+	void flushMessages() {
 		if (this.sent != null && !this.sent.isEmpty()) {
-			List<Runnable> known = this.sent;
+			List<Runnable> buffered = this.sent;
 			this.sent = new ArrayList<>(0);
 			this.sentBytes = 0;
-			known.forEach(Runnable::run);
+			buffered.forEach(Runnable::run);
 		}
 	}
 
@@ -240,9 +240,9 @@ final class Turn implements GroupedTask {
 	 * Remove and return the buffered messages of the current handler.
 	 */
 	List<Runnable> takeSent() {
-		List<Runnable> known = (this.sent != null) ? this.sent : List.of();
+		List<Runnable> buffered = (this.sent != null) ? this.sent : List.of();
 		this.sent = null;
-		return known;
+		return buffered;
 	}
 
 	/**
@@ -261,10 +261,10 @@ final class Turn implements GroupedTask {
 		run(() -> {
 			Work work = proceed();
 			if (work == Work.START) {
-				new InstanceStart(this.cell).run();
-				work = handOn();
+				new InstanceStarter(this.cell).run();
+				work = detach();
 				if (work != Work.NONE && work != Work.LOST) {
-					this.cell.supervision.execute(this);
+					this.cell.context.execute(this);
 				}
 			}
 			else if (work != Work.NONE && work != Work.LOST) {
@@ -277,14 +277,14 @@ final class Turn implements GroupedTask {
 	 * Handle the message on the thread of its sender if its handler is known to be quick,
 	 * and otherwise on a worker.
 	 */
-	void handleHere() {
-		int[] nesting = this.cell.supervision.nesting();
+	void handleOnCallersThread() {
+		int[] nesting = this.cell.context.nesting();
 		nesting[0]++;
 		try {
 			run(() -> {
-				Outcome outcome = new Handling(this).run();
+				Outcome outcome = new HandlerInvocation(this).run();
 				if (outcome != null) {
-					giveAway(outcome);
+					releaseAndReply(outcome);
 				}
 			});
 		}
@@ -294,10 +294,10 @@ final class Turn implements GroupedTask {
 	}
 
 	private void run(Runnable task) {
-		Supervision supervision = this.cell.supervision;
-		WaitGraph waits = supervision.waits;
+		SupervisorContext context = this.cell.context;
+		WaitGraph waits = context.waits;
 		Turn before = waits.enter(this);
-		Propagation.Scope label = supervision.propagation.label(supervision.hub, this.cell.id);
+		Propagation.Scope label = context.propagation.label(context.hub, this.cell.id);
 		try (label) {
 			task.run();
 		}
@@ -314,8 +314,9 @@ final class Turn implements GroupedTask {
 	 * Otherwise the turn would never be released and the cell would be stuck.
 	 */
 	private void recover(Throwable error) {
-		Supervision supervision = this.cell.supervision;
-		SafeLog.error(Supervision.logger, supervision.text(this.cell.id, "recovering from an internal error"), error);
+		SupervisorContext context = this.cell.context;
+		SafeLog.error(SupervisorContext.logger, context.describe(this.cell.id, "recovering from an internal error"),
+				error);
 		Envelope message;
 		Instance instance;
 		synchronized (this.cell) {
@@ -326,48 +327,48 @@ final class Turn implements GroupedTask {
 			instance.crash(error);
 		}
 		if (message != null) {
-			CellEnd.fail(this.cell, List.of(message), false);
+			CellFinalizer.fail(this.cell, List.of(message), false);
 		}
-		Work work = handOn();
+		Work work = detach();
 		if (work != Work.NONE && work != Work.LOST) {
-			supervision.executeLater(this);
+			context.executeLater(this);
 		}
 	}
 
 	private void work() {
 		Cell cell = this.cell;
-		long began = cell.supervision.scheduler.nanoTime();
+		long began = cell.context.scheduler.nanoTime();
 		int handled = 0;
 		Outcome outcome = null;
 		while (true) {
 			Work work = proceed();
 			if (outcome != null && work != Work.LOST) {
-				outcome.answer(cell.supervision, cell.id);
+				outcome.report(cell.context, cell.id);
 				outcome = null;
 			}
 			switch (work) {
 				case NONE, LOST -> {
 					return;
 				}
-				case START -> new InstanceStart(cell).run();
-				case TELL_ROLE -> cell.requiredInstance().tellRole();
-				case KEEP -> cell.persistence().saveReminders(cell.requiredInstance());
-				case ASK -> cell.answer();
-				case COPY -> StateCopies.copy(cell);
+				case START -> new InstanceStarter(cell).run();
+				case NOTIFY_ROLE -> cell.requiredInstance().notifyRoleChange();
+				case SAVE_REMINDERS -> cell.persistence().saveReminders(cell.requiredInstance());
+				case ASK_MAY_MOVE -> cell.replyToMoveQuery();
+				case SNAPSHOT -> SnapshotBatch.copy(cell);
 				case SAVE -> cell.persistence().flush(cell.requiredInstance());
-				case CRASH -> new InstanceEnd(cell, cell.requiredInstance()).crash();
-				case END -> new InstanceEnd(cell, cell.requiredInstance()).end();
-				case SUSPEND -> new Departure(cell).suspend();
-				case STOP -> new Departure(cell).stop();
+				case CRASH -> new RestartHandler(cell, cell.requiredInstance()).handleCrash();
+				case END -> new RestartHandler(cell, cell.requiredInstance()).handleEnd();
+				case SUSPEND -> new InstanceDeactivation(cell).suspend();
+				case STOP -> new InstanceDeactivation(cell).stop();
 				case HANDLE -> {
-					outcome = new Handling(this).run();
+					outcome = new HandlerInvocation(this).run();
 					if (outcome == null) {
 						return;
 					}
 					handled++;
 					if (handled >= SLICE_MESSAGES || Thread.currentThread().isInterrupted()
-							|| cell.supervision.scheduler.nanoTime() - began > SLICE_NANOS) {
-						giveAway(outcome);
+							|| cell.context.scheduler.nanoTime() - began > SLICE_NANOS) {
+						releaseAndReply(outcome);
 						return;
 					}
 				}
@@ -386,7 +387,7 @@ final class Turn implements GroupedTask {
 			if (this.current != null) {
 				this.cell.endMessage();
 			}
-			Work work = this.cell.next();
+			Work work = this.cell.nextWork();
 			if (work == Work.LOST) {
 				return work;
 			}
@@ -398,7 +399,7 @@ final class Turn implements GroupedTask {
 			}
 			if (work == Work.NONE || (work == Work.HANDLE && this.current == null)) {
 				this.thread = null;
-				this.cell.leave(this);
+				this.cell.releaseTurn(this);
 				return Work.NONE;
 			}
 			this.thread = Thread.currentThread();
@@ -412,16 +413,16 @@ final class Turn implements GroupedTask {
 	 * @return {@link Work#NONE}, {@link Work#LOST}, or the work for which the caller must
 	 * submit this turn to a worker
 	 */
-	private Work handOn() {
+	private Work detach() {
 		synchronized (this.cell) {
 			this.cell.endMessage();
-			Work work = this.cell.next();
+			Work work = this.cell.nextWork();
 			if (work != Work.LOST) {
 				this.current = null;
 			}
 			leaveThread();
 			if (work == Work.NONE) {
-				this.cell.leave(this);
+				this.cell.releaseTurn(this);
 			}
 			return work;
 		}
@@ -454,9 +455,9 @@ final class Turn implements GroupedTask {
 	/**
 	 * Put the message back at the head of the mailbox, and continue on a worker.
 	 */
-	void handleElsewhere() {
+	void continueOnWorker() {
 		if (putBack()) {
-			this.cell.supervision.execute(this);
+			this.cell.context.execute(this);
 		}
 	}
 
@@ -464,10 +465,10 @@ final class Turn implements GroupedTask {
 	 * Put the message back at the head of the mailbox, and release the turn until the
 	 * cell has work that it may do.
 	 */
-	void shelve() {
+	void putBackAndRelease() {
 		if (putBack()) {
 			this.cell.change(() -> {
-				this.cell.leave(this);
+				this.cell.releaseTurn(this);
 				return true;
 			});
 		}
@@ -482,7 +483,7 @@ final class Turn implements GroupedTask {
 			}
 			this.current = null;
 			this.cell.endMessage();
-			if (!(envelope instanceof Tick tick) || tick.put()) {
+			if (!(envelope instanceof Tick tick) || tick.onEnqueue()) {
 				this.cell.enqueueFirst(envelope);
 			}
 			return true;
@@ -493,23 +494,23 @@ final class Turn implements GroupedTask {
 	 * Release the turn, or pass it to a worker if the cell has more work, and send the
 	 * reply.
 	 */
-	void giveAway(Outcome outcome) {
-		Supervision supervision = this.cell.supervision;
-		Work work = handOn();
+	void releaseAndReply(Outcome outcome) {
+		SupervisorContext context = this.cell.context;
+		Work work = detach();
 		if (work == Work.LOST) {
 			return;
 		}
 		// Reply first, because a stop or move must not complete before the pending reply
 		// is sent
-		boolean answerFirst = work == Work.STOP || work == Work.SUSPEND;
-		if (answerFirst) {
-			outcome.answer(supervision, this.cell.id);
+		boolean replyFirst = work == Work.STOP || work == Work.SUSPEND;
+		if (replyFirst) {
+			outcome.report(context, this.cell.id);
 		}
 		if (work != Work.NONE) {
-			supervision.execute(this);
+			context.execute(this);
 		}
-		if (!answerFirst) {
-			outcome.answer(supervision, this.cell.id);
+		if (!replyFirst) {
+			outcome.report(context, this.cell.id);
 		}
 	}
 
@@ -518,7 +519,7 @@ final class Turn implements GroupedTask {
 	 */
 	enum Work {
 
-		NONE, START, TELL_ROLE, KEEP, ASK, COPY, SAVE, HANDLE, CRASH, END, SUSPEND, STOP,
+		NONE, START, NOTIFY_ROLE, SAVE_REMINDERS, ASK_MAY_MOVE, SNAPSHOT, SAVE, HANDLE, CRASH, END, SUSPEND, STOP,
 
 		/**
 		 * The cell has terminated, and the thread with the turn must not touch it.

@@ -42,10 +42,10 @@ final class TypeLoad {
 	 */
 	private volatile @Nullable Long missedAt;
 
-	TypeLoad(Supervision supervision, ProcessType type) {
+	TypeLoad(SupervisorContext context, ProcessType type) {
 		this.name = type.name();
-		this.statistics = supervision.statistics;
-		this.bulkhead = (type.maxConcurrency() > 0) ? new Bulkhead(supervision, this, type) : null;
+		this.statistics = context.statistics;
+		this.bulkhead = (type.maxConcurrency() > 0) ? new Bulkhead(context, this, type) : null;
 	}
 
 	MethodStatistics statisticsOf(Object message) {

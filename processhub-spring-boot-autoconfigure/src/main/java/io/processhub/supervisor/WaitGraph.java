@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitGraph {
 
-	private final ThreadLocal<@Nullable Turn[]> present = ThreadLocal.withInitial(() -> new Turn[1]);
+	private final ThreadLocal<@Nullable Turn[]> currentTurn = ThreadLocal.withInitial(() -> new Turn[1]);
 
-	private final Map<String, Wait> waits = new ConcurrentHashMap<>();
+	private final Map<String, ProcessWait> waits = new ConcurrentHashMap<>();
 
 	private final AtomicLong numbers = new AtomicLong();
 
@@ -51,18 +51,18 @@ final class WaitGraph {
 	 * @return the previous turn of the thread, which must be passed to {@link #leave}
 	 */
 	@Nullable Turn enter(Turn turn) {
-		@Nullable Turn[] present = this.present.get();
-		Turn before = present[0];
+		@Nullable Turn[] currentTurn = this.currentTurn.get();
+		Turn before = currentTurn[0];
 		turn.callingTurn(before);
-		present[0] = turn;
+		currentTurn[0] = turn;
 		return before;
 	}
 
 	/**
 	 * Return the current turn of the calling thread.
 	 */
-	@Nullable Turn present() {
-		return this.present.get()[0];
+	@Nullable Turn currentTurn() {
+		return this.currentTurn.get()[0];
 	}
 
 	/**
@@ -70,46 +70,46 @@ final class WaitGraph {
 	 * @param before the result of {@link #enter}
 	 */
 	void leave(@Nullable Turn before) {
-		this.present.get()[0] = before;
+		this.currentTurn.get()[0] = before;
 	}
 
 	/**
 	 * Record that the current process of the calling thread waits for other processes.
 	 * The wait also applies to the processes of the enclosing turns.
 	 * @param starts whether it waits for their start rather than for their replies
-	 * @param refuse aborts the wait if it later turns out to be part of a deadlock
+	 * @param abort aborts the wait if it later turns out to be part of a deadlock
 	 * @return {@code false} if the wait would deadlock, in which case it is not recorded
 	 */
-	boolean begin(Collection<String> ids, boolean starts, Runnable refuse) {
-		Turn present = this.present.get()[0];
-		if (present == null) {
+	boolean begin(Collection<String> ids, boolean starts, Runnable abort) {
+		Turn currentTurn = this.currentTurn.get()[0];
+		if (currentTurn == null) {
 			return true;
 		}
-		Wait wait = new Wait(ids, starts, this.numbers.incrementAndGet(), this.clock.getAsLong(), refuse);
-		for (Turn turn = present; turn != null; turn = turn.callingTurn()) {
+		ProcessWait wait = new ProcessWait(ids, starts, this.numbers.incrementAndGet(), this.clock.getAsLong(), abort);
+		for (Turn turn = currentTurn; turn != null; turn = turn.callingTurn()) {
 			this.waits.put(turn.cell().id, wait);
 		}
-		if (isAwaitedBy(wait, present)) {
+		if (isAwaitedBy(wait, currentTurn)) {
 			end();
 			return false;
 		}
 		return true;
 	}
 
-	private boolean isAwaitedBy(Wait wait, Turn present) {
+	private boolean isAwaitedBy(ProcessWait wait, Turn currentTurn) {
 		Set<String> seen = new HashSet<>();
 		Deque<String> open = new ArrayDeque<>();
 		for (String id : wait.ids()) {
 			// A start only blocks on a process that is still starting
-			if (!wait.starts() || (!isAt(id, present) && this.isStarting.test(id))) {
+			if (!wait.starts() || (!isInTurnOf(id, currentTurn) && this.isStarting.test(id))) {
 				open.add(id);
 			}
 		}
 		for (String id = open.poll(); id != null; id = open.poll()) {
-			if (isAt(id, present)) {
+			if (isInTurnOf(id, currentTurn)) {
 				return true;
 			}
-			Wait next = seen.add(id) ? this.waits.get(id) : null;
+			ProcessWait next = seen.add(id) ? this.waits.get(id) : null;
 			if (next != null) {
 				next.ids().stream().filter((each) -> !next.starts() || this.isStarting.test(each)).forEach(open::add);
 			}
@@ -117,8 +117,8 @@ final class WaitGraph {
 		return false;
 	}
 
-	private static boolean isAt(String id, Turn present) {
-		for (Turn turn = present; turn != null; turn = turn.callingTurn()) {
+	private static boolean isInTurnOf(String id, Turn currentTurn) {
+		for (Turn turn = currentTurn; turn != null; turn = turn.callingTurn()) {
 			if (turn.cell().id.equals(id)) {
 				return true;
 			}
@@ -130,7 +130,7 @@ final class WaitGraph {
 	 * Record that the processes of the calling thread have stopped waiting.
 	 */
 	void end() {
-		for (Turn turn = this.present.get()[0]; turn != null; turn = turn.callingTurn()) {
+		for (Turn turn = this.currentTurn.get()[0]; turn != null; turn = turn.callingTurn()) {
 			end(turn.cell());
 		}
 	}
@@ -146,14 +146,14 @@ final class WaitGraph {
 	 * Return the ongoing waits. Processes whose turns are nested on one thread share the
 	 * same wait.
 	 */
-	Collection<Wait> all() {
+	Collection<ProcessWait> all() {
 		return this.waits.values();
 	}
 
 	/**
 	 * Return the ongoing wait of a process, or {@code null} if there is none.
 	 */
-	@Nullable Wait of(String id) {
+	@Nullable ProcessWait of(String id) {
 		return this.waits.get(id);
 	}
 

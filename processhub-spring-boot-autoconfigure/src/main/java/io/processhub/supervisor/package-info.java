@@ -22,7 +22,7 @@
  * kept in separate objects:
  * <ul>
  * <li>{@code Cell}, with its superclasses {@code Mailbox}, {@code CellPhase},
- * {@code CellProcess} and {@code CellEnding}, holds the messages, the phase, the
+ * {@code CellProcess} and {@code StoppableCell}, holds the messages, the phase, the
  * assignment and any pending request to suspend or stop.</li>
  * <li>{@code TypeLoad} holds the backlog and the {@code Bulkhead} of a process type. All
  * cells of the type share it.</li>
@@ -32,10 +32,10 @@
  * its handler has sent. It exists while the cell has work.</li>
  * <li>{@code StatePersistence} persists the state and buffers the replies that wait for a
  * write. Every cell has one.</li>
- * <li>{@code Reminding} holds the reminders and their timer. It is created with the first
- * reminder.</li>
- * <li>{@code Ending} holds the stop reason and the successor of the cell. It exists once
- * a stop has been requested.</li>
+ * <li>{@code ReminderScheduler} holds the reminders and their timer. It is created with
+ * the first reminder.</li>
+ * <li>{@code StopRequest} holds the stop reason and the successor of the cell. It exists
+ * once a stop has been requested.</li>
  * </ul>
  */
 @NullMarked

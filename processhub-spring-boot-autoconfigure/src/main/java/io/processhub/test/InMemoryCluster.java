@@ -67,7 +67,7 @@ final class InMemoryCluster {
 	}
 
 	private SlotReply execute(int slot, SlotCommand command) {
-		if (!command.isWitnessed(this.members::containsKey)) {
+		if (!command.isFromCurrentMember(this.members::containsKey)) {
 			throw new IllegalStateException("The sender of a command for slot " + slot + " has left the cluster");
 		}
 		synchronized (this.slots) {

@@ -58,7 +58,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private final @Nullable SerializationFailures failures;
 
-	private final Work work;
+	private final TaskTracker work;
 
 	private final HubScheduler scheduler;
 
@@ -83,21 +83,22 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 * @param classLoader the class loader for deserializing messages
 	 * @param virtual whether user code runs on virtual threads
 	 */
-	InMemoryEngineFactory(Work work, HubScheduler scheduler, HubObservations observations, Propagation propagation,
-			List<String> deserializationAllowed, @Nullable ClassLoader classLoader, boolean virtual, ProcessStore store,
-			@Nullable MessagePolicy messages, @Nullable SerializationFailures failures) {
+	InMemoryEngineFactory(TaskTracker work, HubScheduler scheduler, HubObservations observations,
+			Propagation propagation, List<String> deserializationAllowed, @Nullable ClassLoader classLoader,
+			boolean virtual, ProcessStore store, @Nullable MessagePolicy messages,
+			@Nullable SerializationFailures failures) {
 		this.failures = failures;
 		this.messages = messages;
 		this.store = store;
 		this.work = work;
-		this.scheduler = work.count(scheduler);
+		this.scheduler = work.track(scheduler);
 		this.observations = observations;
 		this.propagation = propagation;
 		this.deserializationAllowed = deserializationAllowed;
 		this.classLoader = classLoader;
 		this.loopThreads = virtual ? WorkerThreads.virtual(THREADS) : WorkerThreads.platform(THREADS);
 		this.pool = Executors.newCachedThreadPool(this.loopThreads);
-		this.executor = work.count(this.pool);
+		this.executor = work.track(this.pool);
 	}
 
 	@Override
@@ -107,11 +108,11 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		types.forEach((name, type) -> onWorkers.put(name,
 				new ProcessType(name, type.restart(), type.shutdownTimeout(), type.tag(), type.factory(),
 						type.handlers().onWorkers())
-					.continuing(type.onError())
-					.keeping(type.states())
-					.startedBy(type.onDemand())
-					.needing(type.labels())
-					.limitedTo(type.maxConcurrency())));
+					.withErrorPolicy(type.onError())
+					.withPersistence(type.states())
+					.withOnDemand(type.onDemand())
+					.withLabels(type.labels())
+					.withMaxConcurrency(type.maxConcurrency())));
 		PayloadCodec codec = HazelcastClusterCodec.create(settings.hubId(), this.deserializationAllowed,
 				this.classLoader);
 		SendableArguments.check(settings.hubId(), settings.processes(), codec);
@@ -152,15 +153,15 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 * Return whether a reminder of a passivated process, or a durable message, is due but
 	 * has not been picked up yet.
 	 */
-	boolean isAnyLate() {
+	boolean hasOverdueWork() {
 		Instant now = Instant.ofEpochMilli(this.scheduler.currentTimeMillis());
 		return this.hubs.values()
 			.stream()
-			.anyMatch((hub) -> (hub.hasSleepers() && !this.store.due(hub.id(), now, 1).isEmpty())
+			.anyMatch((hub) -> (hub.canPassivate() && !this.store.due(hub.id(), now, 1).isEmpty())
 					|| (this.store instanceof InMemoryProcessStore inMemory && inMemory.hasDueMessages(hub.id(), now)));
 	}
 
-	Work work() {
+	TaskTracker work() {
 		return this.work;
 	}
 

@@ -103,7 +103,7 @@ final class InMemoryHub {
 	/**
 	 * Return whether any process type can be passivated to the store.
 	 */
-	boolean hasSleepers() {
+	boolean canPassivate() {
 		return first().engine().isAlive() && this.types.values()
 			.stream()
 			.anyMatch((type) -> type.isStored() && type.onDemand() != null && type.onDemand().idle() != null);

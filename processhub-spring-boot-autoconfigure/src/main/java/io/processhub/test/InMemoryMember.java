@@ -48,7 +48,7 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 
 	private volatile @Nullable MessageReceiver receiver;
 
-	private volatile @Nullable NewsReceiver newsReceiver;
+	private volatile @Nullable BroadcastReceiver broadcastReceiver;
 
 	private volatile @Nullable Runnable listener;
 
@@ -99,7 +99,7 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 	}
 
 	@Override
-	public Duration maxSilence() {
+	public Duration heartbeatTimeout() {
 		return Duration.ofSeconds(10);
 	}
 
@@ -157,19 +157,19 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 	}
 
 	@Override
-	public void tell(byte[] news) {
+	public void publish(byte[] message) {
 		this.cluster.others(this).forEach((other) -> other.enqueue(Lane.CONTROL, () -> {
-			NewsReceiver current = other.newsReceiver;
+			BroadcastReceiver current = other.broadcastReceiver;
 			if (current != null && other.cluster.member(this.id) != null) {
-				current.receive(this.id, news);
+				current.receive(this.id, message);
 			}
 		}));
 	}
 
 	@Override
-	public Registration receive(NewsReceiver handler) {
-		this.newsReceiver = handler;
-		return () -> this.newsReceiver = null;
+	public Registration receive(BroadcastReceiver handler) {
+		this.broadcastReceiver = handler;
+		return () -> this.broadcastReceiver = null;
 	}
 
 }

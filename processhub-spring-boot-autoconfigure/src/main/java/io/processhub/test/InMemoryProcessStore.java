@@ -94,7 +94,7 @@ public class InMemoryProcessStore implements ProcessStore {
 			if (taken) {
 				boolean anew = entry.epoch < request.epoch();
 				entry.revision = anew ? -Math.abs(entry.revision) : entry.revision;
-				entry.asleep = false;
+				entry.passivated = false;
 				entry.wakeAt = null;
 				entry.epoch = request.epoch();
 				entry.incarnation = request.incarnation();
@@ -132,7 +132,7 @@ public class InMemoryProcessStore implements ProcessStore {
 		Map<String, Long> epochs = new HashMap<>();
 		for (String id : ids) {
 			Entry entry = entries(hub).get(id);
-			if (entry != null && !entry.removed && !entry.asleep) {
+			if (entry != null && !entry.removed && !entry.passivated) {
 				epochs.put(id, entry.epoch);
 			}
 		}
@@ -156,7 +156,7 @@ public class InMemoryProcessStore implements ProcessStore {
 				return;
 			}
 			if (request.epoch() == 0) {
-				entry.asleep = false;
+				entry.passivated = false;
 				entry.removed = true;
 				entry.removedAt = System.nanoTime();
 				entry.state = StoredState.NONE;
@@ -174,7 +174,7 @@ public class InMemoryProcessStore implements ProcessStore {
 			Entry entry = entries(hub).get(request.id());
 			boolean fits = entry != null && !entry.removed && entry.epoch == request.epoch();
 			if (entry != null && fits) {
-				entry.asleep = true;
+				entry.passivated = true;
 				entry.wakeAt = request.wakeAt();
 				entry.changedAt = Instant.now();
 			}
@@ -187,7 +187,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	public synchronized List<StoredProcess> asleep(String hub, Collection<String> ids) {
 		return ids.stream()
 			.map(entries(hub)::get)
-			.filter((entry) -> entry != null && entry.asleep)
+			.filter((entry) -> entry != null && entry.passivated)
 			.map(Entry::process)
 			.toList();
 	}
@@ -201,7 +201,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	public synchronized List<StoredProcess> due(String hub, Instant until, int limit) {
 		return entries(hub).values()
 			.stream()
-			.filter((entry) -> entry.asleep && entry.wakeAt != null && !entry.wakeAt.isAfter(until))
+			.filter((entry) -> entry.passivated && entry.wakeAt != null && !entry.wakeAt.isAfter(until))
 			.sorted(Comparator.comparing((entry) -> Objects.requireNonNull(entry.wakeAt)))
 			.limit(limit)
 			.map(Entry::process)
@@ -228,7 +228,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	public synchronized List<StoredProcess> processes(String hub, int fromSlot, int toSlot) {
 		return entries(hub).values()
 			.stream()
-			.filter((entry) -> !entry.removed && !entry.asleep && entry.request.slot() >= fromSlot
+			.filter((entry) -> !entry.removed && !entry.passivated && entry.request.slot() >= fromSlot
 					&& entry.request.slot() <= toSlot)
 			.map(Entry::process)
 			.toList();
@@ -249,8 +249,8 @@ public class InMemoryProcessStore implements ProcessStore {
 			.filter((entry) -> !entry.removed && entry.request.id().startsWith(prefix)
 					&& entry.request.id().compareTo(after) > 0)
 			.limit(limit)
-			.map((entry) -> new ListedProcess(entry.process(), entry.asleep, entry.wakeAt,
-					entry.asleep ? null : entry.state.calls(), entry.changedAt))
+			.map((entry) -> new ListedProcess(entry.process(), entry.passivated, entry.wakeAt,
+					entry.passivated ? null : entry.state.calls(), entry.changedAt))
 			.toList();
 	}
 
@@ -297,7 +297,7 @@ public class InMemoryProcessStore implements ProcessStore {
 
 		private StoredState state = StoredState.NONE;
 
-		private boolean asleep;
+		private boolean passivated;
 
 		private @Nullable Instant wakeAt;
 
@@ -331,7 +331,7 @@ public class InMemoryProcessStore implements ProcessStore {
 		}
 
 		private boolean accepts(StateSave save) {
-			return !this.removed && !this.asleep && this.epoch == save.epoch();
+			return !this.removed && !this.passivated && this.epoch == save.epoch();
 		}
 
 		private boolean save(StateSave save) {

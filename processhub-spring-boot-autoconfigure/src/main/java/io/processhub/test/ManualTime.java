@@ -61,9 +61,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 
 	private long number;
 
-	private @Nullable Flow flow;
+	private @Nullable AutoAdvancer flow;
 
-	private volatile BooleanSupplier late = () -> false;
+	private volatile BooleanSupplier overdueCheck = () -> false;
 
 	/**
 	 * Create an instance that advances without waiting for the effects of the tasks that
@@ -119,7 +119,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	public void advance(Duration duration) {
 		synchronized (this.advancing) {
 			advance(duration, this.settle);
-			for (int i = 0; i < MAX_STEPS && this.late.getAsBoolean(); i++) {
+			for (int i = 0; i < MAX_STEPS && this.overdueCheck.getAsBoolean(); i++) {
 				advance(STEP, this.settle);
 			}
 		}
@@ -130,7 +130,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	 */
 	void runDue() {
 		synchronized (this.advancing) {
-			if (!isFlowing()) {
+			if (!isAutoAdvancing()) {
 				advanceWithoutWaiting(Duration.ZERO);
 			}
 		}
@@ -141,8 +141,8 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	 * returns {@code true}, {@link #advance(Duration)} adds a limited number of small
 	 * steps.
 	 */
-	void lateWhile(BooleanSupplier late) {
-		this.late = late;
+	void setOverdueCheck(BooleanSupplier late) {
+		this.overdueCheck = late;
 	}
 
 	/**
@@ -164,7 +164,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 		Assert.notNull(duration, "'duration' must not be null");
 		Assert.isTrue(!duration.isNegative(), "'duration' must not be negative");
 		synchronized (this.advancing) {
-			Assert.state(!isFlowing(), "Time cannot be advanced while hubs start or stop");
+			Assert.state(!isAutoAdvancing(), "Time cannot be advanced while hubs start or stop");
 			settle.run();
 			long until = nanoTime() + duration.toNanos();
 			for (Task task = next(until); task != null; task = next(until)) {
@@ -248,23 +248,23 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	/**
 	 * Start advancing automatically, at the speed of the system clock.
 	 */
-	synchronized void flow() {
+	synchronized void startAutoAdvance() {
 		if (this.flow == null) {
-			this.flow = new Flow(this.nowNanos);
+			this.flow = new AutoAdvancer(this.nowNanos);
 			Thread thread = new Thread(this.flow, "processhub-test-time");
 			thread.setDaemon(true);
 			thread.start();
 		}
 	}
 
-	synchronized boolean isFlowing() {
+	synchronized boolean isAutoAdvancing() {
 		return this.flow != null;
 	}
 
 	/**
 	 * Stop advancing automatically.
 	 */
-	synchronized void halt() {
+	synchronized void stopAutoAdvance() {
 		this.nowNanos = nanoTime();
 		this.flow = null;
 		notifyAll();
@@ -272,10 +272,10 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 
 	@Override
 	public void close() {
-		halt();
+		stopAutoAdvance();
 	}
 
-	private synchronized @Nullable Task awaitNext(Flow current) throws InterruptedException {
+	private synchronized @Nullable Task awaitNext(AutoAdvancer current) throws InterruptedException {
 		while (this.flow == current) {
 			long now = current.nanoTime();
 			Task task = next(now);
@@ -298,11 +298,11 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	/**
 	 * Runs the due tasks on a background thread while time advances automatically.
 	 */
-	private final class Flow implements Runnable {
+	private final class AutoAdvancer implements Runnable {
 
 		private final long offset;
 
-		Flow(long nowNanos) {
+		AutoAdvancer(long nowNanos) {
 			this.offset = nowNanos - System.nanoTime();
 		}
 

@@ -26,14 +26,14 @@ final class ManualTimeLifecycle implements SmartLifecycle, ApplicationListener<C
 
 	@Override
 	public void start() {
-		this.time.halt();
+		this.time.stopAutoAdvance();
 		this.running = true;
 	}
 
 	@Override
 	public void stop() {
 		this.running = false;
-		this.time.flow();
+		this.time.startAutoAdvance();
 	}
 
 	/**
@@ -42,7 +42,7 @@ final class ManualTimeLifecycle implements SmartLifecycle, ApplicationListener<C
 	 */
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
-		this.time.flow();
+		this.time.startAutoAdvance();
 	}
 
 	@Override

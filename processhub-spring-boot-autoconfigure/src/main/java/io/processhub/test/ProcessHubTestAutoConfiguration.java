@@ -46,13 +46,13 @@ import io.processhub.time.HubScheduler;
 public final class ProcessHubTestAutoConfiguration {
 
 	@Bean
-	Work processHubTestWork() {
-		return new Work();
+	TaskTracker processHubTestWork() {
+		return new TaskTracker();
 	}
 
 	@Bean
 	@ConditionalOnBooleanProperty("processhub-test.verify-serialization")
-	SerializationFailures processHubTestSerializationFailures(Work work) {
+	SerializationFailures processHubTestSerializationFailures(TaskTracker work) {
 		return new SerializationFailures(work);
 	}
 
@@ -64,7 +64,7 @@ public final class ProcessHubTestAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(HubEngineFactory.class)
-	InMemoryEngineFactory processHubEngineFactory(Work work, HubScheduler scheduler, Environment environment,
+	InMemoryEngineFactory processHubEngineFactory(TaskTracker work, HubScheduler scheduler, Environment environment,
 			BeanFactory beanFactory, ResourceLoader resourceLoader, ObjectProvider<HubObservations> observations,
 			Propagation propagation, ProcessStore store) {
 		return new InMemoryEngineFactory(work, scheduler, observations.getIfAvailable(() -> HubObservations.NONE),
@@ -88,7 +88,7 @@ public final class ProcessHubTestAutoConfiguration {
 	@ConditionalOnBean(InMemoryEngineFactory.class)
 	ProcessHubTester processHubTester(InMemoryEngineFactory engines, ProcessHubs hubs,
 			ObjectProvider<ManualTime> time) {
-		time.ifAvailable((manual) -> manual.lateWhile(engines::isAnyLate));
+		time.ifAvailable((manual) -> manual.setOverdueCheck(engines::hasOverdueWork));
 		return new ProcessHubTester(engines, hubs, time.getIfAvailable());
 	}
 
@@ -100,9 +100,9 @@ public final class ProcessHubTestAutoConfiguration {
 	static class ManualTimeConfiguration {
 
 		@Bean
-		ManualTime processHubTestTime(Work work, Environment environment) {
+		ManualTime processHubTestTime(TaskTracker work, Environment environment) {
 			ManualTime time = new ManualTime(startTime(environment), () -> settle(work));
-			time.flow();
+			time.startAutoAdvance();
 			return time;
 		}
 
@@ -112,7 +112,7 @@ public final class ProcessHubTestAutoConfiguration {
 		}
 
 		@Bean
-		TestWatch processHubTestWatch(ManualTime time, Work work) {
+		TestWatch processHubTestWatch(ManualTime time, TaskTracker work) {
 			return new TestWatch(time, work, ProcessHubTester.PATIENCE);
 		}
 
@@ -127,7 +127,7 @@ public final class ProcessHubTestAutoConfiguration {
 			}
 		}
 
-		private static void settle(Work work) {
+		private static void settle(TaskTracker work) {
 			if (!work.await(ProcessHubTester.PATIENCE)) {
 				throw new IllegalStateException("Time was not advanced, as hubs are still busy: " + work.describe()
 						+ ". If the test intends this, use advanceWithoutWaiting");

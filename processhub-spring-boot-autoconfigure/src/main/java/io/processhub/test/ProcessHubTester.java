@@ -264,7 +264,7 @@ public final class ProcessHubTester {
 			return;
 		}
 		if (this.time != null) {
-			this.time.flow();
+			this.time.startAutoAdvance();
 		}
 		try {
 			for (InMemoryHub hub : this.engines.hubs()) {
@@ -281,7 +281,7 @@ public final class ProcessHubTester {
 		}
 		finally {
 			if (this.time != null) {
-				this.time.halt();
+				this.time.stopAutoAdvance();
 			}
 		}
 	}

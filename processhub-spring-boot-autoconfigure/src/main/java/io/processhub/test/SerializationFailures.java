@@ -19,11 +19,11 @@ import io.processhub.MessageSerializationException;
  */
 final class SerializationFailures implements Consumer<MessageSerializationException> {
 
-	private final Work work;
+	private final TaskTracker work;
 
 	private final AtomicReference<@Nullable MessageSerializationException> first = new AtomicReference<>();
 
-	SerializationFailures(Work work) {
+	SerializationFailures(TaskTracker work) {
 		this.work = work;
 	}
 

@@ -26,9 +26,9 @@ final class TestWatch {
 
 	private final ManualTime time;
 
-	private final Work work;
+	private final TaskTracker work;
 
-	private final long patience;
+	private final long hangTimeoutNanos;
 
 	/**
 	 * The thread that watches the current test.
@@ -37,12 +37,13 @@ final class TestWatch {
 
 	/**
 	 * Create a new {@code TestWatch}.
-	 * @param patience how long to wait for a busy handler before assuming that it hangs
+	 * @param hangTimeoutNanos how long to wait for a busy handler before assuming that it
+	 * hangs
 	 */
-	TestWatch(ManualTime time, Work work, Duration patience) {
+	TestWatch(ManualTime time, TaskTracker work, Duration hangTimeoutNanos) {
 		this.time = time;
 		this.work = work;
-		this.patience = patience.toNanos();
+		this.hangTimeoutNanos = hangTimeoutNanos.toNanos();
 	}
 
 	/**
@@ -67,11 +68,11 @@ final class TestWatch {
 			pause();
 			boolean waiting = isWaiting(test);
 			if (!waiting || !before) {
-				busyUntil = System.nanoTime() + this.patience;
+				busyUntil = System.nanoTime() + this.hangTimeoutNanos;
 			}
-			else if (!this.time.isFlowing()
+			else if (!this.time.isAutoAdvancing()
 					&& (this.work.isStuck(TestWatch::isWaiting) || busyUntil - System.nanoTime() <= 0)) {
-				goOn();
+				advanceTime();
 			}
 			before = waiting;
 		}
@@ -86,7 +87,7 @@ final class TestWatch {
 		}
 	}
 
-	private void goOn() {
+	private void advanceTime() {
 		try {
 			this.time.advanceWithoutWaiting(STEP);
 		}
@@ -100,7 +101,7 @@ final class TestWatch {
 	 */
 	private static boolean isWaiting(Thread thread) {
 		return (thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.TIMED_WAITING)
-				&& Work.code(thread)
+				&& TaskTracker.topFrame(thread)
 					.filter((frame) -> frame.getClassName().startsWith(WorkerFuture.class.getPackageName()))
 					.isPresent();
 	}

@@ -35,7 +35,7 @@ final class HubProblems {
 	 * future. If the application has wrapped it in an exception of its own, handling is
 	 * left to the application.
 	 */
-	static boolean isOwn(Throwable thrown, ProcessHubException failure) {
+	static boolean isThrownDirectly(Throwable thrown, ProcessHubException failure) {
 		Throwable current = thrown;
 		while ((current instanceof CompletionException || current instanceof ExecutionException)
 				&& current.getCause() != null) {
@@ -44,7 +44,7 @@ final class HubProblems {
 		return current == failure;
 	}
 
-	static boolean isForPeople(@Nullable String accept) {
+	static boolean acceptsHtml(@Nullable String accept) {
 		return accept != null && accept.contains("text/html");
 	}
 
@@ -83,7 +83,7 @@ final class HubProblems {
 	 * Return whether a response is a stream of server-sent events. A committed stream is
 	 * simply closed on failure, and the browser reconnects.
 	 */
-	static boolean isEvents(@Nullable Object contentType) {
+	static boolean isEventStream(@Nullable Object contentType) {
 		return String.valueOf(contentType).startsWith(MediaType.TEXT_EVENT_STREAM_VALUE);
 	}
 

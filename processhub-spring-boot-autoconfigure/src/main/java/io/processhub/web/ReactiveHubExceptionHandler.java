@@ -42,13 +42,14 @@ public final class ReactiveHubExceptionHandler {
 	@Nullable ProblemDetail handle(Throwable thrown, ProcessHubException failure, ServerWebExchange exchange) throws Throwable {
 		ServerHttpResponse response = exchange.getResponse();
 		if (response.isCommitted()) {
-			if (HubProblems.isOwn(thrown, failure) && HubProblems.isEvents(response.getHeaders().getContentType())) {
+			if (HubProblems.isThrownDirectly(thrown, failure)
+					&& HubProblems.isEventStream(response.getHeaders().getContentType())) {
 				return null;
 			}
 			throw thrown;
 		}
-		boolean page = HubProblems.isForPeople(exchange.getRequest().getHeaders().getFirst(HttpHeaders.ACCEPT));
-		if (page || !HubProblems.isOwn(thrown, failure)) {
+		boolean page = HubProblems.acceptsHtml(exchange.getRequest().getHeaders().getFirst(HttpHeaders.ACCEPT));
+		if (page || !HubProblems.isThrownDirectly(thrown, failure)) {
 			// Rethrow to leave the exception to the default error handling
 			throw thrown;
 		}

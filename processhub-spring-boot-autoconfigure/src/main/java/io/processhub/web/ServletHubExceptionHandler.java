@@ -7,7 +7,6 @@ package io.processhub.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
@@ -42,17 +41,17 @@ public final class ServletHubExceptionHandler {
 			HubNotRunningException.class, MailboxFullException.class, CallTimeoutException.class })
 	@Nullable ProblemDetail handle(Throwable thrown, ProcessHubException failure, HttpServletRequest request,
 			HttpServletResponse response) throws Throwable {
-		if (!HubProblems.isOwn(thrown, failure)) {
+		if (!HubProblems.isThrownDirectly(thrown, failure)) {
 			// Rethrow to leave the exception to the remaining exception resolvers
 			throw thrown;
 		}
 		if (response.isCommitted()) {
-			if (HubProblems.isEvents(response.getContentType())) {
+			if (HubProblems.isEventStream(response.getContentType())) {
 				return null;
 			}
 			throw thrown;
 		}
-		if (HubProblems.isForPeople(request.getHeader(HttpHeaders.ACCEPT))) {
+		if (HubProblems.acceptsHtml(request.getHeader(HttpHeaders.ACCEPT))) {
 			// Trigger an error dispatch, so that a browser gets the application's error
 			// page
 			response.sendError(HubProblems.status(failure).value());

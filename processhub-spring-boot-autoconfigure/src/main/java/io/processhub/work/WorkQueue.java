@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The FIFO task queue of a worker pool. Unparking a thread takes longer than handling
- * most messages, so one idle thread at a time, the searcher, {@linkplain Lookout spins}
- * for the next task before it parks, and the most recently parked thread is unparked
- * first. Without this, a call to a process on the same node takes ten times as long.
+ * most messages, so one idle thread at a time, the searcher, {@linkplain AdaptiveSpinWait
+ * spins} for the next task before it parks, and the most recently parked thread is
+ * unparked first. Without this, a call to a process on the same node takes ten times as
+ * long.
  * <p>
  * A new task unparks a thread only if there is no searcher. A thread that stops searching
  * therefore polls once more, and unparks another thread if tasks remain.
@@ -28,13 +29,13 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 
 	private static final long serialVersionUID = 1L;
 
-	private static final int LOOKS = 50;
+	private static final int MAX_SPINS = 50;
 
-	private final transient Lookout lookout = new Lookout(LOOKS);
+	private final transient AdaptiveSpinWait spinWait = new AdaptiveSpinWait(MAX_SPINS);
 
 	private final transient BooleanSupplier hasTask = () -> !isEmpty();
 
-	private final transient Deque<Sleeper> sleepers = new ConcurrentLinkedDeque<>();
+	private final transient Deque<ParkedThread> parkedThreads = new ConcurrentLinkedDeque<>();
 
 	private final AtomicBoolean searching = new AtomicBoolean();
 
@@ -42,7 +43,7 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	 * Return whether tasks wait while all threads are busy.
 	 */
 	boolean isCongested() {
-		return !isEmpty() && this.sleepers.isEmpty() && !this.searching.get();
+		return !isEmpty() && this.parkedThreads.isEmpty() && !this.searching.get();
 	}
 
 	@Override
@@ -53,12 +54,12 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	}
 
 	private void wakeOne() {
-		while (!this.searching.get() && !this.sleepers.isEmpty() && !isEmpty()
+		while (!this.searching.get() && !this.parkedThreads.isEmpty() && !isEmpty()
 				&& this.searching.compareAndSet(false, true)) {
-			Sleeper sleeper = this.sleepers.pollFirst();
-			if (sleeper != null) {
+			ParkedThread parked = this.parkedThreads.pollFirst();
+			if (parked != null) {
 				// The unparked thread takes over the role of the searcher
-				sleeper.wake();
+				parked.wake();
 				return;
 			}
 			this.searching.set(false);
@@ -73,12 +74,12 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 		}
 		long deadline = System.nanoTime() + unit.toNanos(timeout);
 		while (task == null) {
-			Sleeper sleeper = new Sleeper();
-			this.sleepers.addFirst(sleeper);
+			ParkedThread parked = new ParkedThread();
+			this.parkedThreads.addFirst(parked);
 			// Check again before parking, because a task that arrived before this thread
 			// was registered has not unparked any thread
-			boolean woken = isEmpty() ? sleeper.sleep(deadline) : sleeper.isWoken();
-			if (!woken && this.sleepers.remove(sleeper)) {
+			boolean woken = isEmpty() ? parked.park(deadline) : parked.isWoken();
+			if (!woken && this.parkedThreads.remove(parked)) {
 				task = poll();
 				if (task == null && Thread.interrupted()) {
 					throw new InterruptedException();
@@ -101,7 +102,7 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	private @Nullable Runnable search() {
 		Runnable task = poll();
 		if (task == null) {
-			this.lookout.await(this.hasTask);
+			this.spinWait.await(this.hasTask);
 		}
 		this.searching.set(false);
 		if (task == null) {
@@ -125,7 +126,7 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	/**
 	 * A thread that is parked until a task is available.
 	 */
-	private static final class Sleeper {
+	private static final class ParkedThread {
 
 		private final Thread thread = Thread.currentThread();
 
@@ -144,7 +145,7 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 		 * Park until this thread is woken or interrupted, or the deadline passes.
 		 * @return whether the thread was woken
 		 */
-		boolean sleep(long deadline) {
+		boolean park(long deadline) {
 			long left = deadline - System.nanoTime();
 			while (!this.woken && left > 0 && !this.thread.isInterrupted()) {
 				LockSupport.parkNanos(this, left);

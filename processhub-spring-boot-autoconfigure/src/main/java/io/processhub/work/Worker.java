@@ -60,7 +60,7 @@ public final class Worker {
 			return null;
 		}
 		Requests requests = worker.requests;
-		requests.open.incrementAndGet();
+		requests.inFlight.incrementAndGet();
 		return requests;
 	}
 
@@ -80,7 +80,7 @@ public final class Worker {
 		if (group != null) {
 			worker.group = group;
 		}
-		if (worker.requests.open.get() != 0) {
+		if (worker.requests.inFlight.get() != 0) {
 			worker.requests = new Requests();
 		}
 	}
@@ -104,7 +104,7 @@ public final class Worker {
 	 * while its task has a request in flight.
 	 */
 	public boolean isWaiting() {
-		if (this.requests.open.get() <= 0) {
+		if (this.requests.inFlight.get() <= 0) {
 			return false;
 		}
 		Thread.State state = this.thread.getState();
@@ -116,7 +116,7 @@ public final class Worker {
 	 */
 	public static final class Requests {
 
-		private final AtomicInteger open = new AtomicInteger();
+		private final AtomicInteger inFlight = new AtomicInteger();
 
 		private Requests() {
 		}
@@ -124,8 +124,8 @@ public final class Worker {
 		/**
 		 * Record that a request has completed. Must be called once for each request.
 		 */
-		public void answered() {
-			this.open.decrementAndGet();
+		public void completed() {
+			this.inFlight.decrementAndGet();
 		}
 
 	}

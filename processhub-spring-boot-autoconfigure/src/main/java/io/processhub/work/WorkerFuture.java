@@ -65,7 +65,7 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	/**
 	 * Propagate the cancellation of this future to a request.
 	 */
-	public final void standFor(Future<?> request) {
+	public final void propagateCancellationTo(Future<?> request) {
 		this.request = request;
 	}
 
@@ -84,18 +84,18 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 	 * about to park or because a handler has returned the future. Called on the thread of
 	 * that code.
 	 */
-	public void awaited() {
+	public void onWaitBegin() {
 		if (this.source != null) {
-			this.source.awaited();
+			this.source.onWaitBegin();
 		}
 	}
 
 	/**
 	 * Signal that the calling thread has stopped waiting for this future.
 	 */
-	protected void awaitedNoMore() {
+	protected void onWaitEnd() {
 		if (this.source != null) {
-			this.source.awaitedNoMore();
+			this.source.onWaitEnd();
 		}
 	}
 
@@ -104,12 +104,12 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 		if (isDone()) {
 			return super.join();
 		}
-		awaited();
+		onWaitBegin();
 		try {
 			return super.join();
 		}
 		finally {
-			awaitedNoMore();
+			onWaitEnd();
 		}
 	}
 
@@ -118,12 +118,12 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 		if (isDone()) {
 			return super.get();
 		}
-		awaited();
+		onWaitBegin();
 		try {
 			return super.get();
 		}
 		finally {
-			awaitedNoMore();
+			onWaitEnd();
 		}
 	}
 
@@ -132,12 +132,12 @@ public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<
 		if (isDone()) {
 			return super.get(timeout, unit);
 		}
-		awaited();
+		onWaitBegin();
 		try {
 			return super.get(timeout, unit);
 		}
 		finally {
-			awaitedNoMore();
+			onWaitEnd();
 		}
 	}
 

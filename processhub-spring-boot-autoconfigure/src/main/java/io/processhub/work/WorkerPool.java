@@ -35,9 +35,9 @@ public final class WorkerPool extends ThreadPoolExecutor {
 
 	private static final Duration KEEP_ALIVE = Duration.ofMinutes(1);
 
-	private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
-	private static final Duration SHRINK_AGAIN = Duration.ofSeconds(10);
+	private static final Duration SHRINK_INTERVAL = Duration.ofSeconds(10);
 
 	private final int threads;
 
@@ -51,7 +51,7 @@ public final class WorkerPool extends ThreadPoolExecutor {
 
 	private final @Nullable ReserveThreads reserve;
 
-	private final AtomicBoolean looking = new AtomicBoolean();
+	private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
 	private final AtomicBoolean shrinking = new AtomicBoolean();
 
@@ -64,10 +64,10 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	 * calling thread
 	 */
 	public WorkerPool(int threads, String prefix, HubScheduler scheduler, Runnable clear) {
-		this(threads, new WorkQueue(), new Workers(WorkerThreads.platform(prefix)), scheduler, clear, true);
+		this(threads, new WorkQueue(), new WorkerFactory(WorkerThreads.platform(prefix)), scheduler, clear, true);
 	}
 
-	private WorkerPool(int threads, WorkQueue queue, Workers factory, HubScheduler scheduler, Runnable clear,
+	private WorkerPool(int threads, WorkQueue queue, WorkerFactory factory, HubScheduler scheduler, Runnable clear,
 			boolean withReserve) {
 		super(threads, threads, KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS, queue, factory);
 		allowCoreThreadTimeOut(true);
@@ -76,9 +76,8 @@ public final class WorkerPool extends ThreadPoolExecutor {
 		this.workers = factory.workers;
 		this.scheduler = scheduler;
 		this.clear = clear;
-		this.reserve = withReserve ? new ReserveThreads(queue, threads,
-				(size) -> new WorkerPool(size, new WorkQueue(), new Workers(factory.threads), scheduler, clear, false))
-				: null;
+		this.reserve = withReserve ? new ReserveThreads(queue, threads, (size) -> new WorkerPool(size, new WorkQueue(),
+				new WorkerFactory(factory.threads), scheduler, clear, false)) : null;
 	}
 
 	/**
@@ -91,49 +90,49 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	@Override
 	public void execute(Runnable task) {
 		super.execute((this.reserve != null) ? this.reserve.prepare(task) : task);
-		lookIfCongested();
+		scheduleCheckIfCongested();
 	}
 
-	private void lookIfCongested() {
+	private void scheduleCheckIfCongested() {
 		if ((this.queue.isCongested() || (this.reserve != null && this.reserve.isActive()))
-				&& this.looking.compareAndSet(false, true)) {
-			this.scheduler.schedule(LOOK_AGAIN, this::look);
+				&& this.checkScheduled.compareAndSet(false, true)) {
+			this.scheduler.schedule(CHECK_INTERVAL, this::checkCongestion);
 		}
 	}
 
-	private void look() {
-		this.looking.set(false);
-		int wanted = wanted();
-		if (wanted > getMaximumPoolSize() && !isShutdown()) {
-			setMaximumPoolSize(wanted);
-			setCorePoolSize(wanted);
+	private void checkCongestion() {
+		this.checkScheduled.set(false);
+		int targetSize = targetPoolSize();
+		if (targetSize > getMaximumPoolSize() && !isShutdown()) {
+			setMaximumPoolSize(targetSize);
+			setCorePoolSize(targetSize);
 			shrinkLater();
 		}
 		else if (this.reserve != null && !isShutdown()) {
 			this.reserve.update(this.workers);
 		}
-		lookIfCongested();
+		scheduleCheckIfCongested();
 	}
 
-	private int wanted() {
+	private int targetPoolSize() {
 		long waiting = this.workers.stream().filter(Worker::isWaiting).count();
 		return this.threads + (int) Math.min(waiting, MAX_REPLACED);
 	}
 
 	private void shrinkLater() {
 		if (this.shrinking.compareAndSet(false, true)) {
-			this.scheduler.schedule(SHRINK_AGAIN, this::shrink);
+			this.scheduler.schedule(SHRINK_INTERVAL, this::shrink);
 		}
 	}
 
 	private void shrink() {
 		this.shrinking.set(false);
-		int wanted = wanted();
-		if (wanted < getMaximumPoolSize()) {
-			setCorePoolSize(wanted);
-			setMaximumPoolSize(wanted);
+		int targetSize = targetPoolSize();
+		if (targetSize < getMaximumPoolSize()) {
+			setCorePoolSize(targetSize);
+			setMaximumPoolSize(targetSize);
 		}
-		if (wanted > this.threads) {
+		if (targetSize > this.threads) {
 			shrinkLater();
 		}
 	}
@@ -144,7 +143,7 @@ public final class WorkerPool extends ThreadPoolExecutor {
 		this.clear.run();
 		// Threads are woken one by one, so a burst congests the queue after it has
 		// arrived
-		lookIfCongested();
+		scheduleCheckIfCongested();
 	}
 
 	@Override
@@ -158,13 +157,13 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	/**
 	 * A thread factory that registers its threads as workers.
 	 */
-	private static final class Workers implements ThreadFactory {
+	private static final class WorkerFactory implements ThreadFactory {
 
 		private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
 
 		private final ThreadFactory threads;
 
-		Workers(ThreadFactory threads) {
+		WorkerFactory(ThreadFactory threads) {
 			this.threads = threads;
 		}
 

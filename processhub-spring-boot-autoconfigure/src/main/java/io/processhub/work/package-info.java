@@ -16,7 +16,7 @@
  * <li>Every source of queued work is bounded.</li>
  * <li>A waiting caller, and one idle worker, yield a few times before they park. They do
  * so only while the awaited event tends to arrive within that time and the processor is
- * not contended ({@code Lookout}).</li>
+ * not contended ({@code AdaptiveSpinWait}).</li>
  * <li>The thread that reads from a connection never runs a handler, not even a quick one.
  * A handler that blocked there would delay all messages and replies on the connection,
  * including the reply that it is waiting for.</li>

@@ -91,7 +91,7 @@ final class ArchitectureRules {
 	private static final Map<String, List<String>> PUBLIC_TYPES = Map.of("engine", List.of("HubEngine"),
 			"cluster.hazelcast", List.of("HazelcastCluster"), "cluster.hazelcast.value",
 			List.of("InstancePayloadCodec"), "cluster.netty", List.of("NettyLinks"), "cluster.tls",
-			List.of("NodeTls", "NodeCredentials", "PeerNames", "TlsMode"));
+			List.of("NodeTls", "NodeCredentials", "PeerNameTrustManager", "TlsMode"));
 
 	private static final Set<String> AMBIENT_CLOCK_CONSTRUCTORS = Set.of(Date.class.getName(), "java.util.Timer",
 			"java.util.GregorianCalendar");

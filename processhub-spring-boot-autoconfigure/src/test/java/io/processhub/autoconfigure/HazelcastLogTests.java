@@ -50,7 +50,7 @@ class HazelcastLogTests {
 
 	@Test
 	void onlyProblemsAreLogged() {
-		HazelcastLog.quieten(this.system);
+		HazelcastLog.reduceLogging(this.system);
 		assertThat(level(HAZELCAST)).isEqualTo(LogLevel.WARN);
 		assertThat(level(FACTORY)).isEqualTo(LogLevel.ERROR);
 	}
@@ -59,7 +59,7 @@ class HazelcastLogTests {
 	@CsvSource({ "com, INFO", "com.hazelcast, INFO", "com.hazelcast, DEBUG", "com.hazelcast, WARN" })
 	void levelThatSomebodyHasChosenStays(String logger, LogLevel chosen) {
 		this.system.setLogLevel(logger, chosen);
-		HazelcastLog.quieten(this.system);
+		HazelcastLog.reduceLogging(this.system);
 		assertThat(level(HAZELCAST)).isEqualTo(chosen);
 		assertThat(level(FACTORY)).isEqualTo(chosen);
 	}
@@ -68,7 +68,7 @@ class HazelcastLogTests {
 	@EnumSource(names = { "DEBUG", "ERROR" })
 	void levelOfAllLoggersStays(LogLevel chosen) {
 		this.system.setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, chosen);
-		HazelcastLog.quieten(this.system);
+		HazelcastLog.reduceLogging(this.system);
 		assertThat(level(HAZELCAST)).isEqualTo(chosen);
 	}
 

@@ -287,9 +287,9 @@ class HubHazelcastConfigurationTests {
 
 	@Test
 	void hubsHaveTwoThirdsOfTheShutdownPhaseToMove() {
-		assertThat(ConfiguredHub.patience(new MockEnvironment())).hasSeconds(20);
+		assertThat(ConfiguredHub.stopTimeout(new MockEnvironment())).hasSeconds(20);
 		assertThat(ConfiguredHub
-			.patience(new MockEnvironment().withProperty("spring.lifecycle.timeout-per-shutdown-phase", "3m")))
+			.stopTimeout(new MockEnvironment().withProperty("spring.lifecycle.timeout-per-shutdown-phase", "3m")))
 			.hasMinutes(2);
 	}
 

@@ -57,9 +57,9 @@ class ServletViewerTests {
 		for (int i = 0; i < 32; i++) {
 			this.viewer.send(new byte[] { 'a' });
 		}
-		assertThat(this.viewer.isGone()).isFalse();
+		assertThat(this.viewer.isClosed()).isFalse();
 		this.viewer.send(new byte[] { 'a' });
-		assertThat(this.viewer.isGone()).isTrue();
+		assertThat(this.viewer.isClosed()).isTrue();
 		then(this.request).should().complete();
 	}
 
@@ -71,7 +71,7 @@ class ServletViewerTests {
 		this.viewer.onWritePossible();
 		this.viewer.send(new byte[] { 'a' });
 		this.viewer.send(new byte[] { 'b' });
-		assertThat(this.viewer.isGone()).isTrue();
+		assertThat(this.viewer.isClosed()).isTrue();
 		then(this.output).should(times(1)).write(any(byte[].class));
 	}
 
@@ -81,7 +81,7 @@ class ServletViewerTests {
 		willThrow(new NullPointerException("As Tomcat does")).given(this.output).flush();
 		this.viewer.onWritePossible();
 		this.viewer.send(new byte[] { 'a' });
-		assertThat(this.viewer.isGone()).isTrue();
+		assertThat(this.viewer.isClosed()).isTrue();
 		then(this.request).should().complete();
 	}
 

@@ -45,8 +45,9 @@ class DirectoryFuzzTests {
 
 	private static final List<SlotOperation> OPERATIONS = List.of(new SlotOperation.Claim(SPEC, "n1", 5),
 			new SlotOperation.Assign("device-17", 7, "n2", 6, new byte[] { 1 }), new SlotOperation.Remove("p", 0),
-			new SlotOperation.Withdraw("p", -9), new SlotOperation.Amend("p", 3, ProcessState.FAILED, 2),
-			new SlotOperation.Describe("p", Map.of("a", "b")), new SlotOperation.Settle("p", 3),
+			new SlotOperation.RemoveIncarnation("p", -9),
+			new SlotOperation.UpdateStatus("p", 3, ProcessState.FAILED, 2),
+			new SlotOperation.UpdateMetadata("p", Map.of("a", "b")), new SlotOperation.ClearHandover("p", 3),
 			new SlotOperation.Restore(RECORD), new SlotOperation.MarkRemoved("p", 4), new SlotOperation.Abandon("p", 4),
 			new SlotOperation.Checkpoint("p", 3, 8, new byte[] { 2, 3 }));
 

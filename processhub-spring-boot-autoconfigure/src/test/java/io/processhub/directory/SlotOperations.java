@@ -39,9 +39,10 @@ final class SlotOperations {
 			case 0 -> new SlotOperation.Claim(spec(random, id), node, random.nextInt(4));
 			case 1 -> new SlotOperation.Assign(id, epoch, node, random.nextInt(4), random.nextBoolean() ? state : null);
 			case 2 -> new SlotOperation.Remove(id, random.nextBoolean() ? 0 : epoch);
-			case 3 -> new SlotOperation.Amend(id, epoch, ProcessState.values()[random.nextInt(2)], random.nextInt(9));
-			case 4 -> new SlotOperation.Describe(id, Map.of("key", "value-" + random.nextInt(9)));
-			case 5 -> new SlotOperation.Settle(id, epoch);
+			case 3 ->
+				new SlotOperation.UpdateStatus(id, epoch, ProcessState.values()[random.nextInt(2)], random.nextInt(9));
+			case 4 -> new SlotOperation.UpdateMetadata(id, Map.of("key", "value-" + random.nextInt(9)));
+			case 5 -> new SlotOperation.ClearHandover(id, epoch);
 			case 6 -> new SlotOperation.Restore(record(random, replica, node, epoch + random.nextInt(3)));
 			case 7 -> new SlotOperation.Replicate(replica, random.nextInt(4), node, random.nextInt(4));
 			case 8 -> new SlotOperation.Assign(replica, epoch, node, random.nextInt(4),

@@ -34,7 +34,7 @@ class SlotTests {
 	/**
 	 * Where a slot goes on that was lost though it had come to revision 40.
 	 */
-	private static final long LOST = 40 + Slot.REACH;
+	private static final long LOST = 40 + Slot.MAX_UNSEEN_REVISIONS;
 
 	private static final String A1 = ReplicaId.of("a", 1);
 
@@ -70,7 +70,7 @@ class SlotTests {
 	@Test
 	void failedProcessMayBeClaimedAgain() {
 		change(claim("a", "n1", 11));
-		change(new SlotOperation.Amend("a", 1, ProcessState.FAILED, 7));
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7));
 		Outcome outcome = change(claim("a", "n2", 22));
 		assertThat(outcome.done()).isTrue();
 		assertThat(outcome.epoch()).isEqualTo(3);
@@ -81,7 +81,7 @@ class SlotTests {
 	@Test
 	void assignTakesTheNextEpochAndKeepsTheRestarts() {
 		change(claim("a", "n1", 11));
-		change(new SlotOperation.Amend("a", 1, ProcessState.RUNNING, 4));
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.RUNNING, 4));
 		byte[] state = { 1, 2 };
 		Outcome outcome = change(new SlotOperation.Assign("a", 1, "n2", 22, state));
 		assertThat(outcome.done()).isTrue();
@@ -126,7 +126,7 @@ class SlotTests {
 	@Test
 	void processThatHasFailedIsNotAssigned() {
 		change(claim("a", "n1", 11));
-		change(new SlotOperation.Amend("a", 1, ProcessState.FAILED, 7));
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7));
 		assertThat(change(new SlotOperation.Assign("a", 1, "n2", 22, null)).done()).isFalse();
 		assertThat(read("a").state()).isEqualTo(ProcessState.FAILED);
 	}
@@ -134,18 +134,18 @@ class SlotTests {
 	@Test
 	void withdrawRemovesWhatTheRequestMadeAndNothingElse() {
 		change(claim("a", "n1", 11));
-		assertThat(change(new SlotOperation.Withdraw("a", 12)).done()).isFalse();
-		assertThat(change(new SlotOperation.Withdraw("a", 11)).done()).isTrue();
+		assertThat(change(new SlotOperation.RemoveIncarnation("a", 12)).done()).isFalse();
+		assertThat(change(new SlotOperation.RemoveIncarnation("a", 11)).done()).isTrue();
 		assertThat(find("a")).isNull();
-		assertThat(change(new SlotOperation.Withdraw("a", 11)).done()).isFalse();
+		assertThat(change(new SlotOperation.RemoveIncarnation("a", 11)).done()).isFalse();
 	}
 
 	@Test
 	void withdrawRemovesWhatTheRequestMadeThoughItHasMoved() {
 		change(claim("a", "n1", 11));
 		change(new SlotOperation.Assign("a", 1, "n2", 22, null));
-		assertThat(change(new SlotOperation.Withdraw("a", 22)).done()).isFalse();
-		assertThat(change(new SlotOperation.Withdraw("a", 11)).done()).isTrue();
+		assertThat(change(new SlotOperation.RemoveIncarnation("a", 22)).done()).isFalse();
+		assertThat(change(new SlotOperation.RemoveIncarnation("a", 11)).done()).isTrue();
 		assertThat(find("a")).isNull();
 	}
 
@@ -181,20 +181,20 @@ class SlotTests {
 	@Test
 	void amendChangesStateAndRestartsButNotTheEpoch() {
 		change(claim("a", "n1", 11));
-		assertThat(change(new SlotOperation.Amend("a", 1, ProcessState.FAILED, 7)))
-			.isEqualTo(new Outcome(true, 1, 2, null, read("a").stripped()));
+		assertThat(change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7)))
+			.isEqualTo(new Outcome(true, 1, 2, null, read("a").withoutHandover()));
 		assertThat(read("a")).isEqualTo(new ProcessRecord(spec("a"), "n1", 11, 1, 2, ProcessState.FAILED, 7, 11, null));
-		assertThat(change(new SlotOperation.Amend("a", 2, ProcessState.RUNNING, 0)).done()).isFalse();
-		assertThat(change(new SlotOperation.Amend("missing", 1, ProcessState.RUNNING, 0)).done()).isFalse();
+		assertThat(change(new SlotOperation.UpdateStatus("a", 2, ProcessState.RUNNING, 0)).done()).isFalse();
+		assertThat(change(new SlotOperation.UpdateStatus("missing", 1, ProcessState.RUNNING, 0)).done()).isFalse();
 	}
 
 	@Test
 	void describeReplacesTheMetadata() {
 		change(claim("a", "n1", 11));
-		assertThat(change(new SlotOperation.Describe("a", Map.of("k", "v"))))
-			.isEqualTo(new Outcome(true, 1, 2, null, read("a").stripped()));
+		assertThat(change(new SlotOperation.UpdateMetadata("a", Map.of("k", "v"))))
+			.isEqualTo(new Outcome(true, 1, 2, null, read("a").withoutHandover()));
 		assertThat(read("a").spec().metadata()).containsOnly(Map.entry("k", "v"));
-		assertThat(change(new SlotOperation.Describe("missing", Map.of())).done()).isFalse();
+		assertThat(change(new SlotOperation.UpdateMetadata("missing", Map.of())).done()).isFalse();
 	}
 
 	@Test
@@ -202,12 +202,12 @@ class SlotTests {
 		change(claim("a", "n1", 11));
 		change(new SlotOperation.Assign("a", 1, "n2", 22, new byte[] { 9 }));
 		long digest = digest().digest();
-		assertThat(change(new SlotOperation.Settle("a", 1)).done()).isFalse();
+		assertThat(change(new SlotOperation.ClearHandover("a", 1)).done()).isFalse();
 		assertThat(read("a").handover()).isNotNull();
-		assertThat(change(new SlotOperation.Settle("a", 2))).isEqualTo(new Outcome(true, 2, 2, null, null));
+		assertThat(change(new SlotOperation.ClearHandover("a", 2))).isEqualTo(new Outcome(true, 2, 2, null, null));
 		assertThat(read("a").handover()).isNull();
 		assertThat(digest().digest()).isEqualTo(digest);
-		assertThat(change(new SlotOperation.Settle("missing", 2)).done()).isFalse();
+		assertThat(change(new SlotOperation.ClearHandover("missing", 2)).done()).isFalse();
 	}
 
 	@Test
@@ -222,10 +222,10 @@ class SlotTests {
 	@Test
 	void higherFloorMeansThatTheSlotWasLost() {
 		SlotReply reply = this.slot.execute(new SlotCommand.Change(40, List.of(claim("a", "n1", 1))));
-		assertThat(reply.unsure()).isEqualTo(LOST);
+		assertThat(reply.incompleteUpToRevision()).isEqualTo(LOST);
 		assertThat(reply.outcomes().get(0).epoch()).isEqualTo(LOST + 1);
 		assertThat(reply.revision()).isEqualTo(LOST + 1);
-		assertThat(this.slot.execute(new SlotCommand.Change(41, List.of())).unsure()).isEqualTo(LOST);
+		assertThat(this.slot.execute(new SlotCommand.Change(41, List.of())).incompleteUpToRevision()).isEqualTo(LOST);
 	}
 
 	@Test
@@ -233,13 +233,13 @@ class SlotTests {
 		change(claim("a", "n1", 1));
 		for (SlotCommand question : List.of(new SlotCommand.Digest(), new SlotCommand.ReadAll(),
 				new SlotCommand.Read(List.of("a")), new SlotCommand.ReadOrphans(Set.of()))) {
-			assertThat(question.isQuestion()).isTrue();
+			assertThat(question.isQuery()).isTrue();
 			SlotReply reply = this.slot.execute(question);
 			assertThat(reply.revision()).isOne();
-			assertThat(reply.unsure()).isZero();
+			assertThat(reply.incompleteUpToRevision()).isZero();
 			assertThat(reply.outcomes()).isEmpty();
 		}
-		assertThat(new SlotCommand.Change(0, List.of()).isQuestion()).isFalse();
+		assertThat(new SlotCommand.Change(0, List.of()).isQuery()).isFalse();
 	}
 
 	@Test
@@ -349,7 +349,7 @@ class SlotTests {
 		change(claim("a", "n1", 1));
 		change(claim("b", "n2", 1));
 		change(claim("c", "n3", 1));
-		change(new SlotOperation.Amend("c", 3, ProcessState.FAILED, 1));
+		change(new SlotOperation.UpdateStatus("c", 3, ProcessState.FAILED, 1));
 		assertThat(orphans("n1")).containsExactly("b");
 		assertThat(orphans()).containsExactlyInAnyOrder("a", "b");
 		assertThat(orphans("n1", "n2")).isEmpty();
@@ -492,7 +492,7 @@ class SlotTests {
 		change(claim("a", "n1", 1));
 		change(checkpoint("a", 1, 5, 50));
 		long moved = change(new SlotOperation.Assign("a", 1, "n2", 2, new byte[] { 60 })).epoch();
-		change(new SlotOperation.Settle("a", moved));
+		change(new SlotOperation.ClearHandover("a", moved));
 		assertThat(change(new SlotOperation.Assign("a", moved, "n3", 3, null)).handover()).containsExactly(60);
 	}
 
@@ -536,8 +536,8 @@ class SlotTests {
 	void mergeGivesOurWinnerANewRevisionToo() {
 		change(claim("a", "n1", 1));
 		Slot other = copy(this.slot);
-		other.execute(new SlotCommand.Change(0,
-				List.of(new SlotOperation.Describe("a", Map.of("k", "v")), new SlotOperation.Describe("a", Map.of()))));
+		other.execute(new SlotCommand.Change(0, List.of(new SlotOperation.UpdateMetadata("a", Map.of("k", "v")),
+				new SlotOperation.UpdateMetadata("a", Map.of()))));
 		change(new SlotOperation.Assign("a", 1, "n2", 2, null));
 		this.slot.merge(other);
 		assertThat(read("a").node()).isEqualTo("n2");
@@ -571,7 +571,7 @@ class SlotTests {
 		change(claim("b", "n1", 1));
 		Slot other = copy(this.slot);
 		change(new SlotOperation.Remove("a", 0));
-		for (int i = 0; i < Removals.CAPACITY - 1; i++) {
+		for (int i = 0; i < SlotTombstones.CAPACITY - 1; i++) {
 			change(claim("c", "n1", i));
 			change(new SlotOperation.Remove("c", 0));
 		}
@@ -651,7 +651,7 @@ class SlotTests {
 	@Test
 	void nodeFromAnotherSideDoesNotHideThatTheSlotWasLost() {
 		this.slot.execute(new SlotCommand.Rejoin(60, "m9", List.of(), Map.of("removed", 40L)));
-		assertThat(digest().unsure()).isEqualTo(digest().revision());
+		assertThat(digest().incompleteUpToRevision()).isEqualTo(digest().revision());
 		assertThat(change(new SlotOperation.Restore(record("lost", "n1", 50))).done()).isTrue();
 		assertThat(change(new SlotOperation.Restore(record("removed", "n1", 40))).done()).isFalse();
 	}
@@ -660,18 +660,18 @@ class SlotTests {
 	void nodeFromAnotherSideDoesNotMakeASlotUnsure() {
 		change(claim("a", "n1", 1));
 		this.slot.execute(new SlotCommand.Rejoin(60, "m9", List.of(), Map.of()));
-		assertThat(digest().unsure()).isZero();
+		assertThat(digest().incompleteUpToRevision()).isZero();
 	}
 
 	@Test
 	void changeIsForThoseWhoKnowTheDirectory() {
 		SlotCommand.Change change = new SlotCommand.Change(3, "m1", List.of(claim("a", "n1", 1)));
-		assertThat(change.isWitnessed("m1"::equals)).isTrue();
-		assertThat(change.isWitnessed("m2"::equals)).isFalse();
+		assertThat(change.isFromCurrentMember("m1"::equals)).isTrue();
+		assertThat(change.isFromCurrentMember("m2"::equals)).isFalse();
 		assertThat(SlotCommand.fromBytes(change.toBytes())).isEqualTo(change);
-		assertThat(new SlotCommand.Change(3, List.of()).isWitnessed((member) -> false)).isTrue();
-		assertThat(new SlotCommand.Rejoin(3, "m1", List.of(), Map.of()).isWitnessed("m2"::equals)).isFalse();
-		assertThat(new SlotCommand.ReadAll().isWitnessed((member) -> false)).isTrue();
+		assertThat(new SlotCommand.Change(3, List.of()).isFromCurrentMember((member) -> false)).isTrue();
+		assertThat(new SlotCommand.Rejoin(3, "m1", List.of(), Map.of()).isFromCurrentMember("m2"::equals)).isFalse();
+		assertThat(new SlotCommand.ReadAll().isFromCurrentMember((member) -> false)).isTrue();
 	}
 
 	@Test
@@ -683,13 +683,13 @@ class SlotTests {
 		change(claim("a", "n1", 1));
 		Slot sure = copy(this.slot);
 		sure.merge(lost);
-		assertThat(sure.execute(new SlotCommand.Digest()).unsure()).isZero();
+		assertThat(sure.execute(new SlotCommand.Digest()).incompleteUpToRevision()).isZero();
 		assertThat(sure.execute(new SlotCommand.Digest()).revision()).isEqualTo(LOST);
 		Slot unsure = copy(lost);
 		unsure.merge(lostToo);
-		assertThat(unsure.execute(new SlotCommand.Digest()).unsure()).isEqualTo(LOST + 10);
+		assertThat(unsure.execute(new SlotCommand.Digest()).incompleteUpToRevision()).isEqualTo(LOST + 10);
 		lost.merge(this.slot);
-		assertThat(lost.execute(new SlotCommand.Digest()).unsure()).isZero();
+		assertThat(lost.execute(new SlotCommand.Digest()).incompleteUpToRevision()).isZero();
 	}
 
 	@Test
@@ -716,7 +716,7 @@ class SlotTests {
 		assertThat(change(new SlotOperation.Replicate(A1, 11, "n2", 22)).done()).isFalse();
 		change(claim("a", "n1", 11));
 		assertThat(change(new SlotOperation.Replicate(A1, 12, "n2", 22)).done()).as("of another incarnation").isFalse();
-		change(new SlotOperation.Amend("a", 1, ProcessState.FAILED, 1));
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 1));
 		assertThat(change(new SlotOperation.Replicate(A1, 11, "n2", 22)).done()).as("of a failed one").isFalse();
 		ProcessRecord lost = new ProcessRecord(spec("b" + A1.substring(1)), "n2", 11, 90, 90, ProcessState.RUNNING, 0,
 				1, null);
@@ -739,17 +739,18 @@ class SlotTests {
 		change(claim("a", "n1", 11));
 		change(new SlotOperation.Replicate(A1, 11, "n2", 22));
 		change(new SlotOperation.Replicate(A2, 11, "n3", 33));
-		change(new SlotOperation.Amend(A1, 2, ProcessState.FAILED, 5));
-		change(new SlotOperation.Amend(A2, 3, ProcessState.RUNNING, 2));
-		Outcome outcome = change(new SlotOperation.Amend("a", 1, ProcessState.FAILED, 7));
+		change(new SlotOperation.UpdateStatus(A1, 2, ProcessState.FAILED, 5));
+		change(new SlotOperation.UpdateStatus(A2, 3, ProcessState.RUNNING, 2));
+		Outcome outcome = change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7));
 		ProcessRecord first = new ProcessRecord(spec("a"), "n3", 11, 7, 7, ProcessState.RUNNING, 2, 33, null);
 		assertThat(outcome).isEqualTo(new Outcome(true, 7, 7, null, first));
 		assertThat(read("a")).isEqualTo(first);
 		assertThat(read(A1).node()).as("one that has failed, too").isEqualTo("n2");
 		assertThat(read(A2)).isEqualTo(new ProcessRecord(spec(A2), "n1", 11, 1, 7, ProcessState.FAILED, 7, 11, null));
 		assertThat(digest().digest()).isEqualTo(sum(this.slot));
-		assertThat(change(new SlotOperation.Amend("a", 1, ProcessState.FAILED, 7)).done()).as("repeated").isFalse();
-		change(new SlotOperation.Amend("a", 7, ProcessState.FAILED, 9));
+		assertThat(change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7)).done()).as("repeated")
+			.isFalse();
+		change(new SlotOperation.UpdateStatus("a", 7, ProcessState.FAILED, 9));
 		assertThat(read("a").state()).as("the last one").isEqualTo(ProcessState.FAILED);
 	}
 
@@ -757,8 +758,8 @@ class SlotTests {
 	void replicasOfAFailedProcessGoWhenItIsClaimedAgain() {
 		change(claim("a", "n1", 11));
 		change(new SlotOperation.Replicate(A1, 11, "n2", 22));
-		change(new SlotOperation.Amend(A1, 2, ProcessState.FAILED, 1));
-		change(new SlotOperation.Amend("a", 1, ProcessState.FAILED, 1));
+		change(new SlotOperation.UpdateStatus(A1, 2, ProcessState.FAILED, 1));
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 1));
 		change(claim("a", "n2", 33));
 		assertThat(find(A1)).isNull();
 		assertThat(digest().digest()).isEqualTo(sum(this.slot));

@@ -99,7 +99,7 @@ class AbsenceCheckTests {
 		stored.await(first.hub.call(id, "add"));
 		stored.slots.remove(Slots.of(id));
 		// After any change, the slot is no longer blank
-		stored.await(first.parts().directory().change(List.of(new SlotOperation.Settle(id, 1))));
+		stored.await(first.parts().directory().change(List.of(new SlotOperation.ClearHandover(id, 1))));
 		Member second = stored.begin("m2");
 		stored.await(second.engine.start());
 		assertThat(stored.<Object>await(second.hub.call(id, "get"))).isEqualTo(1L);

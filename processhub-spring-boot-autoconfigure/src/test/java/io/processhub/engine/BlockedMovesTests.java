@@ -196,7 +196,7 @@ class BlockedMovesTests {
 		});
 		assertBlocked(move);
 		assertOn(this.owner, 2);
-		assertThat(this.owner.parts().supervisor().isLoop(this.id)).isTrue();
+		assertThat(this.owner.parts().supervisor().isBackgroundProcess(this.id)).isTrue();
 		this.owner.hub.stop(this.id);
 		this.cluster.run();
 	}

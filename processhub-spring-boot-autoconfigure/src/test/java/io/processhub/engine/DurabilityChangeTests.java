@@ -89,7 +89,7 @@ class DurabilityChangeTests {
 	private void useStateFields() {
 		JsonStateSerializer json = new JsonStateSerializer(new JacksonStoreCodec(), Long.class, Object.class);
 		this.cluster.typeChange = (type) -> type
-			.keeping(new PersistenceSettings(type.durability(), 1, json, HandoverAware.class::cast));
+			.withPersistence(new PersistenceSettings(type.durability(), 1, json, HandoverAware.class::cast));
 	}
 
 	/**
@@ -207,7 +207,7 @@ class DurabilityChangeTests {
 		this.cluster.await(old.hub.start(ProcessSpec.of("a", "other")));
 		this.cluster.kill(old);
 		this.cluster.slots.clear();
-		this.cluster.typeChange = (type) -> type.name().equals("other") ? type : type.durable(Durability.AUTO);
+		this.cluster.typeChange = (type) -> type.name().equals("other") ? type : type.withDurability(Durability.AUTO);
 		Member next = join("next", Durability.STORE);
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(next.hub.processes()).extracting(ProcessInfo::id).containsExactly("a");

@@ -20,18 +20,18 @@ import io.processhub.ProcessError;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.RestartPolicy;
 import io.processhub.directory.StoredSpec;
+import io.processhub.engine.lifecycle.ProcessStartRequest;
 import io.processhub.engine.lifecycle.ReturnedProcesses;
-import io.processhub.engine.lifecycle.StartOrder;
 import io.processhub.engine.lifecycle.StartOutcome;
 import io.processhub.engine.placement.LoadMessages;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
-import io.processhub.engine.view.Agreement;
 import io.processhub.engine.view.Announcement;
 import io.processhub.engine.view.NodeRecord;
 import io.processhub.engine.view.NodeTraits;
+import io.processhub.engine.view.SharedSettings;
 import io.processhub.strategy.LoadSample;
 import io.processhub.strategy.NodeLoad;
 import io.processhub.testing.Fuzz;
@@ -61,20 +61,20 @@ class EngineFuzzTests {
 
 	@Test
 	void orders() {
-		new Fuzz("Order", List
-			.of(body((writer) -> new StartOrder(5, 0, true, List.of(SPEC, SPEC), true, true).writeTo(writer, 10_000))))
-			.decode((input) -> {
+		new Fuzz("Order", List.of(body((writer) -> new ProcessStartRequest(5, 0, true, List.of(SPEC, SPEC), true, true)
+			.writeTo(writer, 10_000)))).decode((input) -> {
 				WireReader reader = new WireReader(input);
 				reader.readLong();
-				StartOrder.readFrom(reader);
+				ProcessStartRequest.readFrom(reader);
 			}, WireException.class);
 	}
 
 	@Test
 	void startOutcomes() {
 		Map<String, StartOutcome> outcomes = Map.of("a",
-				new StartOutcome.Started("node", 3, 4, true, List.of(new StartOutcome.Other(1, "other", 5, 6, 7))), "b",
-				new StartOutcome.Failed(new ProcessError("b", null, ProcessError.Reason.TIMEOUT, "It was late")));
+				new StartOutcome.Started("node", 3, 4, true,
+						List.of(new StartOutcome.AdditionalReplica(1, "other", 5, 6, 7))),
+				"b", new StartOutcome.Failed(new ProcessError("b", null, ProcessError.Reason.TIMEOUT, "It was late")));
 		new Fuzz("StartOutcome", List.of(body((writer) -> StartOutcome.writeAll(outcomes, writer))))
 			.decode((input) -> StartOutcome.readAll(new WireReader(input)), WireException.class);
 	}
@@ -82,7 +82,7 @@ class EngineFuzzTests {
 	@Test
 	void nodeRecords() {
 		NodeRecord node = new NodeRecord(new HubNode("0123456789abcdef", "node-1"), NodeRecord.Status.UP, 3,
-				Set.of("twin", "counter"), new Agreement(Map.of("distribution", "ring", "directory", "1")),
+				Set.of("twin", "counter"), new SharedSettings(Map.of("distribution", "ring", "directory", "1")),
 				Protocol.NEWEST, true, new NodeTraits("north", Map.of("gpu", "true")));
 		new Fuzz("NodeRecord", List.of(body(node::writeTo)))
 			.decode((input) -> NodeRecord.readFrom(new WireReader(input)), WireException.class);

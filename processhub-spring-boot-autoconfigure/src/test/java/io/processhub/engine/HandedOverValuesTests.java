@@ -100,7 +100,7 @@ class HandedOverValuesTests {
 		ProcessSupervisor supervisor = this.there.parts().supervisor();
 		supervisor.forbid();
 		this.cluster.run();
-		EncodedState state = SnapshotFormat.read(supervisor.states().leftStates().get(this.id).state()).state();
+		EncodedState state = SnapshotFormat.read(supervisor.states().unmergedStates().get(this.id).state()).state();
 		assertThat(this.cluster.codec.decode(state.bytes())).isEqualTo(List.of("a"));
 	}
 

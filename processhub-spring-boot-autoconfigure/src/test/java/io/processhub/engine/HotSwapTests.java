@@ -108,7 +108,7 @@ class HotSwapTests {
 		join();
 		assertThat(waiting).isNotEmpty();
 		assertThat(this.log).contains("made on m2", "destroyed on m2").doesNotContain("destroyed on m1");
-		assertThat(this.first.parts().mover().givenUp()).isPositive();
+		assertThat(this.first.parts().mover().aborted()).isPositive();
 		assertThat(runningOn(this.second)).isEmpty();
 		assertThat(this.second.parts().supervisor().prepared()).isZero();
 		this.cluster.commands = (command) -> {
@@ -201,7 +201,7 @@ class HotSwapTests {
 		this.cluster.lost.add(MessageKind.PREPARE);
 		join();
 		this.cluster.advance(Duration.ofSeconds(3));
-		assertThat(this.first.parts().mover().givenUp() > 0).isEqualTo(seconds == 2);
+		assertThat(this.first.parts().mover().aborted() > 0).isEqualTo(seconds == 2);
 	}
 
 	@Test
@@ -452,7 +452,7 @@ class HotSwapTests {
 
 	private void assertMovedWith(long value) {
 		assertThat(runningOn(this.second)).isNotEmpty();
-		assertThat(this.first.parts().mover().givenUp()).isZero();
+		assertThat(this.first.parts().mover().aborted()).isZero();
 		assertThat(this.first.parts().mover().moved()).isEqualTo(runningOn(this.second).size());
 		all().forEach((id) -> assertThat(get(id)).as(id).isEqualTo(value));
 		assertThat(this.second.parts().supervisor().prepared()).isZero();
@@ -463,7 +463,7 @@ class HotSwapTests {
 	}
 
 	private void assertStayed(long value) {
-		assertThat(this.first.parts().mover().givenUp()).isPositive();
+		assertThat(this.first.parts().mover().aborted()).isPositive();
 		assertThat(this.first.parts().mover().moved()).isZero();
 		assertThat(runningOn(this.first)).hasSize(PROCESSES);
 		all().forEach((id) -> assertThat(get(id)).as(id).isEqualTo(value));

@@ -63,7 +63,7 @@ class LabelsTests {
 
 	private void ask(Asker asker) {
 		if (asker == Asker.TYPE) {
-			this.cluster.typeChange = (type) -> type.needing(List.of("gpu"));
+			this.cluster.typeChange = (type) -> type.withLabels(List.of("gpu"));
 		}
 		else {
 			this.asked = new String[] { "gpu=a100" };

@@ -237,7 +237,7 @@ class LoadBalancedHubTests {
 	}
 
 	private static Map<String, NodeLoad> told(Member member) {
-		return member.parts().loads().told();
+		return member.parts().loads().leaderLoads();
 	}
 
 }

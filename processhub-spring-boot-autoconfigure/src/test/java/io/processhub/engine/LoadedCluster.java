@@ -45,8 +45,8 @@ final class LoadedCluster {
 		this.cluster.codec = HazelcastClusterCodec.create("test", List.of(), null);
 		this.cluster.typeChange = (type) -> new ProcessType(type.name(), type.restart(), null, null, type.factory(),
 				MessageHandlers.forAll((instance, message, context) -> handle((Counter) instance, message, context)))
-			.keeping(type.states())
-			.limitedTo(maxConcurrency);
+			.withPersistence(type.states())
+			.withMaxConcurrency(maxConcurrency);
 	}
 
 	private Object handle(Counter counter, Object message, ProcessContext context) {

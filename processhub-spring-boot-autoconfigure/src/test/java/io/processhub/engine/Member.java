@@ -97,7 +97,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 
 	@Nullable MessageReceiver receiver;
 
-	@Nullable NewsReceiver newsReceiver;
+	@Nullable BroadcastReceiver newsReceiver;
 
 	private @Nullable Runnable listener;
 
@@ -185,7 +185,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	}
 
 	@Override
-	public Duration maxSilence() {
+	public Duration heartbeatTimeout() {
 		return Duration.ofSeconds(4);
 	}
 
@@ -254,7 +254,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	}
 
 	@Override
-	public void tell(byte[] news) {
+	public void publish(byte[] news) {
 		this.cluster.laidOut.add(new Sent(this.name, "all", Lane.CONTROL, news));
 		if (this.cluster.mapLosesAll) {
 			return;
@@ -263,7 +263,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 			.stream()
 			.filter((member) -> member != this)
 			.forEach((member) -> this.cluster.executor.execute(() -> {
-				NewsReceiver present = member.newsReceiver;
+				BroadcastReceiver present = member.newsReceiver;
 				if (present != null) {
 					present.receive(this.name, news);
 				}
@@ -271,7 +271,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	}
 
 	@Override
-	public Registration receive(NewsReceiver handler) {
+	public Registration receive(BroadcastReceiver handler) {
 		this.newsReceiver = handler;
 		return () -> this.newsReceiver = null;
 	}

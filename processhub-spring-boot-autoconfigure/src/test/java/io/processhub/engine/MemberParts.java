@@ -12,7 +12,7 @@ import io.processhub.engine.heal.StateMerger;
 import io.processhub.engine.lifecycle.DirectoryReports;
 import io.processhub.engine.move.Mover;
 import io.processhub.engine.placement.Loads;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
@@ -66,8 +66,8 @@ record MemberParts(HubParts hub) {
 		return this.hub.busy;
 	}
 
-	UnopenedStates unopened() {
-		return this.hub.unopened;
+	UnreadableStates unopened() {
+		return this.hub.unreadable;
 	}
 
 	Loads loads() {

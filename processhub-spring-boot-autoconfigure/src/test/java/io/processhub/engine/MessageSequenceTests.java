@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessSpec;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.routing.MessageSequence;
+import io.processhub.engine.routing.RouteFlushes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link MessageSequence}.
+ * Tests for {@link RouteFlushes}.
  */
 class MessageSequenceTests {
 

@@ -78,8 +78,8 @@ class MonitorTests {
 		this.cluster.lost.add(MessageKind.CHANGES);
 		start(first);
 		assertThat(figures.registryLag()).as("nobody knows yet").isZero();
-		first.parts().synchronizer().tellDigests();
-		second.parts().synchronizer().tellDigests();
+		first.parts().synchronizer().publishDigests();
+		second.parts().synchronizer().publishDigests();
 		this.cluster.run();
 		this.cluster.heldUp = true;
 		this.cluster.advance(Duration.ofSeconds(5));

@@ -58,7 +58,7 @@ class RecoveryTests {
 		CompletableFuture<Object> answer = this.first.hub.call(id, "add", Object.class, Duration.ofSeconds(20));
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(answer).isNotDone();
-		assertThat(this.first.parts().recovery().isUnderWay()).isTrue();
+		assertThat(this.first.parts().recovery().isInProgress()).isTrue();
 		this.cluster.kill(second);
 		this.cluster.advance(Duration.ofSeconds(20));
 		assertThat(answer).as("alone, it waits to be joined").isCompletedExceptionally();
@@ -170,10 +170,10 @@ class RecoveryTests {
 		others.forEach((other) -> other.alone = true);
 		paused.tell();
 		cluster.advance(Duration.ofSeconds(1));
-		assertThat(paused.parts().recovery().isUnderWay()).isTrue();
+		assertThat(paused.parts().recovery().isInProgress()).isTrue();
 		cluster.join("m4");
 		cluster.advance(Duration.ofSeconds(3));
-		assertThat(paused.parts().recovery().isUnderWay()).isFalse();
+		assertThat(paused.parts().recovery().isInProgress()).isFalse();
 		assertThat(cluster.<Object>await(paused.hub.call(id, "add"))).isEqualTo(1L);
 	}
 
@@ -408,7 +408,7 @@ class RecoveryTests {
 	private void assertHandlesNothing(CompletableFuture<Object> answer) {
 		this.cluster.advance(Duration.ofSeconds(15));
 		assertThat(answer).isNotDone();
-		assertThat(this.first.parts().recovery().isUnderWay()).isTrue();
+		assertThat(this.first.parts().recovery().isInProgress()).isTrue();
 	}
 
 	private String startOn(Member member) {

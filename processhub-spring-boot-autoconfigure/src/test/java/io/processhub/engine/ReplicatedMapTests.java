@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessSpec;
-import io.processhub.cluster.Broadcast.NewsReceiver;
+import io.processhub.cluster.Broadcast.BroadcastReceiver;
 import io.processhub.engine.TestCluster.Sent;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
@@ -138,7 +138,7 @@ class ReplicatedMapTests {
 		this.cluster.laidOut.clear();
 	}
 
-	private static NewsReceiver news(Member member) {
+	private static BroadcastReceiver news(Member member) {
 		return Objects.requireNonNull(member.newsReceiver);
 	}
 

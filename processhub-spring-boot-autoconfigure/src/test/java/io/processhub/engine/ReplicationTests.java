@@ -327,7 +327,7 @@ class ReplicationTests {
 		WireWriter side = new WireWriter(256);
 		slot.writeTo(side);
 		slot.execute(new SlotCommand.Change(0, List.of(new SlotOperation.Abandon(other.id(), other.epoch()),
-				new SlotOperation.Amend("p0", first.epoch(), ProcessState.FAILED, 7))));
+				new SlotOperation.UpdateStatus("p0", first.epoch(), ProcessState.FAILED, 7))));
 		slot.merge(Slot.readFrom(new WireReader(side.toByteArray())));
 		assertThat(this.cluster.directory().get("p0").state()).isEqualTo(ProcessState.FAILED);
 		this.cluster.advance(Duration.ofMinutes(1));

@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.processhub.StateInfo;
 import io.processhub.annotation.Durability;
-import io.processhub.engine.persistence.SavedStates;
+import io.processhub.engine.persistence.StateInfoLookup;
 import io.processhub.engine.store.StoreAccess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SavedStates} and {@link StoreAccess}.
+ * Tests for {@link StateInfoLookup} and {@link StoreAccess}.
  */
 class SavedStatesTests {
 

@@ -77,8 +77,8 @@ class SettingChangeTests {
 				type("tag", (type) -> copy(type, type.restart(), null, "tag", false)),
 				type("callerRuns", (type) -> copy(type, type.restart(), null, null, false)),
 				type("onError", (type) -> copy(type, type.restart(), null, null, true)),
-				type("onDemand", (type) -> type.startedBy(new OnDemand("p*", null))),
-				stored("idle", (type) -> type.startedBy(new OnDemand("p*", Duration.ofSeconds(1)))),
+				type("onDemand", (type) -> type.withOnDemand(new OnDemand("p*", null))),
+				stored("idle", (type) -> type.withOnDemand(new OnDemand("p*", Duration.ofSeconds(1)))),
 				distribution("virtual-nodes", new ConsistentHashing(100)), distribution("sticky", new Sticky(64)),
 				distribution("guided", new Guided()),
 				distribution("load-balanced", new LoadBalanced(Duration.ofSeconds(1), 3, 0.5)), migration(true, false),
@@ -124,8 +124,8 @@ class SettingChangeTests {
 	private static ProcessType copy(ProcessType type, RestartPolicy restart, @Nullable Duration shutdownTimeout,
 			@Nullable String tag, boolean crashOnCallError) {
 		return new ProcessType(type.name(), restart, shutdownTimeout, tag, type.factory(), type.handlers())
-			.continuing(crashOnCallError ? ErrorPolicy.RESTART : ErrorPolicy.REPLY)
-			.keeping(type.states());
+			.withErrorPolicy(crashOnCallError ? ErrorPolicy.RESTART : ErrorPolicy.REPLY)
+			.withPersistence(type.states());
 	}
 
 	private static Arguments distribution(String name, DistributionStrategy strategy) {

@@ -59,7 +59,7 @@ class ShelfProcess implements Shelf, HandoverAware<List<Object>>, ProcessLifecyc
 		cluster.instances = (member) -> () -> new ShelfProcess(member);
 		cluster.typeChange = (type) -> new ProcessType(type.name(), RestartPolicy.PERMANENT, null, null, type.factory(),
 				OnMessageHandlers.of(ShelfProcess.class, UnaryOperator.identity(), "test", type.name()))
-			.keeping(type.states());
+			.withPersistence(type.states());
 	}
 
 	@Override

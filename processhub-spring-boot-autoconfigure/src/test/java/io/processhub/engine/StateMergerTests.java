@@ -55,7 +55,7 @@ class StateMergerTests {
 		assertThat(count(second, id)).isEqualTo(9);
 		this.cluster.advance(Duration.ofMinutes(5));
 		assertThat(count(first, id)).as("it is merged once").isEqualTo(9);
-		assertThat(second.parts().supervisor().states().leftStates()).isEmpty();
+		assertThat(second.parts().supervisor().states().unmergedStates()).isEmpty();
 		assertThat(second.parts().merger().isIdle()).isTrue();
 	}
 
@@ -87,7 +87,7 @@ class StateMergerTests {
 		this.cluster.await(first.hub.stop(id));
 		this.cluster.joinAgain(second, "m3");
 		assertThat(running(id)).isZero();
-		assertThat(second.parts().supervisor().states().leftStates()).isEmpty();
+		assertThat(second.parts().supervisor().states().unmergedStates()).isEmpty();
 	}
 
 	@Test
@@ -122,7 +122,7 @@ class StateMergerTests {
 		this.cluster.advance(MOMENT);
 		assertThat(running(second, id) + running(fourth, id)).isOne();
 		assertThat(count(second, id)).isEqualTo(3);
-		assertThat(second.parts().supervisor().states().leftStates()).isEmpty();
+		assertThat(second.parts().supervisor().states().unmergedStates()).isEmpty();
 	}
 
 	@Test

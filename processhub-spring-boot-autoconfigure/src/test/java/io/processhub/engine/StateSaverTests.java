@@ -19,12 +19,12 @@ import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.Slot;
 import io.processhub.directory.Slots;
-import io.processhub.engine.persistence.StateSaver;
+import io.processhub.engine.persistence.PeriodicCheckpointer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link StateSaver}.
+ * Tests for {@link PeriodicCheckpointer}.
  */
 class StateSaverTests {
 

@@ -96,7 +96,7 @@ class StoreFailoverTests {
 	void nodeWithoutTheStoreKeepsItsOtherProcesses() {
 		this.cluster.types = (name) -> List.of(TestCluster.TYPE, "plain");
 		this.cluster.typeChange = (type) -> type.name().equals("plain")
-				? type.keeping(new PersistenceSettings(Durability.NONE, 1, null)) : type;
+				? type.withPersistence(new PersistenceSettings(Durability.NONE, 1, null)) : type;
 		start();
 		IDS.forEach((each) -> this.cluster.await(this.first.hub.start(ProcessSpec.of("plain-" + each, "plain"))));
 		List<String> plain = processesOn(this.third).stream().filter((id) -> id.startsWith("plain")).toList();

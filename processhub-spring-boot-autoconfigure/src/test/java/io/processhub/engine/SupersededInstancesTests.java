@@ -87,7 +87,7 @@ class SupersededInstancesTests {
 	private void renewAssignment() {
 		ProcessRecord record = this.cluster.directory().get(this.id);
 		ProcessRecord renewed = record.withAssignment(record.epoch() + 1000, record.token());
-		this.cluster.await(this.member.parts().synchronizer().bringAlong(List.of(renewed)));
+		this.cluster.await(this.member.parts().synchronizer().restoreAssignments(List.of(renewed)));
 	}
 
 	private void assertRestartedAbove(long epoch) {

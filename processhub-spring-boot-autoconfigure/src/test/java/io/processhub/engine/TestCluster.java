@@ -513,10 +513,10 @@ final class TestCluster {
 	private ProcessType type(Member member, String name) {
 		return new ProcessType(name, RestartPolicy.PERMANENT, null, null, this.instances.apply(member),
 				MessageHandlers.forAll((instance, message, context) -> ((Counter) instance).handle(message)))
-			.runByCallers()
-			.keeping(new PersistenceSettings(this.durability, this.stateVersion,
+			.withCallerRuns()
+			.withPersistence(new PersistenceSettings(this.durability, this.stateVersion,
 					(this.durability == Durability.STORE) ? this.form : null))
-			.startedBy(this.onDemand);
+			.withOnDemand(this.onDemand);
 	}
 
 	private HubEngineSettings settings(Member member) {
@@ -704,7 +704,7 @@ final class TestCluster {
 		this.slots.values()
 			.forEach((slot) -> slot.execute(new SlotCommand.ReadAll())
 				.records()
-				.forEach((record) -> records.put(record.id(), record.stripped())));
+				.forEach((record) -> records.put(record.id(), record.withoutHandover())));
 		return records;
 	}
 

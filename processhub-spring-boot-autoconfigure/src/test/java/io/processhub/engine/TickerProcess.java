@@ -53,8 +53,8 @@ final class TickerProcess implements Ticker, HandoverAware<Long>, ProcessLifecyc
 		cluster.typeChange = (type) -> new ProcessType(type.name(), RestartPolicy.PERMANENT, null, null,
 				() -> new TickerProcess(seen),
 				OnMessageHandlers.of(TickerProcess.class, UnaryOperator.identity(), "test", type.name()))
-			.keeping(type.states())
-			.startedBy(type.onDemand());
+			.withPersistence(type.states())
+			.withOnDemand(type.onDemand());
 		return seen;
 	}
 

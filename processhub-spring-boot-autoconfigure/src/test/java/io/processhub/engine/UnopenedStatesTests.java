@@ -262,10 +262,10 @@ class UnopenedStatesTests {
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> this.cluster.await(this.first.hub.rebalance()))
 			.withMessageContaining("No such state on m2");
-		assertThat(this.first.parts().unopened().areNone()).isFalse();
+		assertThat(this.first.parts().unopened().hasNoRefusals()).isFalse();
 		IntStream.range(0, COUNT).forEach((i) -> this.cluster.await(this.first.hub.stop("p" + i)));
 		this.cluster.advance(Duration.ofSeconds(20));
-		assertThat(this.first.parts().unopened().areNone()).isTrue();
+		assertThat(this.first.parts().unopened().hasNoRefusals()).isTrue();
 	}
 
 	@Test

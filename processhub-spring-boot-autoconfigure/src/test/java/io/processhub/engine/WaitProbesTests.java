@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.routing.WaitProbes;
+import io.processhub.engine.routing.DeadlockDetector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link WaitProbes}.
+ * Tests for {@link DeadlockDetector}.
  */
 class WaitProbesTests {
 

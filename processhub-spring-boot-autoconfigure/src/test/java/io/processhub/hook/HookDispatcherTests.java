@@ -169,7 +169,7 @@ class HookDispatcherTests {
 	@Test
 	void whatIsTooMuchIsLeftOutAndCounted(CapturedOutput output) {
 		this.hooks.registerHook(RegistryRemoved.class, "slow", (removed) -> this.log.add(removed.processId()));
-		for (int i = 0; i < HookDispatcher.MAX_WAITING + 10; i++) {
+		for (int i = 0; i < HookDispatcher.MAX_QUEUED_EVENTS + 10; i++) {
 			tell("p");
 		}
 		CompletableFuture<Void> told = this.hooks
@@ -178,7 +178,7 @@ class HookDispatcherTests {
 		assertThat(told).as("nobody waits for what is left out").isCompleted();
 		assertThat(this.hooks.errors(HookKey.REGISTRY_REMOVED)).isEqualTo(11);
 		this.workers.runAll();
-		assertThat(this.log).hasSize(HookDispatcher.MAX_WAITING);
+		assertThat(this.log).hasSize(HookDispatcher.MAX_QUEUED_EVENTS);
 		assertThat(output).contains("skips REGISTRY_REMOVED");
 	}
 

@@ -19,14 +19,14 @@ import io.processhub.cluster.Registration;
 record LossyBroadcast(Broadcast broadcast, BooleanSupplier loses) implements Broadcast {
 
 	@Override
-	public void tell(byte[] news) {
+	public void publish(byte[] news) {
 		if (!this.loses.getAsBoolean()) {
-			this.broadcast.tell(news);
+			this.broadcast.publish(news);
 		}
 	}
 
 	@Override
-	public Registration receive(NewsReceiver handler) {
+	public Registration receive(BroadcastReceiver handler) {
 		return this.broadcast.receive(handler);
 	}
 

@@ -124,10 +124,10 @@ class RegistryTests {
 		assertThat(this.registry.apply(late)).isFalse();
 		assertThat(this.registry.isRemovedAfter("a", 1)).isTrue();
 		assertThat(this.registry.isRemovedAfter("a", 2)).isFalse();
-		this.registry.purge();
+		this.registry.purgeTombstones();
 		assertThat(this.registry.apply(late)).isFalse();
 		assertThat(this.registry.snapshot(Slots.of("a"))).containsExactly(RegistryChange.removal("a", 2));
-		this.registry.purge();
+		this.registry.purgeTombstones();
 		assertThat(this.registry.isRemovedAfter("a", 1)).isFalse();
 		assertThat(this.registry.snapshot(Slots.of("a"))).isEmpty();
 		assertThat(this.registry.apply(late)).isTrue();
@@ -139,23 +139,23 @@ class RegistryTests {
 		ProcessRecord second = new ProcessRecord(spec("a", null), "n1", 7, 9, 9, ProcessState.RUNNING, 0, 7, null);
 		ProcessRecord third = new ProcessRecord(spec("a", null), "n1", 8, 10, 10, ProcessState.RUNNING, 0, 8, null);
 		this.registry.apply(RegistryChange.of(third));
-		assertThat(this.registry.isBuried(second)).isFalse();
-		this.registry.bury(first);
-		this.registry.bury(second);
-		assertThat(List.of(first, second)).allMatch(this.registry::isBuried);
-		assertThat(this.registry.isBuried(third)).isFalse();
+		assertThat(this.registry.hasTombstone(second)).isFalse();
+		this.registry.addTombstone(first);
+		this.registry.addTombstone(second);
+		assertThat(List.of(first, second)).allMatch(this.registry::hasTombstone);
+		assertThat(this.registry.hasTombstone(third)).isFalse();
 		assertThat(this.registry.get("a")).isEqualTo(third);
 	}
 
 	@Test
 	void laterRemovalOfTheSameIdIsRememberedForItsOwnTime() {
 		this.registry.apply(RegistryChange.removal("a", 2));
-		this.registry.purge();
+		this.registry.purgeTombstones();
 		this.registry.apply(RegistryChange.of(record("a", "n1", null, 3)));
 		this.registry.apply(RegistryChange.removal("a", 4));
-		this.registry.purge();
+		this.registry.purgeTombstones();
 		assertThat(this.registry.isRemovedAfter("a", 3)).isTrue();
-		this.registry.purge();
+		this.registry.purgeTombstones();
 		assertThat(this.registry.isRemovedAfter("a", 3)).isFalse();
 	}
 
@@ -231,7 +231,7 @@ class RegistryTests {
 		List<SlotOperation> operations = new ArrayList<>();
 		ids.forEach((id) -> operations.add(new SlotOperation.Claim(spec(id, null), "n1", 1)));
 		ids.subList(0, 5).forEach((id) -> operations.add(new SlotOperation.Remove(id, 0)));
-		ids.subList(5, 10).forEach((id) -> operations.add(new SlotOperation.Describe(id, Map.of("a", "b"))));
+		ids.subList(5, 10).forEach((id) -> operations.add(new SlotOperation.UpdateMetadata(id, Map.of("a", "b"))));
 		slot.execute(new SlotCommand.Change(0, operations));
 		slot.execute(new SlotCommand.ReadAll())
 			.records()
@@ -300,8 +300,8 @@ class RegistryTests {
 		assertThat(this.registry.removed(Slots.of("a"))).as("but more of it").containsEntry("a", 5L);
 		this.registry.apply(RegistryChange.of(record("a", "n1", null, 7)));
 		assertThat(this.registry.removed(Slots.of("a"))).as("though the id lives again").containsEntry("a", 5L);
-		this.registry.purge();
-		this.registry.purge();
+		this.registry.purgeTombstones();
+		this.registry.purgeTombstones();
 		assertThat(this.registry.removed(Slots.of("a"))).isEmpty();
 	}
 

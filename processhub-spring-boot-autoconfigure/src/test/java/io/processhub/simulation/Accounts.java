@@ -70,9 +70,9 @@ final class Accounts {
 	ProcessType type(SimulatedMember member) {
 		return new ProcessType(TYPE, RestartPolicy.PERMANENT, null, null, () -> new Account(member),
 				OnMessageHandlers.of(Account.class, UnaryOperator.identity(), "sim", TYPE))
-			.durable(Durability.STORE)
-			.storedAs(new JsonStateSerializer(POLICY.codec(), Hop[].class, Object.class))
-			.startedBy(new OnDemand(TYPE + "-*", Duration.ofSeconds(2)));
+			.withDurability(Durability.STORE)
+			.withJsonSerializer(new JsonStateSerializer(POLICY.codec(), Hop[].class, Object.class))
+			.withOnDemand(new OnDemand(TYPE + "-*", Duration.ofSeconds(2)));
 	}
 
 	void payUntil(long end) {

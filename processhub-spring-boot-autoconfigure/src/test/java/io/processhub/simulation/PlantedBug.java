@@ -547,8 +547,8 @@ enum PlantedBug {
 		}
 
 		SlotCommand rewrite(SlotCommand command) {
-			return (command instanceof SlotCommand.Change change) ? new SlotCommand.Change(change.floor(),
-					change.witness(), change.operations().stream().map(this.operations).toList()) : command;
+			return (command instanceof SlotCommand.Change change) ? new SlotCommand.Change(change.knownRevision(),
+					change.memberId(), change.operations().stream().map(this.operations).toList()) : command;
 		}
 
 		private SlotReply rewrite(SlotCommand command, SlotReply reply) {
@@ -559,7 +559,8 @@ enum PlantedBug {
 			for (int i = 0; i < change.operations().size(); i++) {
 				outcomes.add(this.answers.rewrite(change.operations().get(i), reply.outcomes().get(i)));
 			}
-			return new SlotReply(reply.revision(), reply.unsure(), reply.digest(), outcomes, reply.records());
+			return new SlotReply(reply.revision(), reply.incompleteUpToRevision(), reply.digest(), outcomes,
+					reply.records());
 		}
 
 		@Override

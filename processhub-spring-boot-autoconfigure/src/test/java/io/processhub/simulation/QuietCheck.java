@@ -129,7 +129,7 @@ final class QuietCheck {
 			nodes.computeIfAbsent(record.process(), (id) -> new HashSet<>()).add(record.node());
 			wrongCounts.merge(record.process(), 1, Integer::sum);
 		});
-		directory.values().stream().filter((record) -> record.number() == 0).forEach((record) -> {
+		directory.values().stream().filter((record) -> record.replicaNumber() == 0).forEach((record) -> {
 			int wanted = this.cluster.plan().instances((int) mayRunOn(record));
 			boolean apart = nodes.getOrDefault(record.id(), Set.of()).size() == wanted;
 			boolean givenUp = record.state() == ProcessState.FAILED;

@@ -729,7 +729,7 @@ final class SimulatedCluster {
 				if (copy != null) {
 					copy.execute(new SlotCommand.ReadAll())
 						.records()
-						.forEach((record) -> records.put(record.id(), record.stripped()));
+						.forEach((record) -> records.put(record.id(), record.withoutHandover()));
 				}
 			}
 		}

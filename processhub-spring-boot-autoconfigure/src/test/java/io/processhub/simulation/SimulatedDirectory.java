@@ -86,7 +86,7 @@ final class SimulatedDirectory implements Directory {
 		}
 		List<Invocation> questions = new ArrayList<>();
 		new TreeMap<>(commands).forEach((slot, command) -> {
-			Invocation invocation = new Invocation(slot, command.toBytes(), command.isQuestion(), strict, (reply) -> {
+			Invocation invocation = new Invocation(slot, command.toBytes(), command.isQuery(), strict, (reply) -> {
 				replies.put(slot, SlotReply.fromBytes(reply));
 				if (replies.size() == commands.size()) {
 					result.complete(replies);
@@ -94,7 +94,7 @@ final class SimulatedDirectory implements Directory {
 			}, result);
 			this.pending.add(invocation);
 			recordCopies(command);
-			if (command.isQuestion()) {
+			if (command.isQuery()) {
 				questions.add(invocation);
 			}
 			else {
@@ -111,7 +111,7 @@ final class SimulatedDirectory implements Directory {
 				if (operation instanceof SlotOperation.Checkpoint) {
 					this.member.cluster().ledger().answered().copied(operation.id());
 				}
-				if (operation instanceof SlotOperation.Checkpoint || operation instanceof SlotOperation.Settle) {
+				if (operation instanceof SlotOperation.Checkpoint || operation instanceof SlotOperation.ClearHandover) {
 					this.member.cluster().ledger().bypassingStore(operation.id(), this.member);
 				}
 			}
@@ -284,7 +284,7 @@ final class SimulatedDirectory implements Directory {
 				return;
 			}
 			SlotCommand decoded = SlotCommand.fromBytes(this.command);
-			if (!decoded.isWitnessed(owner::sees)) {
+			if (!decoded.isFromCurrentMember(owner::sees)) {
 				responder.respond(0, ifCurrent(current, () -> reject(current)));
 				return;
 			}

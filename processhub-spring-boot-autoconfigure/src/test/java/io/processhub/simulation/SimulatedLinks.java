@@ -123,7 +123,7 @@ final class SimulatedLinks implements Links, HubLinks, Contacts, FallbackMessagi
 	}
 
 	@Override
-	public CompletionStage<@Nullable Contact> ask(String name) {
+	public CompletionStage<@Nullable Contact> lookUp(String name) {
 		throw new UnsupportedOperationException();
 	}
 
@@ -166,7 +166,7 @@ final class SimulatedLinks implements Links, HubLinks, Contacts, FallbackMessagi
 	}
 
 	@Override
-	public void heard(String name) {
+	public void recordActivity(String name) {
 		// All simulated members run the hub
 	}
 
@@ -243,7 +243,7 @@ final class SimulatedLinks implements Links, HubLinks, Contacts, FallbackMessagi
 		}
 
 		@Override
-		public boolean isOwn() {
+		public boolean isOutbound() {
 			return this.own;
 		}
 

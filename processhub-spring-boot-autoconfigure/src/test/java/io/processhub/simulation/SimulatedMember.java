@@ -97,7 +97,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	private @Nullable MessageReceiver receiver;
 
-	private @Nullable NewsReceiver newsReceiver;
+	private @Nullable BroadcastReceiver newsReceiver;
 
 	private final List<Runnable> listeners = new ArrayList<>();
 
@@ -552,7 +552,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	}
 
 	@Override
-	public Duration maxSilence() {
+	public Duration heartbeatTimeout() {
 		return Duration.ofSeconds(4);
 	}
 
@@ -609,12 +609,12 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	// Broadcast
 
 	@Override
-	public void tell(byte[] news) {
+	public void publish(byte[] news) {
 		this.cluster.board().layOut(this, news);
 	}
 
 	@Override
-	public Registration receive(NewsReceiver handler) {
+	public Registration receive(BroadcastReceiver handler) {
 		this.newsReceiver = handler;
 		return () -> this.newsReceiver = null;
 	}
@@ -623,7 +623,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	 * Take an entry of the replicated map.
 	 */
 	void takeNews(String sender, byte[] news) {
-		NewsReceiver handler = this.newsReceiver;
+		BroadcastReceiver handler = this.newsReceiver;
 		if (handler != null && !sender.equals(this.uuid) && sees(sender)) {
 			handler.receive(sender, news);
 		}

@@ -249,9 +249,11 @@ class SimulationPlan {
 
 		};
 		ProcessType type = new ProcessType(TYPE, RestartPolicy.PERMANENT, null, null, factory, handlers(member));
-		ProcessType kept = type.durable(durability(member.name())).storedAs(FORM).limitedTo(maxConcurrency(member));
+		ProcessType kept = type.withDurability(durability(member.name()))
+			.withJsonSerializer(FORM)
+			.withMaxConcurrency(maxConcurrency(member));
 		OnDemand onDemand = hasRooms() ? new OnDemand(Rooms.PATTERN, Duration.ofSeconds(2)) : null;
-		Map<String, ProcessType> types = new TreeMap<>(Map.of(TYPE, kept.startedBy(onDemand)));
+		Map<String, ProcessType> types = new TreeMap<>(Map.of(TYPE, kept.withOnDemand(onDemand)));
 		if (hasAccounts()) {
 			types.put(Accounts.TYPE, member.cluster().accounts().type(member));
 		}

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import io.processhub.state.CallDeduplicationTable.Answer;
+import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.store.StoredState;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,15 +31,15 @@ class CallDeduplicationTableTests {
 	void settledCallsTakeLittleRoom() {
 		add(OTHER_CALLER);
 		for (int i = 0; i < 60; i++) {
-			this.calls.settle(CALLER + i, CALLER + i);
+			this.calls.dropRepliesBelow(CALLER + i, CALLER + i);
 			add(CALLER + i);
 		}
 		byte @Nullable [] bytes = this.calls.toBytes();
 		assertThat(bytes).hasSizeBetween(2000, 2200);
 		CallDeduplicationTable read = read(bytes).deduplicationTable();
-		assertThat(read.find(CALLER + 59, false)).isNotNull().extracting(Answer::value).isNotNull();
-		assertThat(read.find(OTHER_CALLER, false)).isNotNull().extracting(Answer::value).isNotNull();
-		assertThat(read.find(CALLER + 58, false)).isNotNull().extracting(Answer::value).isNull();
+		assertThat(read.find(CALLER + 59, false)).isNotNull().extracting(RecordedReply::value).isNotNull();
+		assertThat(read.find(OTHER_CALLER, false)).isNotNull().extracting(RecordedReply::value).isNotNull();
+		assertThat(read.find(CALLER + 58, false)).isNotNull().extracting(RecordedReply::value).isNull();
 		assertThat(read.find(CALLER + 60, false)).isNull();
 	}
 
@@ -47,20 +47,20 @@ class CallDeduplicationTableTests {
 	void callsOfTheFirstFormatAreRead() {
 		byte[] stored = HexFormat.of().parseHex("01808080808080800201020a0b000000");
 		assertThat(read(stored).deduplicationTable().find(CALLER, false)).isNotNull()
-			.extracting(Answer::value)
+			.extracting(RecordedReply::value)
 			.isEqualTo(new byte[] { 10, 11 });
 	}
 
 	private void add(long id) {
-		this.calls.add(id, Answer.of(new byte[1000]), 0);
+		this.calls.add(id, RecordedReply.of(new byte[1000]), 0);
 	}
 
 	@Test
 	void repeatedCallThatMayBeForgottenIsNotHandledAgain() {
 		CallDeduplicationTable calls = new CallDeduplicationTable();
 		IntStream.rangeClosed(1, CallDeduplicationTable.CAPACITY + 1)
-			.forEach((id) -> calls.add(id, CallDeduplicationTable.Answer.of(new byte[1]), 0));
-		assertThat(calls.find(1, true)).isEqualTo(CallDeduplicationTable.Answer.FORGOTTEN);
+			.forEach((id) -> calls.add(id, CallDeduplicationTable.RecordedReply.of(new byte[1]), 0));
+		assertThat(calls.find(1, true)).isEqualTo(CallDeduplicationTable.RecordedReply.EVICTED);
 		assertThat(calls.find(1, false)).isNull();
 		assertThat(calls.find(2, true)).isNotNull();
 		assertThat(calls.find(1000, true)).isNull();

@@ -105,7 +105,7 @@ class ReminderTests {
 		Reminder due = reminder(When.every(Duration.ofSeconds(5)));
 		this.time.advance(Duration.ofSeconds(7), () -> {
 		});
-		Reminder set = reminder(When.every(Duration.ofDays(1))).setAgain(due, this.time.currentTimeMillis());
+		Reminder set = reminder(When.every(Duration.ofDays(1))).mergeWithExisting(due, this.time.currentTimeMillis());
 		assertThat(set.due()).isEqualTo(due.due());
 		assertThat(set.next(this.time)).isNotNull().returns(due.due() + Duration.ofDays(1).toMillis(), Reminder::due);
 	}
@@ -115,7 +115,7 @@ class ReminderTests {
 		for (When when : List.of(When.every(Duration.ofMinutes(1)), When.in(Duration.ofMinutes(1)))) {
 			Reminder failed = fail(reminder(when));
 			assertThat(failed).isNotNull();
-			assertThat(failed.with(MESSAGE)).isEqualTo(failed);
+			assertThat(failed.withMessage(MESSAGE)).isEqualTo(failed);
 		}
 	}
 
@@ -123,7 +123,7 @@ class ReminderTests {
 		Reminder present = reminder(before);
 		this.time.advance(Duration.ofMinutes(1), () -> {
 		});
-		Reminder set = reminder(again).setAgain(present, this.time.currentTimeMillis());
+		Reminder set = reminder(again).mergeWithExisting(present, this.time.currentTimeMillis());
 		assertThat(set.due() == present.due()).as("%s after %s", again, before).isEqualTo(stays);
 	}
 

@@ -114,7 +114,7 @@ class SnapshotFormatTests {
 
 	private static CallDeduplicationTable calls() {
 		CallDeduplicationTable calls = new CallDeduplicationTable();
-		calls.add(7, CallDeduplicationTable.Answer.of(new byte[] { 1, 2 }), 0);
+		calls.add(7, CallDeduplicationTable.RecordedReply.of(new byte[] { 1, 2 }), 0);
 		return calls;
 	}
 

@@ -182,10 +182,10 @@ class CheckpointTests {
 		MessageHandler handler = new MessageHandler(
 				(instance, message, context) -> ((Handler) message).handle((Text) instance, context));
 		ProcessType type = this.fixture.type(Text::new, (id, message) -> handler)
-			.durable(durability)
-			.storedAs(new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class));
+			.withDurability(durability)
+			.withJsonSerializer(new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class));
 		StoredSpec spec = new StoredSpec("p", "type", null, RestartPolicy.PERMANENT, 1000, null, Map.of());
-		Activation activation = new Activation(spec, type, 1, 0, null, Replica.FIRST, 0).taken(null);
+		Activation activation = new Activation(spec, type, 1, 0, null, Replica.FIRST, 0).withLoadedState(null);
 		assertThat(this.fixture.run(this.fixture.supervisor.start(List.of(activation), false))).isEmpty();
 	}
 

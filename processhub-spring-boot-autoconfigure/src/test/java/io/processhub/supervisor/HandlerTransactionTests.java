@@ -92,7 +92,7 @@ class HandlerTransactionTests {
 			text.value = "changed";
 			context.cancelReminder("kept");
 			context.remind("undone", When.in(Duration.ofHours(1)), "wake");
-			this.fixture.supervisor.callers().sendWhenSafe(0, () -> sent.set(true));
+			this.fixture.supervisor.callers().sendWhenPersisted(0, () -> sent.set(true));
 			throw new IllegalArgumentException("Told to fail");
 		}));
 		assertThat(call.answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("Told to fail");
@@ -272,7 +272,7 @@ class HandlerTransactionTests {
 		AtomicInteger sent = new AtomicInteger();
 		this.onReminder = transactional(true, (text, context) -> {
 			text.value += "a";
-			this.fixture.supervisor.callers().sendWhenSafe(0, sent::incrementAndGet);
+			this.fixture.supervisor.callers().sendWhenPersisted(0, sent::incrementAndGet);
 			throw new IllegalStateException("Told to fail without a rollback");
 		});
 		call((text, context) -> remind(context));
@@ -434,9 +434,9 @@ class HandlerTransactionTests {
 			text.onReminder = (same, context) -> this.onReminder.handle(same, context);
 			return text;
 		}, OnMessageHandlers.of(Text.class, (method) -> method, "hub", "type"))
-			.keeping(new PersistenceSettings(Durability.STORE, 1, json, fields ? Text.class::cast : null));
+			.withPersistence(new PersistenceSettings(Durability.STORE, 1, json, fields ? Text.class::cast : null));
 		StoredSpec spec = new StoredSpec("p", "type", null, this.fixture.restart, 1000, null, Map.of());
-		Activation activation = new Activation(spec, type, 1, 0, null, Replica.FIRST, 0).taken(null);
+		Activation activation = new Activation(spec, type, 1, 0, null, Replica.FIRST, 0).withLoadedState(null);
 		assertThat(this.fixture.run(this.fixture.supervisor.start(List.of(activation), false))).isEmpty();
 	}
 

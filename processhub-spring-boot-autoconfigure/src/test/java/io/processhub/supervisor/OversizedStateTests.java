@@ -90,7 +90,7 @@ class OversizedStateTests {
 		start("excessive", Durability.AUTO);
 		this.fixture.ask("fits", 20);
 		this.fixture.ask("excessive", 81);
-		Map<String, Suspended> suspended = this.fixture
+		Map<String, CapturedState> suspended = this.fixture
 			.run(this.fixture.supervisor.suspendWithOversized(List.of("fits", "excessive")));
 		assertThat(suspended.get("fits").oversized().state().bytes().length).isGreaterThan(20 * MEGABYTE);
 		assertThat(suspended.get("excessive").oversized()).isNull();
@@ -99,7 +99,7 @@ class OversizedStateTests {
 	private void start(String id, Durability durability) {
 		ProcessType type = this.fixture
 			.type(Chunks::new, OnMessageHandlers.of(Chunks.class, (method) -> method, "hub", "type"))
-			.keeping(new PersistenceSettings(durability, 1,
+			.withPersistence(new PersistenceSettings(durability, 1,
 					new JsonStateSerializer(new JacksonStoreCodec(), String[].class, Object.class), new StateAccess() {
 
 						@Override
@@ -118,9 +118,9 @@ class OversizedStateTests {
 				false));
 	}
 
-	private Map<String, Suspended> copy() {
+	private Map<String, CapturedState> copy() {
 		return this.fixture
-			.run(this.states.copyStates(this.states.takeChanged(), Duration.ofSeconds(1), this.deferred::add));
+			.run(this.states.takeSnapshots(this.states.takeChanged(), Duration.ofSeconds(1), this.deferred::add));
 	}
 
 	static class Chunks implements HandoverAware<String[]>, ProcessLifecycle {

@@ -37,12 +37,13 @@ class PauseDetectorTests {
 	@Test
 	void suspensionThatOnlyTheWallClockShowsIsAPause() {
 		this.ahead = Duration.ofMillis(1500);
-		assertThat(this.pulse.isRegular(this.time.nanoTime())).as("not even the first message is handled").isFalse();
+		assertThat(this.pulse.mayHandleMessages(this.time.nanoTime())).as("not even the first message is handled")
+			.isFalse();
 		this.time.advance(Duration.ofSeconds(1));
 		assertThat(this.pulse.isStalled()).isTrue();
 		this.pulse.recover();
 		this.time.advance(Duration.ofSeconds(1));
-		assertThat(this.pulse.isRegular(this.time.nanoTime())).isTrue();
+		assertThat(this.pulse.mayHandleMessages(this.time.nanoTime())).isTrue();
 		assertThat(this.stalls).isOne();
 	}
 
@@ -54,7 +55,7 @@ class PauseDetectorTests {
 		}
 		this.ahead = Duration.ofHours(-1);
 		this.time.advance(Duration.ofMillis(100));
-		assertThat(this.pulse.isRegular(this.time.nanoTime())).isTrue();
+		assertThat(this.pulse.mayHandleMessages(this.time.nanoTime())).isTrue();
 		assertThat(this.stalls).isZero();
 	}
 

@@ -37,7 +37,7 @@ class RefusedSaveTests {
 	void start() {
 		MessageHandler handler = new MessageHandler(
 				(instance, message, context) -> ((Text) instance).handle((String) message, context));
-		ProcessType type = this.fixture.type(Text::new, (id, message) -> handler).durable(Durability.CLUSTER);
+		ProcessType type = this.fixture.type(Text::new, (id, message) -> handler).withDurability(Durability.CLUSTER);
 		StoredSpec spec = new StoredSpec("p", "type", null, RestartPolicy.PERMANENT, 1000, null, Map.of());
 		assertThat(this.fixture.run(this.fixture.supervisor
 			.start(List.of(new Activation(spec, type, 1, 0, null, Replica.FIRST, 0)), false))).isEmpty();
@@ -125,7 +125,7 @@ class RefusedSaveTests {
 				RefusedSaveTests.this.rung++;
 			}
 			if (message.endsWith("send")) {
-				RefusedSaveTests.this.fixture.supervisor.callers().sendWhenSafe(0, () -> {
+				RefusedSaveTests.this.fixture.supervisor.callers().sendWhenPersisted(0, () -> {
 				});
 			}
 			if (message.endsWith("remind")) {

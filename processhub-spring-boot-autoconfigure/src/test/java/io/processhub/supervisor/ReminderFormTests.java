@@ -45,13 +45,13 @@ class ReminderFormTests {
 			.returns(1_798_061_651_000L, Reminder::due)
 			.returns("0 0 9 1 * *", Reminder::cron)
 			.returns("Europe/Berlin", Reminder::zone)
-			.returns(60_000L, Reminder::patience)
+			.returns(60_000L, Reminder::maxLateness)
 			.returns("java.lang.String", Reminder::messageClass)
 			.returns("\"send\"", (reminder) -> new String(reminder.message(), StandardCharsets.UTF_8));
 		assertThat(reminders.get("retry")).isNotNull()
 			.returns(30_000L, Reminder::period)
 			.returns(null, Reminder::cron)
-			.returns(-1L, Reminder::patience);
+			.returns(-1L, Reminder::maxLateness);
 		assertThat(read(STORED).deduplicationTable().find(7, false)).isNotNull();
 	}
 

@@ -59,10 +59,10 @@ class SavedAnswerTests {
 		CountDownLatch end = new CountDownLatch(1);
 		ProcessType type = this.fixture
 			.type(() -> (HubRunnable) (context) -> end.await(), MessageHandlers.forAll((instance, message, context) -> {
-				this.fixture.supervisor.callers().sendWhenSafe(0, () -> sent.add("sent"));
+				this.fixture.supervisor.callers().sendWhenPersisted(0, () -> sent.add("sent"));
 				return "answered";
 			}))
-			.durable(Durability.CLUSTER);
+			.withDurability(Durability.CLUSTER);
 		Activation plain = this.fixture.activation("p", 1, Object.class, Object::new);
 		this.fixture.supervisor.start(List.of(new Activation(plain.spec(), type, 1, 1, null, plain.replica(), 0)),
 				true);
@@ -167,7 +167,7 @@ class SavedAnswerTests {
 		finish(1);
 		TestEnvelope again = TestEnvelope.call("b");
 		again.id = 7;
-		again.repeat();
+		again.markRetried();
 		this.fixture.supervisor.deliver("p", 0, again, false);
 		this.fixture.run();
 		assertThat(again.answer).isNotDone();
@@ -221,7 +221,7 @@ class SavedAnswerTests {
 	void moveWaitsForTheSave() {
 		start();
 		TestEnvelope call = call("a");
-		CompletableFuture<Map<String, Suspended>> suspended = this.fixture.supervisor.suspend(List.of("p"))
+		CompletableFuture<Map<String, CapturedState>> suspended = this.fixture.supervisor.suspend(List.of("p"))
 			.toCompletableFuture();
 		this.fixture.run();
 		assertThat(suspended).isNotDone();
@@ -240,7 +240,7 @@ class SavedAnswerTests {
 		start(next, saved);
 		TestEnvelope again = TestEnvelope.call("a");
 		again.id = 7;
-		again.repeat();
+		again.markRetried();
 		next.supervisor.deliver("p", 0, again, false);
 		next.run();
 		next.saves.get(0).done().complete(null);
@@ -292,7 +292,7 @@ class SavedAnswerTests {
 		start(next, save(0).state());
 		TestEnvelope again = TestEnvelope.call("save");
 		again.id = 7;
-		again.repeat();
+		again.markRetried();
 		next.supervisor.deliver("p", 0, again, false);
 		next.run();
 		next.saves.forEach((save) -> save.done().complete(null));
@@ -364,8 +364,8 @@ class SavedAnswerTests {
 				(instance, message, context) -> ((Text) instance).append(message, context));
 		MessageHandler reader = new MessageHandler((instance, message, context) -> ((Text) instance).text, true);
 		ProcessType type = fixture.type(Text::new, (id, message) -> (message.equals("?") ? reader : writer))
-			.continuing(policy)
-			.durable(Durability.CLUSTER);
+			.withErrorPolicy(policy)
+			.withDurability(Durability.CLUSTER);
 		fixture.run(fixture.supervisor.start(
 				List.of(new Activation(new StoredSpec("p", "type", null, RestartPolicy.PERMANENT, 1000, null, Map.of()),
 						type, 1, 5, state, Replica.FIRST, 0)),

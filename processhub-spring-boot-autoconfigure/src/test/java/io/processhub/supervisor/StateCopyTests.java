@@ -49,7 +49,7 @@ class StateCopyTests {
 		assertThat(copy()).isEmpty();
 		this.fixture.ask("p", "a");
 		this.fixture.ask("p", "b");
-		Map<String, Suspended> copies = copy();
+		Map<String, CapturedState> copies = copy();
 		assertThat(copies).containsOnlyKeys("p");
 		assertThat(this.fixture.codec.decode(copies.get("p").state())).isEqualTo("b");
 		assertThat(copies.get("p").epoch()).isOne();
@@ -71,8 +71,8 @@ class StateCopyTests {
 		copy();
 		TestEnvelope first = this.fixture.call("p", "a");
 		TestEnvelope second = this.fixture.call("p", "b");
-		CompletableFuture<Map<String, Suspended>> copies = this.supervisor.states()
-			.copyStates(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add)
+		CompletableFuture<Map<String, CapturedState>> copies = this.supervisor.states()
+			.takeSnapshots(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add)
 			.toCompletableFuture();
 		this.fixture.run();
 		assertThat(List.of(first.answer, second.answer)).allMatch(CompletableFuture::isDone);
@@ -85,8 +85,8 @@ class StateCopyTests {
 		CompletableFuture<Object> answer = new CompletableFuture<>();
 		this.fixture.call("p", answer);
 		this.fixture.run();
-		CompletableFuture<Map<String, Suspended>> copies = this.supervisor.states()
-			.copyStates(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add)
+		CompletableFuture<Map<String, CapturedState>> copies = this.supervisor.states()
+			.takeSnapshots(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add)
 			.toCompletableFuture();
 		this.fixture.run();
 		assertThat(copies).isNotDone();
@@ -145,9 +145,9 @@ class StateCopyTests {
 		}
 	}
 
-	private Map<String, Suspended> copy() {
-		return this.fixture.run(
-				this.supervisor.states().copyStates(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add));
+	private Map<String, CapturedState> copy() {
+		return this.fixture.run(this.supervisor.states()
+			.takeSnapshots(this.supervisor.states().takeChanged(), LIMIT, this.deferred::add));
 	}
 
 	private void start(String id, boolean checkpointed) {
@@ -158,7 +158,7 @@ class StateCopyTests {
 		ProcessType type = this.fixture.type(() -> this.twin, MessageHandlers.forAll((instance, message,
 				context) -> "cell".equals(message) ? ((Instance) context).cell() : ((Twin) instance).handle(message)));
 		return new Activation(new StoredSpec(id, "type", null, RestartPolicy.PERMANENT, 1000, null, Map.of()),
-				checkpointed ? type.durable(Durability.AUTO) : type, epoch, 7, null, Replica.FIRST, 0);
+				checkpointed ? type.withDurability(Durability.AUTO) : type, epoch, 7, null, Replica.FIRST, 0);
 	}
 
 	static class Twin implements HandoverAware<Object> {

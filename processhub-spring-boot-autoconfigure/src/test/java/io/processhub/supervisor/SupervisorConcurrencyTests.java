@@ -122,7 +122,7 @@ class SupervisorConcurrencyTests {
 		List<Future<?>> sending = send((sender, number) -> call(sender, number, true));
 		long epoch = 1;
 		while (!sending.stream().allMatch(Future::isDone)) {
-			Map<String, Suspended> suspended = this.supervisor.suspend(List.of("p")).toCompletableFuture().get();
+			Map<String, CapturedState> suspended = this.supervisor.suspend(List.of("p")).toCompletableFuture().get();
 			assertThat(suspended).containsOnlyKeys("p");
 			assertThat(suspended.get("p").epoch()).isEqualTo(epoch);
 			assertThat(this.living).hasValue(0);
@@ -142,7 +142,7 @@ class SupervisorConcurrencyTests {
 	void whatIsLeftIsOfTheEpochThatHasEnded() throws Exception {
 		start(1, (message) -> message.number);
 		for (long epoch = 1; epoch <= MESSAGES; epoch++) {
-			CompletableFuture<Map<String, Suspended>> suspended = this.supervisor.suspend(List.of("p"))
+			CompletableFuture<Map<String, CapturedState>> suspended = this.supervisor.suspend(List.of("p"))
 				.toCompletableFuture();
 			while (!this.supervisor.isSuspended("p", 0)) {
 				Thread.onSpinWait();
@@ -281,7 +281,7 @@ class SupervisorConcurrencyTests {
 					}
 
 				}, MessageHandlers.forAll((instance, message, context) -> handle(handler, (Message) message)))
-			.runByCallers();
+			.withCallerRuns();
 		return new Activation(new StoredSpec("p", "type", null, RestartPolicy.PERMANENT, 30_000, null, Map.of()), type,
 				epoch, 0, null, Replica.FIRST, 0);
 	}
@@ -391,7 +391,7 @@ class SupervisorConcurrencyTests {
 		}
 
 		@Override
-		public void leftState(String id) {
+		public void unmergedStateRetained(String id) {
 		}
 
 		@Override

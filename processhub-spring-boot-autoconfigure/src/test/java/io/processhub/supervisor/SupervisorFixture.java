@@ -168,7 +168,7 @@ final class SupervisorFixture {
 					}
 
 					@Override
-					public void leftState(String id) {
+					public void unmergedStateRetained(String id) {
 						SupervisorFixture.this.news.add("left state " + id);
 					}
 
@@ -194,7 +194,7 @@ final class SupervisorFixture {
 				factory.destroy(instance);
 			}
 
-		}, handlers).continuing(this.onError).runByCallers();
+		}, handlers).withErrorPolicy(this.onError).withCallerRuns();
 	}
 
 	/**

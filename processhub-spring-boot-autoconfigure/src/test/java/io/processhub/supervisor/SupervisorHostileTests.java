@@ -28,7 +28,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.StopReason;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.ProcessTimer;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.testing.HostileExceptions;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -102,7 +102,7 @@ class SupervisorHostileTests {
 			}
 
 		});
-		Map<String, Suspended> suspended = this.fixture.run(this.supervisor.suspend(List.of("p")));
+		Map<String, CapturedState> suspended = this.fixture.run(this.supervisor.suspend(List.of("p")));
 		assertThat(suspended.get("p").state()).isNull();
 		assertThat(output).contains("could not be handed over and is lost").contains(error.getClass().getSimpleName());
 	}
@@ -229,7 +229,7 @@ class SupervisorHostileTests {
 		this.fixture.codec.padding = 16 * 1024 * 1024;
 		start("p");
 		this.made.get(0).state = "large";
-		Map<String, Suspended> suspended = this.fixture.run(this.supervisor.suspend(List.of("p")));
+		Map<String, CapturedState> suspended = this.fixture.run(this.supervisor.suspend(List.of("p")));
 		assertThat(suspended.get("p").state()).isNull();
 		assertThat(output).contains("could not be handed over").contains("more than the limit of 16777216");
 	}
@@ -250,7 +250,7 @@ class SupervisorHostileTests {
 		TestEnvelope call = this.fixture.call("p", "a");
 		this.fixture.advance(Duration.ofSeconds(1));
 		assertThat(started)
-			.isCompletedWithValueMatching((failures) -> failures.get("p") instanceof UnopenedStateException failure
+			.isCompletedWithValueMatching((failures) -> failures.get("p") instanceof UnreadableStateException failure
 					&& failure.getMessage().contains("Told to throw"));
 		assertThat(this.fixture.news).isEmpty();
 		assertThat(this.fixture.displaced).containsExactly(call);

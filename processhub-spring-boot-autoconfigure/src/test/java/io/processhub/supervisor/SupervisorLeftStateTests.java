@@ -42,13 +42,13 @@ class SupervisorLeftStateTests {
 		start(1, TOKEN, new Recorder(this.log), null).state = "s";
 		forbid();
 		assertThat(this.log).containsExactly("started", "export", "stopping PARTITIONED");
-		assertThat(this.supervisor.states().leftStates()).containsOnlyKeys("p");
+		assertThat(this.supervisor.states().unmergedStates()).containsOnlyKeys("p");
 		assertThat(this.fixture.news).as("nobody is told, for nobody has taken its place").isEmpty();
 		this.supervisor.permit();
 		this.log.clear();
 		start(2, TOKEN, new Recorder(this.log), null);
 		assertThat(this.log).containsExactly("restore s", "started");
-		assertThat(this.supervisor.states().leftStates()).isEmpty();
+		assertThat(this.supervisor.states().unmergedStates()).isEmpty();
 	}
 
 	@Test
@@ -59,11 +59,11 @@ class SupervisorLeftStateTests {
 		this.log.clear();
 		start(2, TOKEN + 1, new Recorder(this.log), null);
 		assertThat(this.log).containsExactly("started");
-		UnmergedState left = this.supervisor.states().leftStates().get("p");
+		UnmergedState left = this.supervisor.states().unmergedStates().get("p");
 		assertThat(left.mergeable()).isFalse();
 		assertThat(left.assignment()).isEqualTo(new Assignment(1, TOKEN, 0));
-		assertThat(this.supervisor.states().takeLeftState("p", left)).isTrue();
-		assertThat(this.supervisor.states().takeLeftState("p", left)).isFalse();
+		assertThat(this.supervisor.states().removeUnmergedState("p", left)).isTrue();
+		assertThat(this.supervisor.states().removeUnmergedState("p", left)).isFalse();
 	}
 
 	@Test
@@ -85,7 +85,7 @@ class SupervisorLeftStateTests {
 		this.log.clear();
 		start(2, TOKEN, new Recorder(this.log), null);
 		assertThat(this.log).containsExactly("started");
-		assertThat(this.supervisor.states().leftStates()).isEmpty();
+		assertThat(this.supervisor.states().unmergedStates()).isEmpty();
 	}
 
 	@Test
@@ -97,7 +97,7 @@ class SupervisorLeftStateTests {
 		failing.startFailure = new IllegalStateException("Not yet");
 		this.supervisor.start(List.of(activation(1, TOKEN, failing, null)), true);
 		this.fixture.run();
-		assertThat(this.supervisor.states().leftStates()).isEmpty();
+		assertThat(this.supervisor.states().unmergedStates()).isEmpty();
 		forbid();
 		this.supervisor.permit();
 		this.log.clear();
@@ -122,7 +122,7 @@ class SupervisorLeftStateTests {
 		this.fixture.run(this.supervisor.stop(Map.of("p", 1L), StopReason.FENCED));
 		assertThat(this.log).containsExactly("started", "export", "stopping FENCED");
 		assertThat(this.fixture.news).containsExactly("left state p");
-		assertThat(this.supervisor.states().leftStates().get("p").mergeable()).isTrue();
+		assertThat(this.supervisor.states().unmergedStates().get("p").mergeable()).isTrue();
 	}
 
 	@Test
@@ -130,7 +130,7 @@ class SupervisorLeftStateTests {
 		start(1, TOKEN, new Merging(this.log), null).state = "s";
 		start(2, TOKEN + 1, new Merging(this.log), null);
 		assertThat(this.log).containsExactly("started", "export", "stopping FENCED", "started");
-		assertThat(this.supervisor.states().leftStates().get("p").assignment().epoch()).isOne();
+		assertThat(this.supervisor.states().unmergedStates().get("p").assignment().epoch()).isOne();
 	}
 
 	@Test
@@ -144,7 +144,7 @@ class SupervisorLeftStateTests {
 		start(4, TOKEN, new Merging(this.log), null);
 		forbid();
 		assertThat(this.log).filteredOn("export"::equals).as("there is no state to export").hasSize(1);
-		assertThat(this.supervisor.states().leftStates()).isEmpty();
+		assertThat(this.supervisor.states().unmergedStates()).isEmpty();
 	}
 
 	@Test
@@ -156,7 +156,7 @@ class SupervisorLeftStateTests {
 		});
 		this.fixture.run();
 		assertThat(this.log).doesNotContain("export");
-		assertThat(this.supervisor.states().leftStates()).isEmpty();
+		assertThat(this.supervisor.states().unmergedStates()).isEmpty();
 	}
 
 	@Test
@@ -169,7 +169,7 @@ class SupervisorLeftStateTests {
 		handled.completeExceptionally(new IllegalStateException("Told to crash"));
 		this.fixture.run();
 		assertThat(this.fixture.destroyed).hasSize(1);
-		assertThat(this.supervisor.states().leftStates()).containsOnlyKeys("p");
+		assertThat(this.supervisor.states().unmergedStates()).containsOnlyKeys("p");
 	}
 
 	@Test

@@ -31,7 +31,7 @@ class SupervisorStallTests {
 	@BeforeEach
 	void start() {
 		this.fixture.start("p", Recorder.class, () -> this.recorder);
-		this.supervisor.watch();
+		this.supervisor.startPauseDetection();
 	}
 
 	@Test

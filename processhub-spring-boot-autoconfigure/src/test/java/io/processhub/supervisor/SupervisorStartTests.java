@@ -168,7 +168,7 @@ class SupervisorStartTests {
 
 	@Test
 	void whatIsPutBackInAFencedProcessIsPassedOnBeforeTheNextMayBegin() {
-		Supervision supervision = new Supervision("hub", new HubNode("n", "node"),
+		SupervisorContext supervision = new SupervisorContext("hub", new HubNode("n", "node"),
 				new SupervisorSettings(3, Duration.ofSeconds(10),
 						new Backoff(Duration.ofMillis(10), 2, Duration.ofMillis(25), 0), Duration.ofSeconds(60), 5, 4),
 				this.fixture.codec, this.fixture.scheduler, this.fixture.workers, Thread::new, new Random(1),
@@ -186,8 +186,8 @@ class SupervisorStartTests {
 			fenced.enqueueFirst(current);
 		}
 		List<Envelope> passedOn = new ArrayList<>();
-		CellEnd.finish(fenced, false, (listener) -> {
-			assertThat(fenced.whenGone(() -> {
+		CellFinalizer.terminate(fenced, false, (listener) -> {
+			assertThat(fenced.whenTerminated(() -> {
 			})).isFalse();
 			synchronized (successor) {
 				passedOn.addAll(successor.takeMessages());

@@ -46,10 +46,10 @@ class SupervisorSuspendTests {
 		start();
 		this.recorder.state = "s";
 		TestEnvelope first = this.fixture.call("p", "a");
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p", "absent");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p", "absent");
 		TestEnvelope second = this.fixture.call("p", "b");
 		this.fixture.run();
-		Map<String, Suspended> suspended = SupervisorFixture.now(suspending);
+		Map<String, CapturedState> suspended = SupervisorFixture.now(suspending);
 		assertThat(suspended).containsOnlyKeys("p");
 		assertThat(suspended.get("p").epoch()).isEqualTo(1);
 		assertThat(this.fixture.codec.decode(suspended.get("p").state())).isEqualTo("s");
@@ -71,7 +71,7 @@ class SupervisorSuspendTests {
 		TestEnvelope current = this.fixture.call("p", future);
 		this.fixture.run();
 		TestEnvelope waiting = this.fixture.call("p", "a");
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		this.fixture.run();
 		assertThat(suspending).isNotDone();
 		future.complete("value");
@@ -146,7 +146,7 @@ class SupervisorSuspendTests {
 	@Test
 	void processWithoutStateHasNone() {
 		start();
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		this.fixture.run();
 		assertThat(SupervisorFixture.now(suspending).get("p").state()).isNull();
 	}
@@ -155,7 +155,7 @@ class SupervisorSuspendTests {
 	void failedExportLosesTheStateLoudly(CapturedOutput output) {
 		start();
 		this.recorder.state = new IllegalStateException("no export for the test");
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		this.fixture.run();
 		assertThat(SupervisorFixture.now(suspending).get("p").state()).isNull();
 		assertThat(this.log).containsExactly("started", "export", "stopping MIGRATED");
@@ -165,7 +165,7 @@ class SupervisorSuspendTests {
 	@Test
 	void processInItsStartIsSuspendedAfterIt() {
 		this.supervisor.start(List.of(activation(1, this.recorder, "s")), false);
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		TestEnvelope waiting = this.fixture.call("p", "a");
 		this.fixture.run();
 		assertThat(this.fixture.codec.decode(SupervisorFixture.now(suspending).get("p").state())).isEqualTo("s");
@@ -177,7 +177,7 @@ class SupervisorSuspendTests {
 	void failedStartIsMissing() {
 		this.recorder.startFailure = new Exception("test");
 		this.supervisor.start(List.of(activation(1, this.recorder, null)), false);
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		this.fixture.run();
 		assertThat(suspending).isCompletedWithValue(Map.of());
 	}
@@ -188,7 +188,7 @@ class SupervisorSuspendTests {
 		this.recorder.state = "s";
 		this.fixture.send("p", new Exception("test"));
 		this.fixture.run();
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		this.fixture.run();
 		assertThat(this.fixture.codec.decode(SupervisorFixture.now(suspending).get("p").state())).isEqualTo("s");
 		assertThat(this.fixture.scheduler.pending()).isZero();
@@ -199,7 +199,7 @@ class SupervisorSuspendTests {
 	void handlerThatCrashesMeanwhileLeavesTheState() {
 		start();
 		this.recorder.state = "s";
-		List<CompletableFuture<Map<String, Suspended>>> suspending = new ArrayList<>();
+		List<CompletableFuture<Map<String, CapturedState>>> suspending = new ArrayList<>();
 		this.fixture.send("p", (Runnable) () -> {
 			suspending.add(suspend("p"));
 			throw new IllegalStateException("test");
@@ -223,7 +223,7 @@ class SupervisorSuspendTests {
 		this.fixture.call("q", future);
 		this.fixture.run();
 		assertThat(this.fixture.news).containsExactly("ended p 1");
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("q");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("q");
 		this.supervisor.stop(Map.of("q", 0L), StopReason.STOPPED);
 		future.complete(null);
 		this.fixture.run();
@@ -283,7 +283,7 @@ class SupervisorSuspendTests {
 		loop.state = "s";
 		this.fixture.start("p", Loop.class, () -> loop);
 		entered.await();
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		this.fixture.loops.get(0).join();
 		this.fixture.run();
 		assertThat(SupervisorFixture.now(suspending).get("p").state()).isNotNull();
@@ -301,7 +301,7 @@ class SupervisorSuspendTests {
 		Thread worker = new Thread(this.fixture::run);
 		worker.start();
 		entered.await();
-		CompletableFuture<Map<String, Suspended>> suspending = suspend("p");
+		CompletableFuture<Map<String, CapturedState>> suspending = suspend("p");
 		this.fixture.scheduler.advance(Duration.ofSeconds(6), () -> {
 		});
 		assertThat(SupervisorFixture.now(suspending).get("p").state()).isNull();
@@ -322,7 +322,7 @@ class SupervisorSuspendTests {
 		this.fixture.start("p", Recorder.class, () -> this.recorder);
 	}
 
-	private CompletableFuture<Map<String, Suspended>> suspend(String... ids) {
+	private CompletableFuture<Map<String, CapturedState>> suspend(String... ids) {
 		return this.supervisor.suspend(List.of(ids)).toCompletableFuture();
 	}
 

@@ -48,7 +48,7 @@ class SupervisorSwapTests {
 		start();
 		this.recorder.state = "s";
 		this.recorder.context().scheduleOnce(Duration.ofMillis(10), "tick");
-		Map<String, Suspended> paused = this.fixture.run(pause(true));
+		Map<String, CapturedState> paused = this.fixture.run(pause(true));
 		assertThat(this.fixture.codec.decode(paused.get("p").state())).isEqualTo("s");
 		assertThat(this.supervisor.isSuspended("p", 0)).isTrue();
 		TestEnvelope waiting = this.fixture.call("p", "a");
@@ -64,7 +64,7 @@ class SupervisorSwapTests {
 	@Test
 	void processGoesOnIfTheLimitOfItsPauseComesWhileItAnswers() {
 		start();
-		List<CompletionStage<Map<String, Suspended>>> paused = new ArrayList<>();
+		List<CompletionStage<Map<String, CapturedState>>> paused = new ArrayList<>();
 		TestEnvelope call = this.fixture.call("p", (Runnable) () -> paused.add(pause(false)));
 		call.answer.thenRun(() -> this.fixture.scheduler.advance(SECOND, () -> {
 		}));
@@ -115,7 +115,7 @@ class SupervisorSwapTests {
 		CompletableFuture<Object> busy = new CompletableFuture<>();
 		this.fixture.call("p", busy);
 		this.fixture.run();
-		CompletionStage<Map<String, Suspended>> pausing = pause(true);
+		CompletionStage<Map<String, CapturedState>> pausing = pause(true);
 		TestEnvelope waiting = this.fixture.call("p", "a");
 		this.fixture.advance(SECOND);
 		assertThat(SupervisorFixture.now(pausing.toCompletableFuture())).isEmpty();
@@ -154,8 +154,8 @@ class SupervisorSwapTests {
 			return loop;
 		};
 		this.fixture.start("p", Loop.class, factory);
-		assertThat(this.supervisor.isLoop("p")).isTrue();
-		CompletableFuture<Map<String, Suspended>> pausing = pause(false).toCompletableFuture();
+		assertThat(this.supervisor.isBackgroundProcess("p")).isTrue();
+		CompletableFuture<Map<String, CapturedState>> pausing = pause(false).toCompletableFuture();
 		Awaitility.await().until(() -> {
 			this.fixture.run();
 			return pausing.isDone();
@@ -255,7 +255,7 @@ class SupervisorSwapTests {
 		this.fixture.start("p", Recorder.class, () -> this.recorder);
 	}
 
-	private CompletionStage<Map<String, Suspended>> pause(boolean withState) {
+	private CompletionStage<Map<String, CapturedState>> pause(boolean withState) {
 		return this.supervisor.pause(List.of("p", "absent"), withState, SECOND);
 	}
 

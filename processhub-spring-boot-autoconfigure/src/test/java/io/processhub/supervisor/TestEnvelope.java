@@ -63,12 +63,12 @@ final class TestEnvelope implements Envelope {
 	}
 
 	@Override
-	public boolean isRepeated() {
+	public boolean isRetried() {
 		return this.repeated;
 	}
 
 	@Override
-	public void repeat() {
+	public void markRetried() {
 		this.repeated = true;
 	}
 

@@ -125,11 +125,11 @@ class ManualTimeTests {
 		this.time.schedule(Duration.ofMillis(1), () -> {
 			throw new IllegalStateException("One that fails stops nothing");
 		});
-		this.time.flow();
+		this.time.startAutoAdvance();
 		assertThat(ticks.poll(10, TimeUnit.SECONDS)).isTrue();
 		assertThatIllegalStateException().isThrownBy(() -> this.time.advance(Duration.ZERO))
 			.withMessage("Time cannot be advanced while hubs start or stop");
-		this.time.halt();
+		this.time.stopAutoAdvance();
 		long halted = this.time.nanoTime();
 		assertThat(halted).isGreaterThanOrEqualTo(5_000_000);
 		this.time.schedule(Duration.ZERO, () -> ticks.add(true));

@@ -29,7 +29,7 @@ class TestWatchTests {
 
 	private final ManualTime time = new ManualTime();
 
-	private final Work work = new Work();
+	private final TaskTracker work = new TaskTracker();
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -94,7 +94,7 @@ class TestWatchTests {
 	}
 
 	private void hang() {
-		this.work.count(this.threads).execute(() -> {
+		this.work.track(this.threads).execute(() -> {
 			try {
 				this.latch.await();
 			}

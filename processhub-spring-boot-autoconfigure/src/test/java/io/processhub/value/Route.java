@@ -121,7 +121,7 @@ final class Route {
 	Trip methodArgument(Draw draw) {
 		Object value = draw.nullable(this.root.shape());
 		return Trip.of(value, () -> this.sender.send(invocation(value)),
-				(bytes) -> DeclaredCollections.fit(
+				(bytes) -> DeclaredCollections.convert(
 						((MethodCall) this.receiver.receive(bytes)).decode(this.receiver.wire()).arguments()[0],
 						this.declared),
 				this.declared);
@@ -130,7 +130,7 @@ final class Route {
 	Trip reply(Draw draw) {
 		Object value = draw.nullable(this.root.shape());
 		return Trip.of(value, () -> this.sender.send(value),
-				(bytes) -> DeclaredCollections.fit(this.receiver.receive(bytes), this.declared), this.declared);
+				(bytes) -> DeclaredCollections.convert(this.receiver.receive(bytes), this.declared), this.declared);
 	}
 
 	Trip exception(Draw draw) {

@@ -97,12 +97,12 @@ class WorkerPoolTests {
 	void othersTakeThePlaceOfThreadsThatWaitForAHub(Function<CompletableFuture<String>, Object> wait) {
 		AtomicInteger ended = new AtomicInteger();
 		int tasks = 50;
-		List<CompletableFuture<AnswerFuture<String>>> calls = IntStream.range(0, tasks)
-			.mapToObj((task) -> new CompletableFuture<AnswerFuture<String>>())
+		List<CompletableFuture<ReplyFuture<String>>> calls = IntStream.range(0, tasks)
+			.mapToObj((task) -> new CompletableFuture<ReplyFuture<String>>())
 			.toList();
 		calls.forEach((made) -> this.pool.execute(() -> {
-			AnswerFuture<String> call = new AnswerFuture<>(this.pool);
-			call.made();
+			ReplyFuture<String> call = new ReplyFuture<>(this.pool);
+			call.submitted();
 			made.complete(call);
 			wait.apply(call);
 			ended.incrementAndGet();
@@ -111,7 +111,7 @@ class WorkerPoolTests {
 			pass(Duration.ofMillis(10));
 			return calls.stream().allMatch(CompletableFuture::isDone);
 		});
-		calls.forEach((call) -> call.join().answer("answer"));
+		calls.forEach((call) -> call.join().deliverReply("answer"));
 		Awaitility.await().until(() -> {
 			pass(Duration.ofMillis(10));
 			return ended.get() == tasks;
@@ -125,7 +125,7 @@ class WorkerPoolTests {
 		CountDownLatch release = new CountDownLatch(1);
 		AtomicInteger began = new AtomicInteger();
 		// An earlier task has left a call open
-		IntStream.range(0, 4).forEach((task) -> this.pool.execute(() -> new AnswerFuture<>(this.pool)));
+		IntStream.range(0, 4).forEach((task) -> this.pool.execute(() -> new ReplyFuture<>(this.pool)));
 		Awaitility.await().until(() -> this.pool.getCompletedTaskCount() == 4);
 		IntStream.range(0, 8).forEach((task) -> this.pool.execute(() -> {
 			began.incrementAndGet();

@@ -178,7 +178,7 @@ public class MailboxBenchmark {
 		}
 
 		@Override
-		public void leftState(String id) {
+		public void unmergedStateRetained(String id) {
 		}
 
 		@Override

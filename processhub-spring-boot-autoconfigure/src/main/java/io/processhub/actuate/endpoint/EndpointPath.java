@@ -23,7 +23,7 @@ final class EndpointPath {
 	 * Return whether a request path is below the endpoint's path, regardless of the
 	 * application's context path.
 	 */
-	boolean isAbove(String path) {
+	boolean isAncestorOf(String path) {
 		String own = this.endpoints.getPath(EndpointId.of("processhub"));
 		return own != null && path.contains(own + "/");
 	}

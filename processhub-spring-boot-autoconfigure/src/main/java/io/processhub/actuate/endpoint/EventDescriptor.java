@@ -58,9 +58,9 @@ public record EventDescriptor(Instant time, HubEvent.Kind kind, String reason, S
 
 	private static String reason(HubEvent event) {
 		HubNode former = event.from();
-		boolean namesakes = former != null && former.name().equals(event.node().name());
-		String node = namesakes ? event.node().toString() : event.node().name();
-		String from = (former != null) ? (namesakes ? former.toString() : former.name()) : "another node";
+		boolean sameName = former != null && former.name().equals(event.node().name());
+		String node = sameName ? event.node().toString() : event.node().name();
+		String from = (former != null) ? (sameName ? former.toString() : former.name()) : "another node";
 		return switch (event.kind()) {
 			case NODE_JOINED -> "Node %s joined, and takes processes from then on".formatted(node);
 			case NODE_LEFT -> "Node %s handed over its processes and left".formatted(node);

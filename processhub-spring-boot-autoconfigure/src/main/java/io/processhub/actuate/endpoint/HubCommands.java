@@ -58,15 +58,15 @@ final class HubCommands {
 
 	private static final int ACCEPTED = 202;
 
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Duration MAX_DEADLINE = Duration.ofDays(1);
 
 	private final HubCatalog catalog;
 
-	private final StoreAnswers store;
+	private final StoreRequestHandler store;
 
-	HubCommands(HubCatalog catalog, StoreAnswers store) {
+	HubCommands(HubCatalog catalog, StoreRequestHandler store) {
 		this.catalog = catalog;
 		this.store = store;
 	}
@@ -154,15 +154,15 @@ final class HubCommands {
 		Assert.isTrue(!ACTIONS.contains(action) || id == null || WITH_ID.contains(action),
 				() -> "Only 'move', 'reset', 'repeat-message' and 'drop-message' take an 'id'. Leave it out");
 		return switch (action) {
-			case REBALANCE -> await(onWhole(hub.hubId(), node, hub::rebalance));
-			case RESET_QUORUM -> await(onWhole(hub.hubId(), node, hub::resetQuorum));
+			case REBALANCE -> await(runOnAllNodes(hub.hubId(), node, hub::rebalance));
+			case RESET_QUORUM -> await(runOnAllNodes(hub.hubId(), node, hub::resetQuorum));
 			case MOVE -> await(move(hub, id, node));
 			case RESET -> await(reset(hub, id, node));
 			case DRAIN -> drain(hub, node, deadline);
 			case UNDRAIN -> await((node != null) ? hub.undrain(node) : hub.undrain());
 			case REPEAT_MESSAGE -> this.store.repeat(hub, messageId(id, node));
 			case DROP_MESSAGE -> this.store.drop(hub, messageId(id, node));
-			default -> Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
+			default -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
 					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain', 'reset-quorum', "
 							+ "'repeat-message', 'drop-message' and 'retry-messages'. To start a process, send a POST to 'processes/<id>'");
 		};
@@ -174,10 +174,10 @@ final class HubCommands {
 			return await((node != null) ? hub.drain(node) : hub.drain());
 		}
 		Assert.isTrue(deadline.compareTo(MAX_DEADLINE) <= 0, "The 'deadline' must not be longer than a day");
-		return await((node != null) ? hub.drain(node, deadline) : hub.drain(deadline), deadline.plus(PATIENCE));
+		return await((node != null) ? hub.drain(node, deadline) : hub.drain(deadline), deadline.plus(ACTION_TIMEOUT));
 	}
 
-	private static CompletableFuture<Void> onWhole(String hub, @Nullable String node,
+	private static CompletableFuture<Void> runOnAllNodes(String hub, @Nullable String node,
 			Supplier<CompletableFuture<Void>> action) {
 		Assert.isTrue(node == null, () -> "This is done to all nodes of hub '%s'. Leave 'node' out".formatted(hub));
 		return action.get();
@@ -205,12 +205,12 @@ final class HubCommands {
 	}
 
 	private static WebEndpointResponse<Object> await(CompletableFuture<Void> action) {
-		return await(action, PATIENCE);
+		return await(action, ACTION_TIMEOUT);
 	}
 
-	private static WebEndpointResponse<Object> await(CompletableFuture<Void> action, Duration patience) {
+	private static WebEndpointResponse<Object> await(CompletableFuture<Void> action, Duration timeout) {
 		int status = action.thenApply((done) -> WebEndpointResponse.STATUS_NO_CONTENT)
-			.completeOnTimeout(ACCEPTED, patience.toMillis(), TimeUnit.MILLISECONDS)
+			.completeOnTimeout(ACCEPTED, timeout.toMillis(), TimeUnit.MILLISECONDS)
 			.join();
 		return new WebEndpointResponse<>(status);
 	}

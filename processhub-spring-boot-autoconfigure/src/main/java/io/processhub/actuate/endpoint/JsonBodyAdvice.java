@@ -39,7 +39,7 @@ public final class JsonBodyAdvice extends RequestBodyAdviceAdapter {
 	public boolean supports(MethodParameter parameter, Type targetType,
 			Class<? extends HttpMessageConverter<?>> converterType) {
 		return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes attributes
-				&& this.path.isAbove(attributes.getRequest().getRequestURI());
+				&& this.path.isAncestorOf(attributes.getRequest().getRequestURI());
 	}
 
 	@Override

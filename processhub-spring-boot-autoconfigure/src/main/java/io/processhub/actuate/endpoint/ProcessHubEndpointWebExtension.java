@@ -56,7 +56,7 @@ public class ProcessHubEndpointWebExtension {
 
 	private final HubCommands commands;
 
-	private final StoreAnswers store;
+	private final StoreRequestHandler store;
 
 	private final Sanitizer sanitizer;
 
@@ -72,7 +72,7 @@ public class ProcessHubEndpointWebExtension {
 			Sanitizer sanitizer, boolean showStates) {
 		this.delegate = delegate;
 		this.hubs = hubs;
-		this.store = new StoreAnswers(showStates, StoreAnswers.TIMEOUT);
+		this.store = new StoreRequestHandler(showStates, StoreRequestHandler.TIMEOUT);
 		this.commands = new HubCommands(catalog, this.store);
 		this.sanitizer = sanitizer;
 	}
@@ -162,7 +162,8 @@ public class ProcessHubEndpointWebExtension {
 	}
 
 	private WebEndpointResponse<Object> on(String hub, HubRequest request) {
-		return this.hubs.ids().contains(hub) ? Answers.to(() -> request.answer(this.hubs.get(hub))) : noSuchHub(hub);
+		return this.hubs.ids().contains(hub) ? EndpointResponses.execute(() -> request.execute(this.hubs.get(hub)))
+				: noSuchHub(hub);
 	}
 
 	/**
@@ -173,8 +174,8 @@ public class ProcessHubEndpointWebExtension {
 	private WebEndpointResponse<Object> onProcess(String[] path, @Nullable String id, ProcessRequest request) {
 		String part = (path.length > 1) ? path[1] : "";
 		return on((path.length > 0) ? path[0] : "", (hub) -> switch (part) {
-			case "processes" -> request.answer(hub, processId(path, id));
-			case "messages", "stored" -> Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
+			case "processes" -> request.execute(hub, processId(path, id));
+			case "messages", "stored" -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
 					"There is no such operation on '%s'. Use 'repeat-message', 'drop-message' or 'processes/<id>'"
 						.formatted(part));
 			default -> noSuchPart(part);
@@ -189,12 +190,12 @@ public class ProcessHubEndpointWebExtension {
 	}
 
 	private WebEndpointResponse<Object> noSuchHub(String hub) {
-		return Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
+		return EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
 				"There is no hub '%s' in this application. Its hubs are %s".formatted(hub, this.hubs.ids()));
 	}
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
-		return Answers.refusal(WebEndpointResponse.STATUS_NOT_FOUND,
+		return EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
 				"A hub has 'nodes', 'processes', 'stored', 'messages', 'diagnostics' and 'state-problems', but no '%s'"
 					.formatted(part));
 	}
@@ -214,7 +215,7 @@ public class ProcessHubEndpointWebExtension {
 	@FunctionalInterface
 	private interface HubRequest {
 
-		WebEndpointResponse<Object> answer(ProcessHubOperations hub);
+		WebEndpointResponse<Object> execute(ProcessHubOperations hub);
 
 	}
 
@@ -224,7 +225,7 @@ public class ProcessHubEndpointWebExtension {
 	@FunctionalInterface
 	private interface ProcessRequest {
 
-		WebEndpointResponse<Object> answer(ProcessHubOperations hub, String id);
+		WebEndpointResponse<Object> execute(ProcessHubOperations hub, String id);
 
 	}
 
@@ -234,8 +235,8 @@ public class ProcessHubEndpointWebExtension {
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), HubDescriptor.class,
 					NodesDescriptor.class, StateProblemsDescriptor.class, ProcessPage.class, ProcessDescriptor.class,
-					Answers.Refusal.class, StoreAnswers.MessagesDescriptor.class,
-					StoreAnswers.StoredProcessesDescriptor.class);
+					EndpointResponses.ErrorBody.class, StoreRequestHandler.MessagesDescriptor.class,
+					StoreRequestHandler.StoredProcessesDescriptor.class);
 		}
 
 	}

@@ -44,15 +44,16 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 
 	private static final EndpointId ENDPOINT = EndpointId.of("processhub");
 
-	private static final Set<String> OF_MESSAGES = Set.of("status", "process", "cursor", "size");
+	private static final Set<String> MESSAGE_PARAMETERS = Set.of("status", "process", "cursor", "size");
 
-	private static final Set<String> OF_GROUPS = Set.of("status", "message", "exception");
+	private static final Set<String> RETRY_PARAMETERS = Set.of("status", "message", "exception");
 
-	private static final Set<String> OF_ACTIONS = Set.of("id", "node", "deadline");
+	private static final Set<String> ACTION_PARAMETERS = Set.of("id", "node", "deadline");
 
-	private static final Set<String> OF_STORED = Set.of("id", "prefix", "tag", "type", "asleep", "cursor", "size");
+	private static final Set<String> STORED_PARAMETERS = Set.of("id", "prefix", "tag", "type", "asleep", "cursor",
+			"size");
 
-	private static final Set<String> OF_PROCESSES = Set.of("id", "prefix", "tag", "type", "node", "state", "page",
+	private static final Set<String> PROCESS_PARAMETERS = Set.of("id", "prefix", "tag", "type", "node", "state", "page",
 			"size");
 
 	@Override
@@ -64,7 +65,7 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 		Map<String, OperationParameter> known = new TreeMap<>();
 		parameters.forEach((parameter) -> known.put(parameter.getName(), parameter));
 		return (context) -> context.canResolve(WebServerNamespace.class)
-				? invoke(context, ofPart(context, known), invoker) : invoker.invoke(context);
+				? invoke(context, applicableParameters(context, known), invoker) : invoker.invoke(context);
 	}
 
 	/**
@@ -72,18 +73,18 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 	 * subset of the operation's parameters, because one operation serves all
 	 * sub-resources and another runs all actions.
 	 */
-	private static Map<String, OperationParameter> ofPart(InvocationContext context,
+	private static Map<String, OperationParameter> applicableParameters(InvocationContext context,
 			Map<String, OperationParameter> all) {
 		if (!all.containsKey("part") && !all.containsKey("action")) {
 			return all;
 		}
 		Set<String> names = switch (String
 			.valueOf(context.getArguments().get(all.containsKey("part") ? "part" : "action"))) {
-			case HubCommands.RETRY_MESSAGES -> OF_GROUPS;
+			case HubCommands.RETRY_MESSAGES -> RETRY_PARAMETERS;
 			case "diagnostics" -> Set.of();
-			case "messages" -> OF_MESSAGES;
-			case "stored" -> OF_STORED;
-			default -> all.containsKey("part") ? OF_PROCESSES : OF_ACTIONS;
+			case "messages" -> MESSAGE_PARAMETERS;
+			case "stored" -> STORED_PARAMETERS;
+			default -> all.containsKey("part") ? PROCESS_PARAMETERS : ACTION_PARAMETERS;
 		};
 		Map<String, OperationParameter> known = new TreeMap<>(all);
 		known.values()
@@ -95,14 +96,14 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			OperationInvoker invoker) {
 		Map<String, @Nullable Object> arguments = new LinkedHashMap<>(context.getArguments());
 		if (arguments.containsKey(NestedJson.NO_OBJECT)) {
-			return refusal("The body must be an object in JSON, such as {\"type\": \"…\"}");
+			return badRequest("The body must be an object in JSON, such as {\"type\": \"…\"}");
 		}
 		List<String> unknown = new ArrayList<>(arguments.keySet());
 		// Tolerate names with a leading underscore, which frameworks use for their own
 		// parameters, such as _csrf
 		unknown.removeIf((name) -> known.containsKey(name) || name.startsWith("_"));
 		if (!unknown.isEmpty() && HubCommands.isKnown(arguments.get("action"))) {
-			return refusal("There is no parameter %s here. %s".formatted(list(unknown),
+			return badRequest("There is no parameter %s here. %s".formatted(list(unknown),
 					HubCommands.takesBody(arguments.get("action")) && !known.containsKey("node")
 							&& !known.containsKey("message")
 									? "Send a body in JSON, with 'Content-Type: application/json'" : choices(known)));
@@ -114,13 +115,13 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 				.invoke(new InvocationContext((security != null) ? security : SecurityContext.NONE, arguments));
 		}
 		catch (ParameterMappingException ex) {
-			return refusal("The value '%s' of '%s' is not valid. %s".formatted(ex.getValue(),
+			return badRequest("The value '%s' of '%s' is not valid. %s".formatted(ex.getValue(),
 					ex.getParameter().getName(), expected(ex.getParameter().getType())));
 		}
 	}
 
-	private static WebEndpointResponse<Object> refusal(String reason) {
-		return Answers.refusal(WebEndpointResponse.STATUS_BAD_REQUEST, reason);
+	private static WebEndpointResponse<Object> badRequest(String reason) {
+		return EndpointResponses.error(WebEndpointResponse.STATUS_BAD_REQUEST, reason);
 	}
 
 	private static String choices(Map<String, OperationParameter> known) {

@@ -66,7 +66,7 @@ public final class ProcessHubDashboardAutoConfiguration {
 		return path;
 	}
 
-	private static boolean isOfEndpoint(String path, Environment environment) {
+	private static boolean isEndpointPath(String path, Environment environment) {
 		String base = environment.getProperty("management.endpoints.web.base-path", "/actuator");
 		String name = environment.getProperty("management.endpoints.web.path-mapping.processhub", "processhub");
 		return path.equals((base.equals("/") ? "" : base) + "/" + name);
@@ -84,7 +84,7 @@ public final class ProcessHubDashboardAutoConfiguration {
 			String path = path(properties);
 			boolean readOnly = properties.dashboard().readOnly();
 			boolean showStates = properties.showStates();
-			ServletRegistrationBean<DashboardServlet> servlet = isOfEndpoint(path, environment)
+			ServletRegistrationBean<DashboardServlet> servlet = isEndpointPath(path, environment)
 					? new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, path),
 							DashboardServlet.mappings(path))
 					: new ServletRegistrationBean<>(new DashboardServlet(hubs, feed, readOnly, showStates, ""),
@@ -106,7 +106,7 @@ public final class ProcessHubDashboardAutoConfiguration {
 				ProcessHubProperties properties) {
 			String path = path(properties);
 			return new DashboardHandlerMapping(context, feed, properties.dashboard().readOnly(),
-					properties.showStates(), path, isOfEndpoint(path, context.getEnvironment()));
+					properties.showStates(), path, isEndpointPath(path, context.getEnvironment()));
 		}
 
 	}

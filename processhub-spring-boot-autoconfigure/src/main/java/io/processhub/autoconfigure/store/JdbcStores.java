@@ -58,7 +58,7 @@ final class JdbcStores {
 	 * Fail with a clear message if the database is unreachable. Called before any
 	 * statement is executed.
 	 */
-	static void reach(DataSource dataSource) {
+	static void checkReachable(DataSource dataSource) {
 		try (Connection connection = dataSource.getConnection()) {
 			logger.debug("The process store is in " + connection.getMetaData().getURL());
 		}
@@ -70,19 +70,19 @@ final class JdbcStores {
 		}
 	}
 
-	static JdbcProcessStore create(DataSource ofTransactions, DataSource connections, ProcessStoreSchema schema,
+	static JdbcProcessStore create(DataSource applicationDataSource, DataSource connections, ProcessStoreSchema schema,
 			StoreProperties.Jdbc properties, @Nullable String application, Clock clock) {
-		DataSource dataSource = PrimaryDataSource.of(ofTransactions);
+		DataSource dataSource = PrimaryDataSource.of(applicationDataSource);
 		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
 		String table = properties.tablePrefix() + "PROCESS";
-		if (dataSource != ofTransactions) {
+		if (dataSource != applicationDataSource) {
 			checkRouting(dataSource, table);
 		}
 		try {
 			jdbc.queryForList("SELECT PROCESS_ID FROM " + table + " WHERE 1 = 0");
 		}
 		catch (NonTransientDataAccessException ex) {
-			throw unusable(table, ex, (ex instanceof BadSqlGrammarException) ? schema.failure() : null);
+			throw unusable(table, ex, (ex instanceof BadSqlGrammarException) ? schema.diagnoseFailure() : null);
 		}
 		if (application != null) {
 			TableOwner.check(jdbc, new TransactionTemplate(new JdbcTransactionManager(dataSource)), table, application,
@@ -93,8 +93,8 @@ final class JdbcStores {
 					+ "it, and other nodes do not see them. That is for tests only; otherwise set 'spring.datasource.url'");
 		}
 		flushAtCommit(jdbc);
-		return new JdbcProcessStore(connections, ofTransactions, properties.tablePrefix(), clock,
-				whyNoMessages(dataSource, properties));
+		return new JdbcProcessStore(connections, applicationDataSource, properties.tablePrefix(), clock,
+				checkMessageTable(dataSource, properties));
 	}
 
 	private static void checkRouting(DataSource primary, String table) {
@@ -115,7 +115,7 @@ final class JdbcStores {
 	 * message table is readable. A missing table does not fail startup, because the
 	 * application may not use durable messages.
 	 */
-	private static @Nullable String whyNoMessages(DataSource dataSource, StoreProperties.Jdbc properties) {
+	private static @Nullable String checkMessageTable(DataSource dataSource, StoreProperties.Jdbc properties) {
 		String table = properties.tablePrefix() + "MESSAGE";
 		try {
 			new JdbcTemplate(dataSource).queryForList("SELECT ID, MESSAGE_KEY FROM " + table + " WHERE 1 = 0");

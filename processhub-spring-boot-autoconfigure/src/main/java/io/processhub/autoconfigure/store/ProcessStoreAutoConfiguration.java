@@ -81,7 +81,7 @@ public final class ProcessStoreAutoConfiguration {
 		ProcessStoreSchema processHubStoreSchema(DataSource dataSource, ProcessHubProperties properties) {
 			return StartupWatchdog.call("a connection to the database of the process store", () -> {
 				DataSource primary = PrimaryDataSource.of(dataSource);
-				JdbcStores.reach(primary);
+				JdbcStores.checkReachable(primary);
 				return new ProcessStoreSchema(primary, properties.store().jdbc());
 			});
 		}
@@ -102,11 +102,11 @@ public final class ProcessStoreAutoConfiguration {
 			String application = StringUtils.hasText(store.application()) ? store.application()
 					: ApplicationName.of(beanFactory, environment);
 			Clock storeClock = clock.getIfUnique(Clock::systemUTC);
-			Set<String> storedHubs = NameColumns.storedHubs(properties, beanFactory, environment);
+			Set<String> storedHubs = NameColumnsCheck.storedHubs(properties, beanFactory, environment);
 			return StartupWatchdog.call("the database, to check the tables of the process store", () -> {
 				ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), schema, store.jdbc(),
 						application, storeClock);
-				new NameColumns(PrimaryDataSource.of(dataSource), store.jdbc().tablePrefix()).check(properties,
+				new NameColumnsCheck(PrimaryDataSource.of(dataSource), store.jdbc().tablePrefix()).check(properties,
 						storedHubs);
 				return created;
 			});
@@ -123,9 +123,9 @@ public final class ProcessStoreAutoConfiguration {
 	static class TransactionConfiguration {
 
 		@Bean
-		static TransactionStarts processHubTransactionStarts(ObjectProvider<ProcessStore> store,
+		static TransactionEventForwarder processHubTransactionStarts(ObjectProvider<ProcessStore> store,
 				ObjectProvider<ManagedProcessHubs> hubs) {
-			return new TransactionStarts(store, hubs);
+			return new TransactionEventForwarder(store, hubs);
 		}
 
 	}

@@ -109,7 +109,7 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	 * @return the script error, or {@code null} if the scripts succeed or schema
 	 * initialization is disabled
 	 */
-	@Nullable ScriptException failure() {
+	@Nullable ScriptException diagnoseFailure() {
 		this.strict = true;
 		try {
 			initializeDatabase();

@@ -46,12 +46,12 @@ final class StoreConnections implements Closeable {
 	 * How long to wait for the database to respond to a request. Without a timeout, a
 	 * connection that a firewall has silently dropped would block forever.
 	 */
-	private static final Duration SILENCE = Duration.ofSeconds(10);
+	private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * The timeout for validating a pooled connection.
 	 */
-	private static final Duration VALIDATION = Duration.ofSeconds(2);
+	private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			StoreConnections.class.getClassLoader());
@@ -71,12 +71,14 @@ final class StoreConnections implements Closeable {
 	 * @param table the name of the process table
 	 */
 	static StoreConnections to(DataSource application, String table) {
-		return to(application, table, SILENCE);
+		return to(application, table, NETWORK_TIMEOUT);
 	}
 
-	static StoreConnections to(DataSource application, String table, Duration silence) {
-		HikariDataSource pool = HIKARI ? Pools.like(application, silence) : null;
-		return (pool != null) ? new StoreConnections(new WritableConnections(new Watched(pool, silence), table), pool)
+	static StoreConnections to(DataSource application, String table, Duration networkTimeout) {
+		HikariDataSource pool = HIKARI ? HikariPools.copyOf(application, networkTimeout) : null;
+		return (pool != null)
+				? new StoreConnections(
+						new WritableConnections(new NetworkTimeoutDataSource(pool, networkTimeout), table), pool)
 				: new StoreConnections(application, null);
 	}
 
@@ -95,13 +97,13 @@ final class StoreConnections implements Closeable {
 	 * Sets a network timeout on each connection, unless the application has configured
 	 * one.
 	 */
-	private static final class Watched extends DelegatingDataSource {
+	private static final class NetworkTimeoutDataSource extends DelegatingDataSource {
 
 		private final int millis;
 
-		Watched(DataSource pool, Duration silence) {
+		NetworkTimeoutDataSource(DataSource pool, Duration networkTimeout) {
 			super(pool);
-			this.millis = (int) silence.toMillis();
+			this.millis = (int) networkTimeout.toMillis();
 		}
 
 		@Override
@@ -124,12 +126,12 @@ final class StoreConnections implements Closeable {
 	/**
 	 * Nested class that is only loaded if HikariCP is on the classpath.
 	 */
-	private static final class Pools {
+	private static final class HikariPools {
 
-		private Pools() {
+		private HikariPools() {
 		}
 
-		static @Nullable HikariDataSource like(DataSource application, Duration silence) {
+		static @Nullable HikariDataSource copyOf(DataSource application, Duration networkTimeout) {
 			HikariDataSource current = PrimaryDataSource.inReadWriteTransaction(
 					() -> DataSourceUnwrapper.unwrap(application, HikariConfigMXBean.class, HikariDataSource.class));
 			if (current == null || current.getClass() != HikariDataSource.class) {
@@ -145,13 +147,13 @@ final class StoreConnections implements Closeable {
 			config.setMaximumPoolSize(SIZE);
 			config.setMinimumIdle(0);
 			config.setIdleTimeout(Duration.ofMinutes(1).toMillis());
-			config.setValidationTimeout(Math.min(config.getValidationTimeout(), VALIDATION.toMillis()));
+			config.setValidationTimeout(Math.min(config.getValidationTimeout(), VALIDATION_TIMEOUT.toMillis()));
 			config.setTransactionIsolation(String.valueOf(isolation(current)));
 			// Roll back after the connection test query, because the isolation level
 			// cannot be changed in the transaction that the query has begun
 			config.setIsolateInternalQueries(true);
 			config.setExceptionOverride(evictingReadOnly(current.getExceptionOverride()));
-			SilenceLimits.set(config, Math.max(1, silence.toSeconds()));
+			DatabaseTimeouts.set(config, Math.max(1, networkTimeout.toSeconds()));
 			// Do not fail startup if the database is temporarily unavailable
 			config.setInitializationFailTimeout(-1);
 			return new HikariDataSource(config);

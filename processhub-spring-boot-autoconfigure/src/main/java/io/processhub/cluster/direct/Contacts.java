@@ -32,7 +32,7 @@ public interface Contacts {
 	 * @return a stage that completes with the details, or with {@code null} if the member
 	 * does not accept direct connections
 	 */
-	CompletionStage<@Nullable Contact> ask(String member);
+	CompletionStage<@Nullable Contact> lookUp(String member);
 
 	/**
 	 * The details that are needed to connect to a member.

@@ -43,7 +43,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	/**
 	 * How long {@link #close()} waits for pending messages to be acknowledged.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
 	private final String hub;
 
@@ -51,11 +51,11 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	 * The incarnation id of this hub: a random, non-zero number that distinguishes it
 	 * from hubs that run on the same member earlier or later.
 	 */
-	private final long self;
+	private final long incarnation;
 
 	private final Membership membership;
 
-	private final FallbackMessaging detour;
+	private final FallbackMessaging fallback;
 
 	private final HubScheduler scheduler;
 
@@ -65,13 +65,13 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 
 	private final ConcurrentMap<String, Peer> peers = new ConcurrentHashMap<>();
 
-	private final Strands control;
+	private final StripedExecutor control;
 
 	private final HubLinks links;
 
 	private final Registration membershipRegistration;
 
-	private final Registration detourRegistration;
+	private final Registration fallbackRegistration;
 
 	private final GuardedReceiver receiver;
 
@@ -80,23 +80,23 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	/**
 	 * Create the messaging of a hub.
 	 * @param hub the hub id
-	 * @param detour the fallback transport, which is closed together with this instance
+	 * @param fallback the fallback transport, which is closed together with this instance
 	 */
-	public DirectMessaging(String hub, Membership membership, FallbackMessaging detour, Contacts contacts,
+	public DirectMessaging(String hub, Membership membership, FallbackMessaging fallback, Contacts contacts,
 			DirectSettings settings) {
 		this.hub = hub;
-		this.self = settings.random().nextLong() | 1;
+		this.incarnation = settings.random().nextLong() | 1;
 		this.membership = membership;
-		this.detour = detour;
+		this.fallback = fallback;
 		this.scheduler = settings.scheduler();
 		this.memory = settings.memory();
 		this.warnings = new RateLimitedLog(logger, this.scheduler::nanoTime);
 		this.receiver = new GuardedReceiver(this.warnings);
-		this.control = new Strands(settings.control());
-		this.detourRegistration = detour.receive(this::detoured);
+		this.control = new StripedExecutor(settings.control());
+		this.fallbackRegistration = fallback.receive(this::receiveFromFallback);
 		// Clean up asynchronously, because the notifying thread may be in the middle of
 		// sending to one of the peers
-		this.membershipRegistration = membership.listen(() -> later(Duration.ZERO, this::forgetPeers));
+		this.membershipRegistration = membership.listen(() -> schedule(Duration.ZERO, this::removeDepartedPeers));
 		this.links = settings.links().open(hub, contacts, new Listener());
 	}
 
@@ -114,7 +114,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		if (peer == null && !this.closed && this.membership.members().contains(member)) {
 			peer = this.peers.computeIfAbsent(member, (name) -> new Peer(this, name));
 			if (!this.membership.members().contains(member)) {
-				later(Duration.ZERO, this::forgetPeers);
+				schedule(Duration.ZERO, this::removeDepartedPeers);
 			}
 		}
 		return peer;
@@ -125,7 +125,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		return this.receiver.register(handler);
 	}
 
-	private void forgetPeers() {
+	private void removeDepartedPeers() {
 		List<String> members = this.membership.members();
 		this.peers.forEach((member, peer) -> {
 			if (!members.contains(member) && this.peers.remove(member, peer)) {
@@ -134,16 +134,16 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		});
 	}
 
-	private void detoured(String member, Lane lane, byte[] message, @Nullable Runnable replying) {
-		if (!Detoured.is(message)) {
+	private void receiveFromFallback(String member, Lane lane, byte[] message, @Nullable Runnable replying) {
+		if (!FallbackFrame.isFrame(message)) {
 			this.receiver.receive(member, lane, message, replying);
 			return;
 		}
 		try {
-			Detoured packets = Detoured.fromBytes(message);
+			FallbackFrame packets = FallbackFrame.fromBytes(message);
 			Peer peer = peer(member);
 			if (peer != null) {
-				peer.detoured(packets);
+				peer.receivedFromFallback(packets);
 			}
 		}
 		catch (WireException ex) {
@@ -175,8 +175,8 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 
 	// Accessors for Peer
 
-	long self() {
-		return this.self;
+	long incarnation() {
+		return this.incarnation;
 	}
 
 	String local() {
@@ -187,19 +187,19 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		return this.memory;
 	}
 
-	FallbackMessaging detour() {
-		return this.detour;
+	FallbackMessaging fallback() {
+		return this.fallback;
 	}
 
-	Duration maxSilence() {
-		return this.membership.maxSilence();
+	Duration heartbeatTimeout() {
+		return this.membership.heartbeatTimeout();
 	}
 
 	long now() {
 		return this.scheduler.nanoTime();
 	}
 
-	void later(Duration delay, Runnable task) {
+	void schedule(Duration delay, Runnable task) {
 		if (!this.closed) {
 			try {
 				this.scheduler.schedule(delay, task);
@@ -221,14 +221,14 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		Drain.await(this::isIdle, PATIENCE);
+		PollingWait.await(this::isIdle, CLOSE_TIMEOUT);
 		this.closed = true;
 		this.membershipRegistration.close();
 		this.peers.values().forEach((peer) -> peer.close(true));
 		this.peers.clear();
 		this.links.close();
-		this.detourRegistration.close();
-		this.detour.close();
+		this.fallbackRegistration.close();
+		this.fallback.close();
 	}
 
 	/**

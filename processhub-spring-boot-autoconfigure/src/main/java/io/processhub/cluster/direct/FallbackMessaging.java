@@ -20,7 +20,7 @@ public interface FallbackMessaging extends Messaging, AutoCloseable {
 	 * Record that a member runs the hub, because it has completed a handshake on a direct
 	 * connection.
 	 */
-	void heard(String member);
+	void recordActivity(String member);
 
 	/**
 	 * Return whether all messages to a member on the given lane have been delivered or

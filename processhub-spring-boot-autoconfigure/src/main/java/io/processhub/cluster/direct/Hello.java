@@ -11,15 +11,18 @@ import io.processhub.wire.WireWriter;
 /**
  * The first packet that each hub sends on a new connection.
  *
- * @param self the incarnation id of the sending hub
- * @param known the incarnation id that the sender last saw for the receiving hub, or 0 if
- * there is none
+ * @param incarnation the incarnation id of the sending hub
+ * @param peerIncarnation the incarnation id that the sender last saw for the receiving
+ * hub, or 0 if there is none
  * @param received the sequence number up to which the sender has received all messages
  */
-record Hello(long self, long known, long received) {
+record Hello(long incarnation, long peerIncarnation, long received) {
 
 	byte[] toBytes() {
-		return new WireWriter(24).writeLong(this.self).writeLong(this.known).writeLong(this.received).toByteArray();
+		return new WireWriter(24).writeLong(this.incarnation)
+			.writeLong(this.peerIncarnation)
+			.writeLong(this.received)
+			.toByteArray();
 	}
 
 	static Hello fromBytes(byte[] bytes) {

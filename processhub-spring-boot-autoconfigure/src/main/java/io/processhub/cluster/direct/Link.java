@@ -21,7 +21,7 @@ public interface Link {
 	/**
 	 * Return whether the local member has initiated the connection.
 	 */
-	boolean isOwn();
+	boolean isOutbound();
 
 	/**
 	 * Append a packet to the send queue. Never blocks.
@@ -37,7 +37,7 @@ public interface Link {
 	 * Send the queued packets, on the calling thread if possible. This saves the handover
 	 * to another thread, but prevents batching with later packets. Never blocks.
 	 */
-	default void flushHere() {
+	default void flushOnCallingThread() {
 		flush();
 	}
 

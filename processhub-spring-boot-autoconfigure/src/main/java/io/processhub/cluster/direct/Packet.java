@@ -15,7 +15,7 @@ import io.processhub.wire.WireWriter;
  *
  * @param kind the kind of packet
  * @param lane the lane of a message
- * @param number the sequence number of a message, which increases by one with each
+ * @param sequence the sequence number of a message, which increases by one with each
  * message
  * @param received the sequence number up to which the sender has received all messages (a
  * cumulative acknowledgement)
@@ -23,7 +23,7 @@ import io.processhub.wire.WireWriter;
  * @param body the message
  * @since 0.1.0
  */
-public record Packet(Kind kind, Lane lane, long number, long received, int key, byte[] body) {
+public record Packet(Kind kind, Lane lane, long sequence, long received, int key, byte[] body) {
 
 	private static final byte[] EMPTY = {};
 
@@ -34,14 +34,14 @@ public record Packet(Kind kind, Lane lane, long number, long received, int key, 
 	/**
 	 * The size of a packet header, in bytes.
 	 */
-	public static final int HEADER = 22;
+	public static final int HEADER_SIZE = 22;
 
-	static Packet message(Lane lane, long number, long received, int key, byte[] body) {
-		return new Packet(Kind.MESSAGE, lane, number, received, key, body);
+	static Packet message(Lane lane, long sequence, long received, int key, byte[] body) {
+		return new Packet(Kind.MESSAGE, lane, sequence, received, key, body);
 	}
 
-	static Packet of(Kind kind, long number, long received) {
-		return new Packet(kind, Lane.CONTROL, number, received, 0, EMPTY);
+	static Packet of(Kind kind, long sequence, long received) {
+		return new Packet(kind, Lane.CONTROL, sequence, received, 0, EMPTY);
 	}
 
 	static Packet of(Kind kind, byte[] body) {
@@ -54,15 +54,15 @@ public record Packet(Kind kind, Lane lane, long number, long received, int key, 
 	 * @param lane the ordinal of its lane
 	 * @throws WireException if there is no such kind or lane
 	 */
-	public static Packet read(int kind, int lane, long number, long received, int key, byte[] body) {
+	public static Packet read(int kind, int lane, long sequence, long received, int key, byte[] body) {
 		if (kind < 0 || kind >= KINDS.length || lane < 0 || lane >= LANES.length) {
 			throw new WireException("Invalid packet of kind " + kind + " on lane " + lane);
 		}
-		return new Packet(KINDS[kind], LANES[lane], number, received, key, body);
+		return new Packet(KINDS[kind], LANES[lane], sequence, received, key, body);
 	}
 
 	void writeTo(WireWriter writer) {
-		writer.writeByte(this.kind.ordinal()).writeByte(this.lane.ordinal()).writeLong(this.number);
+		writer.writeByte(this.kind.ordinal()).writeByte(this.lane.ordinal()).writeLong(this.sequence);
 		writer.writeLong(this.received).writeInt(this.key).writeBytes(this.body);
 	}
 

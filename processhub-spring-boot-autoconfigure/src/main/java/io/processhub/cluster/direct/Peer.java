@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Lane;
-import io.processhub.cluster.direct.Exit.Mode;
+import io.processhub.cluster.direct.OutboundLane.Mode;
 import io.processhub.cluster.direct.Packet.Kind;
 
 /**
@@ -27,41 +27,41 @@ final class Peer {
 	 * How often to check whether the messages without sequence numbers have been
 	 * delivered.
 	 */
-	private static final Duration LOOK = Duration.ofMillis(1);
+	private static final Duration HELD_POLL_INTERVAL = Duration.ofMillis(1);
 
 	/**
 	 * How long messages wait for a connection, or in a held lane without progress, before
 	 * they are sent through the fallback.
 	 */
-	private static final Duration DETOUR_AFTER = Duration.ofMillis(200);
+	private static final Duration FALLBACK_DELAY = Duration.ofMillis(200);
 
 	/**
 	 * How long this member leaves the first connection attempt to the other member, if
 	 * that member is the preferred initiator.
 	 */
-	private static final Duration PRECEDENCE = Duration.ofMillis(300);
+	private static final Duration INITIATOR_HEAD_START = Duration.ofMillis(300);
 
-	private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
 
-	private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+	private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
 
 	/**
 	 * The delay of an explicit acknowledgement, which is sent only if no outgoing message
 	 * has carried it in the meantime.
 	 */
-	private static final Duration REPORT = Duration.ofMillis(20);
+	private static final Duration ACK_DELAY = Duration.ofMillis(20);
 
-	private static final int REPORT_AFTER = 64;
+	private static final int ACK_THRESHOLD = 64;
 
-	private static final int MAX_DETOURED = 1 << 20;
+	private static final int MAX_FALLBACK_FRAME_BYTES = 1 << 20;
 
 	private final DirectMessaging messaging;
 
 	private final String member;
 
-	private final Outgoing outgoing;
+	private final OutboundWindow outgoing;
 
-	private final Incoming incoming;
+	private final InboundSequencer incoming;
 
 	private final StallDetector stalls;
 
@@ -69,7 +69,7 @@ final class Peer {
 	 * The incarnation id of the remote hub, which distinguishes it from hubs that ran on
 	 * that member before. Is 0 until a handshake completes, and after the session ends.
 	 */
-	private long theirs;
+	private long remoteIncarnation;
 
 	private @Nullable Link link;
 
@@ -78,45 +78,45 @@ final class Peer {
 	 */
 	private boolean greeted;
 
-	private boolean detouring;
+	private boolean usingFallback;
 
 	private boolean connecting;
 
-	private boolean checking;
+	private boolean stallCheckScheduled;
 
-	private boolean gone;
+	private boolean peerClosed;
 
 	/**
 	 * The ordering key for the fallback. A retransmission changes the key, so that it
 	 * does not queue behind a batch that was lost.
 	 */
-	private int detourKey;
+	private int fallbackKey;
 
-	private Duration pause = FIRST_PAUSE;
+	private Duration backoff = INITIAL_BACKOFF;
 
 	private volatile long nextAttempt;
 
 	/**
 	 * The number of messages received since the last acknowledgement was sent.
 	 */
-	private int unreported;
+	private int receivedSinceAck;
 
-	private boolean reporting;
+	private boolean ackScheduled;
 
 	Peer(DirectMessaging messaging, String member) {
 		this.messaging = messaging;
 		this.member = member;
-		this.outgoing = new Outgoing(messaging.memory());
-		this.incoming = new Incoming((packet) -> messaging.deliver(member, packet));
-		this.stalls = new StallDetector(messaging::now, messaging.maxSilence());
-		this.nextAttempt = messaging.now() + (comesFirst() ? 0 : PRECEDENCE.toNanos());
+		this.outgoing = new OutboundWindow(messaging.memory());
+		this.incoming = new InboundSequencer((packet) -> messaging.deliver(member, packet));
+		this.stalls = new StallDetector(messaging::now, messaging.heartbeatTimeout());
+		this.nextAttempt = messaging.now() + (isPreferredInitiator() ? 0 : INITIATOR_HEAD_START.toNanos());
 	}
 
 	/**
 	 * Return whether the local member is the preferred initiator of connections, which is
 	 * the member whose name sorts first.
 	 */
-	private boolean comesFirst() {
+	private boolean isPreferredInitiator() {
 		return this.messaging.local().compareTo(this.member) < 0;
 	}
 
@@ -127,62 +127,62 @@ final class Peer {
 	 * @return {@code false} if the message was rejected because the queue is full
 	 */
 	boolean send(Lane lane, int key, byte[] message) {
-		Exit exit = this.outgoing.exit(lane);
-		if (exit.mode == Mode.PLAIN && sendPlain(exit, key, message)) {
+		OutboundLane outbound = this.outgoing.lane(lane);
+		if (outbound.mode == Mode.UNSEQUENCED && sendUnsequenced(outbound, key, message)) {
 			return true;
 		}
 		Packet packet = Packet.message(lane, 0, 0, key, message);
-		Link way;
+		Link ready;
 		boolean quiet;
 		synchronized (this) {
-			if (this.gone) {
+			if (this.peerClosed) {
 				return true;
 			}
-			if (!exit.hasRoomFor(message.length)) {
+			if (!outbound.hasCapacityFor(message.length)) {
 				return false;
 			}
 			if (this.outgoing.isEmpty()) {
 				this.stalls.restart();
 			}
-			switch (exit.mode) {
+			switch (outbound.mode) {
 				case HELD -> {
-					exit.entered(packet);
-					exit.held.add(packet);
+					outbound.recordEnqueued(packet);
+					outbound.held.add(packet);
 					return true;
 				}
-				case NUMBERED -> {
-					exit.entered(packet);
-					packet = this.outgoing.number(packet, this.incoming.received());
+				case SEQUENCED -> {
+					outbound.recordEnqueued(packet);
+					packet = this.outgoing.assignSequence(packet, this.incoming.received());
 				}
-				case PLAIN -> {
-					this.messaging.detour().send(this.member, lane, key, message);
+				case UNSEQUENCED -> {
+					this.messaging.fallback().send(this.member, lane, key, message);
 					return true;
 				}
 			}
 			transmit(packet);
-			way = way();
+			ready = readyLink();
 			quiet = this.outgoing.isQuiet();
-			checkLater();
+			scheduleStallCheck();
 		}
-		if (way != null && quiet) {
-			way.flushHere();
+		if (ready != null && quiet) {
+			ready.flushOnCallingThread();
 		}
-		else if (way != null) {
-			way.flush();
+		else if (ready != null) {
+			ready.flush();
 		}
 		return true;
 	}
 
-	private boolean sendPlain(Exit exit, int key, byte[] message) {
-		exit.senders.incrementAndGet();
+	private boolean sendUnsequenced(OutboundLane outbound, int key, byte[] message) {
+		outbound.senders.incrementAndGet();
 		try {
-			if (exit.mode != Mode.PLAIN) {
+			if (outbound.mode != Mode.UNSEQUENCED) {
 				return false;
 			}
-			this.messaging.detour().send(this.member, exit.lane, key, message);
+			this.messaging.fallback().send(this.member, outbound.lane, key, message);
 		}
 		finally {
-			exit.senders.decrementAndGet();
+			outbound.senders.decrementAndGet();
 		}
 		if (this.messaging.now() - this.nextAttempt >= 0) {
 			connect();
@@ -190,7 +190,7 @@ final class Peer {
 		return true;
 	}
 
-	private @Nullable Link way() {
+	private @Nullable Link readyLink() {
 		return this.greeted ? this.link : null;
 	}
 
@@ -198,10 +198,11 @@ final class Peer {
 	 * Send packets through the fallback. All frames use the same lane and key, so that
 	 * they arrive in order.
 	 */
-	private void detour(List<Packet> packets) {
-		Detoured message = new Detoured(this.messaging.self(), this.theirs, this.outgoing.first(), packets);
+	private void sendThroughFallback(List<Packet> packets) {
+		FallbackFrame message = new FallbackFrame(this.messaging.incarnation(), this.remoteIncarnation,
+				this.outgoing.firstUnacknowledged(), packets);
 		try {
-			this.messaging.detour().send(this.member, Lane.REPLY, this.detourKey, message.toBytes());
+			this.messaging.fallback().send(this.member, Lane.REPLY, this.fallbackKey, message.toBytes());
 		}
 		catch (ProcessUnavailableException ex) {
 			// The fallback queue is full. Unacknowledged messages are retransmitted
@@ -218,10 +219,10 @@ final class Peer {
 		List<Packet> waiting = this.outgoing.oldest(bytes);
 		for (int from = 0; from < waiting.size();) {
 			int to = from;
-			for (int size = 0; to < waiting.size() && size < MAX_DETOURED; to++) {
-				size += waiting.get(to).body().length + Packet.HEADER;
+			for (int size = 0; to < waiting.size() && size < MAX_FALLBACK_FRAME_BYTES; to++) {
+				size += waiting.get(to).body().length + Packet.HEADER_SIZE;
 			}
-			detour(waiting.subList(from, to));
+			sendThroughFallback(waiting.subList(from, to));
 			from = to;
 		}
 	}
@@ -230,22 +231,22 @@ final class Peer {
 	 * Release the held lanes whose earlier messages without sequence numbers have been
 	 * delivered, and schedule another check for the remaining lanes.
 	 */
-	private void look() {
-		Link way;
+	private void releaseHeldLanes() {
+		Link ready;
 		synchronized (this) {
-			for (Exit exit : this.outgoing.held()) {
-				if (exit.senders.get() == 0) {
-					release(exit);
+			for (OutboundLane outbound : this.outgoing.held()) {
+				if (outbound.senders.get() == 0) {
+					release(outbound);
 				}
 			}
-			if (!this.gone && !this.outgoing.held().isEmpty()) {
-				this.messaging.later(LOOK, this::look);
+			if (!this.peerClosed && !this.outgoing.held().isEmpty()) {
+				this.messaging.schedule(HELD_POLL_INTERVAL, this::releaseHeldLanes);
 			}
-			way = way();
-			checkLater();
+			ready = readyLink();
+			scheduleStallCheck();
 		}
-		if (way != null) {
-			way.flush();
+		if (ready != null) {
+			ready.flush();
 		}
 	}
 
@@ -255,72 +256,73 @@ final class Peer {
 	 * other member would miss the held heartbeats. In that case the held messages are
 	 * sent through the fallback too, which keeps their order.
 	 */
-	private void release(Exit exit) {
-		int backlog = this.messaging.detour().backlog(this.member, exit.lane);
+	private void release(OutboundLane outbound) {
+		int backlog = this.messaging.fallback().backlog(this.member, outbound.lane);
 		long now = this.messaging.now();
 		if (backlog == 0) {
-			exit.mode = Mode.NUMBERED;
-			exit.held.forEach((message) -> transmit(this.outgoing.number(message, this.incoming.received())));
-			exit.held.clear();
+			outbound.mode = Mode.SEQUENCED;
+			outbound.held
+				.forEach((message) -> transmit(this.outgoing.assignSequence(message, this.incoming.received())));
+			outbound.held.clear();
 		}
-		else if (exit.stalledFor(backlog, now) >= DETOUR_AFTER.toNanos() && !exit.held.isEmpty()) {
-			exit.restartWait(now);
-			sendHeldPlain(exit);
+		else if (outbound.stalledFor(backlog, now) >= FALLBACK_DELAY.toNanos() && !outbound.held.isEmpty()) {
+			outbound.restartWait(now);
+			sendHeldUnsequenced(outbound);
 		}
 	}
 
-	private void sendHeldPlain(Exit exit) {
-		for (Packet packet = exit.held.poll(); packet != null; packet = exit.held.poll()) {
+	private void sendHeldUnsequenced(OutboundLane outbound) {
+		for (Packet packet = outbound.held.poll(); packet != null; packet = outbound.held.poll()) {
 			try {
-				this.messaging.detour().send(this.member, exit.lane, packet.key(), packet.body());
-				exit.left(packet);
+				this.messaging.fallback().send(this.member, outbound.lane, packet.key(), packet.body());
+				outbound.recordRemoved(packet);
 			}
 			catch (ProcessUnavailableException ex) {
 				// The fallback queue is full, so the remaining messages stay held.
-				exit.held.addFirst(packet);
+				outbound.held.addFirst(packet);
 				return;
 			}
 		}
 	}
 
 	private void transmit(Packet packet) {
-		Link way = way();
-		if (way != null) {
-			way.write(packet);
-			this.unreported = 0;
+		Link ready = readyLink();
+		if (ready != null) {
+			ready.write(packet);
+			this.receivedSinceAck = 0;
 		}
-		else if (this.detouring) {
-			detour(List.of(packet));
+		else if (this.usingFallback) {
+			sendThroughFallback(List.of(packet));
 		}
 	}
 
 	/**
 	 * Schedule a check for a stall, as long as any messages are unacknowledged.
 	 */
-	private void checkLater() {
-		if (!this.checking && !this.gone && !this.outgoing.isEmpty()) {
-			this.checking = true;
-			this.messaging.later(StallDetector.CHECK_INTERVAL, this::check);
+	private void scheduleStallCheck() {
+		if (!this.stallCheckScheduled && !this.peerClosed && !this.outgoing.isEmpty()) {
+			this.stallCheckScheduled = true;
+			this.messaging.schedule(StallDetector.CHECK_INTERVAL, this::checkForStall);
 		}
 	}
 
-	private void check() {
+	private void checkForStall() {
 		Link silent = null;
 		synchronized (this) {
-			this.checking = false;
+			this.stallCheckScheduled = false;
 			if (!this.outgoing.isEmpty()) {
 				if (this.link != null && this.stalls.isLinkStalled()) {
 					silent = this.link;
 				}
-				else if (this.link == null && this.detouring && this.stalls.isDetourStalled()) {
+				else if (this.link == null && this.usingFallback && this.stalls.isFallbackStalled()) {
 					// A fallback that is still busy may only be slow, so limit the
 					// retransmission to one frame
-					boolean idle = this.messaging.detour().isIdle(this.member, Lane.REPLY);
-					this.detourKey++;
-					retransmit(idle ? Long.MAX_VALUE : MAX_DETOURED);
+					boolean idle = this.messaging.fallback().isIdle(this.member, Lane.REPLY);
+					this.fallbackKey++;
+					retransmit(idle ? Long.MAX_VALUE : MAX_FALLBACK_FRAME_BYTES);
 				}
 			}
-			checkLater();
+			scheduleStallCheck();
 		}
 		if (silent != null) {
 			abandon(silent);
@@ -346,7 +348,7 @@ final class Peer {
 	// Inbound messages
 
 	void received(Link from, Packet packet) {
-		Link answer = null;
+		Link linkToFlush = null;
 		synchronized (this) {
 			if (this.link != from) {
 				return;
@@ -354,19 +356,19 @@ final class Peer {
 			this.stalls.linkActive();
 			switch (packet.kind()) {
 				case HELLO -> {
-					greeted(from, Hello.fromBytes(packet.body()));
-					answer = from;
+					handleHello(from, Hello.fromBytes(packet.body()));
+					linkToFlush = from;
 				}
-				case BEGIN -> this.incoming.begin(packet.number());
+				case BEGIN -> this.incoming.begin(packet.sequence());
 				case MESSAGE, RECEIVED -> this.outgoing.acknowledged(packet.received());
-				case BYE -> end(false);
+				case BYE -> endSession(false);
 				case UNKNOWN -> {
 					// This kind is sent only through the fallback
 				}
 			}
 		}
-		if (answer != null) {
-			answer.flush();
+		if (linkToFlush != null) {
+			linkToFlush.flush();
 		}
 		if (packet.kind() == Kind.MESSAGE) {
 			accept(packet);
@@ -376,7 +378,7 @@ final class Peer {
 	/**
 	 * Handle packets that were received through the fallback.
 	 */
-	void detoured(Detoured message) {
+	void receivedFromFallback(FallbackFrame message) {
 		Link silent;
 		synchronized (this) {
 			// The other member uses the fallback only if it has no connection, so an idle
@@ -388,25 +390,25 @@ final class Peer {
 		}
 		synchronized (this) {
 			if (message.isRefusal()) {
-				if (message.to() == this.messaging.self() && !this.greeted && this.theirs != 0) {
+				if (message.to() == this.messaging.incarnation() && !this.greeted && this.remoteIncarnation != 0) {
 					// If the remote hub has restarted, its predecessor may have received
 					// the unacknowledged messages, so they must not be sent again
-					end(message.from() == this.theirs);
+					endSession(message.from() == this.remoteIncarnation);
 				}
 				return;
 			}
-			if (message.from() != this.theirs || message.to() != this.messaging.self()) {
-				this.messaging.detour()
-					.send(this.member, Lane.REPLY, 0, message.refusedBy(this.messaging.self()).toBytes());
+			if (message.from() != this.remoteIncarnation || message.to() != this.messaging.incarnation()) {
+				this.messaging.fallback()
+					.send(this.member, Lane.REPLY, 0, message.refusedBy(this.messaging.incarnation()).toBytes());
 				return;
 			}
-			this.incoming.begin(message.first());
+			this.incoming.begin(message.firstSequence());
 		}
 		for (Packet packet : message.packets()) {
 			synchronized (this) {
 				acknowledged(packet.received());
 				if (packet.kind() == Kind.BYE) {
-					end(false);
+					endSession(false);
 				}
 			}
 			if (packet.kind() == Kind.MESSAGE) {
@@ -419,43 +421,43 @@ final class Peer {
 		this.incoming.accept(packet);
 		boolean now;
 		synchronized (this) {
-			now = ++this.unreported >= REPORT_AFTER;
-			if (!now && !this.reporting) {
-				this.reporting = true;
-				this.messaging.later(REPORT, () -> {
+			now = ++this.receivedSinceAck >= ACK_THRESHOLD;
+			if (!now && !this.ackScheduled) {
+				this.ackScheduled = true;
+				this.messaging.schedule(ACK_DELAY, () -> {
 					synchronized (this) {
-						this.reporting = false;
+						this.ackScheduled = false;
 					}
-					report();
+					sendAck();
 				});
 			}
 		}
 		if (now) {
-			report();
+			sendAck();
 		}
 	}
 
 	/**
 	 * Acknowledge the messages that have been received from the other member.
 	 */
-	private void report() {
-		Link way;
+	private void sendAck() {
+		Link ready;
 		synchronized (this) {
-			if (this.unreported == 0 || this.gone || this.theirs == 0) {
+			if (this.receivedSinceAck == 0 || this.peerClosed || this.remoteIncarnation == 0) {
 				return;
 			}
-			way = way();
+			ready = readyLink();
 			Packet packet = Packet.of(Kind.RECEIVED, 0, this.incoming.received());
-			if (way != null) {
-				way.write(packet);
+			if (ready != null) {
+				ready.write(packet);
 			}
 			else {
-				detour(List.of(packet));
+				sendThroughFallback(List.of(packet));
 			}
-			this.unreported = 0;
+			this.receivedSinceAck = 0;
 		}
-		if (way != null) {
-			way.flush();
+		if (ready != null) {
+			ready.flush();
 		}
 	}
 
@@ -463,11 +465,11 @@ final class Peer {
 
 	void connect() {
 		synchronized (this) {
-			if (this.connecting || this.link != null || this.gone) {
+			if (this.connecting || this.link != null || this.peerClosed) {
 				return;
 			}
 			this.connecting = true;
-			this.nextAttempt = this.messaging.now() + this.pause.toNanos();
+			this.nextAttempt = this.messaging.now() + this.backoff.toNanos();
 		}
 		this.messaging.connect(this.member);
 	}
@@ -476,54 +478,56 @@ final class Peer {
 	 * Adopt a new connection. If both members have connected at the same time, both keep
 	 * the connection that was initiated by the member whose name sorts first.
 	 */
-	void connected(Link made) {
+	void connected(Link established) {
 		Link other;
 		synchronized (this) {
-			this.connecting &= !made.isOwn();
+			this.connecting &= !established.isOutbound();
 			Link current = this.link;
-			boolean preferred = made.isOwn() == comesFirst();
+			boolean preferred = established.isOutbound() == isPreferredInitiator();
 			boolean silent = this.stalls.isLinkIdle();
-			if (this.gone || (current != null && !preferred && current.isOwn() != made.isOwn() && !silent)) {
-				other = made;
+			if (this.peerClosed
+					|| (current != null && !preferred && current.isOutbound() != established.isOutbound() && !silent)) {
+				other = established;
 			}
 			else {
 				other = current;
-				this.link = made;
+				this.link = established;
 				this.greeted = false;
-				this.detouring = false;
+				this.usingFallback = false;
 				this.stalls.linkActive();
-				made.write(Packet.of(Kind.HELLO,
-						new Hello(this.messaging.self(), this.theirs, this.incoming.received()).toBytes()));
+				established.write(Packet.of(Kind.HELLO,
+						new Hello(this.messaging.incarnation(), this.remoteIncarnation, this.incoming.received())
+							.toBytes()));
 			}
 		}
-		if (other != made) {
-			made.flush();
+		if (other != established) {
+			established.flush();
 		}
 		if (other != null) {
 			other.close();
 		}
 	}
 
-	private void greeted(Link from, Hello hello) {
-		if (hello.self() == this.theirs && hello.known() == this.messaging.self()) {
+	private void handleHello(Link from, Hello hello) {
+		if (hello.incarnation() == this.remoteIncarnation && hello.peerIncarnation() == this.messaging.incarnation()) {
 			this.outgoing.acknowledged(hello.received());
 		}
 		else {
-			if (this.theirs != 0 && hello.self() != this.theirs) {
+			if (this.remoteIncarnation != 0 && hello.incarnation() != this.remoteIncarnation) {
 				// The unacknowledged messages were meant for the previous incarnation of
 				// the remote hub, which may have received them
 				this.outgoing.clear();
 			}
-			this.theirs = hello.self();
+			this.remoteIncarnation = hello.incarnation();
 			this.incoming.reset();
 		}
 		this.greeted = true;
-		this.messaging.detour().heard(this.member);
-		this.pause = FIRST_PAUSE;
-		from.write(Packet.of(Kind.BEGIN, this.outgoing.first(), 0));
+		this.messaging.fallback().recordActivity(this.member);
+		this.backoff = INITIAL_BACKOFF;
+		from.write(Packet.of(Kind.BEGIN, this.outgoing.firstUnacknowledged(), 0));
 		this.outgoing.oldest(Long.MAX_VALUE).forEach(from::write);
 		if (this.outgoing.hold()) {
-			this.messaging.later(LOOK, this::look);
+			this.messaging.schedule(HELD_POLL_INTERVAL, this::releaseHeldLanes);
 		}
 	}
 
@@ -538,27 +542,27 @@ final class Peer {
 			}
 			this.link = null;
 			this.greeted = false;
-			if (this.gone || this.theirs == 0) {
+			if (this.peerClosed || this.remoteIncarnation == 0) {
 				return;
 			}
 			if (silent) {
-				detourIfLost();
+				fallBackIfDisconnected();
 			}
 			else {
-				this.messaging.later(DETOUR_AFTER, this::detourIfLost);
+				this.messaging.schedule(FALLBACK_DELAY, this::fallBackIfDisconnected);
 			}
 		}
-		if (comesFirst()) {
+		if (isPreferredInitiator()) {
 			connect();
 		}
 		else {
-			this.messaging.later(FIRST_PAUSE, this::connect);
+			this.messaging.schedule(INITIAL_BACKOFF, this::connect);
 		}
 	}
 
-	private synchronized void detourIfLost() {
-		if (this.link == null && !this.detouring && !this.gone && this.theirs != 0) {
-			this.detouring = true;
+	private synchronized void fallBackIfDisconnected() {
+		if (this.link == null && !this.usingFallback && !this.peerClosed && this.remoteIncarnation != 0) {
+			this.usingFallback = true;
 			retransmit(Long.MAX_VALUE);
 		}
 	}
@@ -566,35 +570,35 @@ final class Peer {
 	void failed(boolean refused) {
 		synchronized (this) {
 			this.connecting = false;
-			if (refused && this.link == null && this.theirs != 0) {
-				end(false);
+			if (refused && this.link == null && this.remoteIncarnation != 0) {
+				endSession(false);
 			}
-			this.nextAttempt = this.messaging.now() + this.pause.toNanos();
-			if (this.theirs != 0 && !this.gone) {
-				this.messaging.later(this.pause, this::connect);
+			this.nextAttempt = this.messaging.now() + this.backoff.toNanos();
+			if (this.remoteIncarnation != 0 && !this.peerClosed) {
+				this.messaging.schedule(this.backoff, this::connect);
 			}
-			Duration longer = this.pause.multipliedBy(2);
-			this.pause = (longer.compareTo(MAX_PAUSE) < 0) ? longer : MAX_PAUSE;
+			Duration longer = this.backoff.multipliedBy(2);
+			this.backoff = (longer.compareTo(MAX_BACKOFF) < 0) ? longer : MAX_BACKOFF;
 		}
 	}
 
 	/**
 	 * End the session and return to messages without sequence numbers, because the remote
 	 * hub no longer knows the sequence.
-	 * @param again whether to resend the unacknowledged messages. Must be {@code false}
+	 * @param resend whether to resend the unacknowledged messages. Must be {@code false}
 	 * if they may have been delivered
 	 */
-	private void end(boolean again) {
-		this.theirs = 0;
-		this.detouring = false;
+	private void endSession(boolean resend) {
+		this.remoteIncarnation = 0;
+		this.usingFallback = false;
 		this.incoming.reset();
-		if (!again) {
+		if (!resend) {
 			this.outgoing.clear();
 		}
 		for (Packet packet : this.outgoing.takeAll()) {
-			this.messaging.detour().send(this.member, packet.lane(), packet.key(), packet.body());
+			this.messaging.fallback().send(this.member, packet.lane(), packet.key(), packet.body());
 		}
-		this.outgoing.open(Mode.PLAIN);
+		this.outgoing.setMode(Mode.UNSEQUENCED);
 	}
 
 	/**
@@ -606,22 +610,22 @@ final class Peer {
 
 	/**
 	 * Close the connection and discard all pending messages.
-	 * @param telling whether to notify the remote hub, which is pointless if its member
-	 * has left
+	 * @param notifyPeer whether to notify the remote hub, which is pointless if its
+	 * member has left
 	 */
-	void close(boolean telling) {
+	void close(boolean notifyPeer) {
 		Link last;
 		synchronized (this) {
-			this.gone = true;
+			this.peerClosed = true;
 			last = this.link;
 			this.link = null;
-			if (telling && this.theirs != 0) {
+			if (notifyPeer && this.remoteIncarnation != 0) {
 				Packet bye = Packet.of(Kind.BYE, 0, this.incoming.received());
 				if (last != null) {
 					last.write(bye);
 				}
 				else {
-					detour(List.of(bye));
+					sendThroughFallback(List.of(bye));
 				}
 			}
 			this.outgoing.takeAll();

@@ -33,12 +33,12 @@ final class StallDetector {
 	/**
 	 * Create a new {@code StallDetector}.
 	 * @param clock the monotonic clock, in nanoseconds
-	 * @param maxSilence the timeout of the failure detection. The heartbeats of the hub
-	 * must switch to the fallback well before it expires
+	 * @param heartbeatTimeout the timeout of the failure detection. The heartbeats of the
+	 * hub must switch to the fallback well before it expires
 	 */
-	StallDetector(LongSupplier clock, Duration maxSilence) {
+	StallDetector(LongSupplier clock, Duration heartbeatTimeout) {
 		this.clock = clock;
-		this.timeout = Math.min(MAX_TIMEOUT.toNanos(), Math.max(IDLE_AFTER.toNanos(), maxSilence.toNanos() / 2));
+		this.timeout = Math.min(MAX_TIMEOUT.toNanos(), Math.max(IDLE_AFTER.toNanos(), heartbeatTimeout.toNanos() / 2));
 	}
 
 	/**
@@ -64,10 +64,10 @@ final class StallDetector {
 	}
 
 	boolean isLinkStalled() {
-		return isDetourStalled() && this.clock.getAsLong() - this.lastLinkActivity >= this.timeout;
+		return isFallbackStalled() && this.clock.getAsLong() - this.lastLinkActivity >= this.timeout;
 	}
 
-	boolean isDetourStalled() {
+	boolean isFallbackStalled() {
 		return this.clock.getAsLong() - this.waitingSince >= this.timeout;
 	}
 

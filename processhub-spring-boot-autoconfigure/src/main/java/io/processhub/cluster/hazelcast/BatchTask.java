@@ -62,10 +62,10 @@ final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastIn
 		}
 		Object inbox = Objects.requireNonNull(this.instance).getUserContext().get(HubObjects.inbox(received.hub()));
 		if (inbox instanceof Inbox hubInbox) {
-			return hubInbox.take(received);
+			return hubInbox.receiveBatch(received);
 		}
-		if (inbox instanceof MemberContacts.Answer answer) {
-			return answer.bytes();
+		if (inbox instanceof MemberContacts.ContactReply contactReply) {
+			return contactReply.bytes();
 		}
 		if (logger.isDebugEnabled()) {
 			logger.debug("Dropped " + received.messages().size() + " messages from " + received.sender() + ": hub '"

@@ -26,7 +26,7 @@ final class DirectPort {
 	 * The default offset from the cluster port, which makes a separate port setting
 	 * unnecessary.
 	 */
-	private static final int DISTANCE = 100;
+	private static final int PORT_OFFSET = 100;
 
 	private static final int ATTEMPTS = 20;
 
@@ -45,15 +45,15 @@ final class DirectPort {
 		boolean everywhere = !"false".equals(instance.getConfig().getProperty("hazelcast.socket.bind.any"));
 		// Behind NAT, the public address of the member does not belong to a local
 		// interface
-		String host = isHere(address) ? address.getHost() : everywhere ? ANY : null;
+		String host = isLocal(address) ? address.getHost() : everywhere ? ANY : null;
 		if (host == null) {
 			return null;
 		}
 		return (settings.port() != 0) ? settings.links().listen(host, settings.port(), 1)
-				: settings.links().listen(host, address.getPort() + DISTANCE, ATTEMPTS);
+				: settings.links().listen(host, address.getPort() + PORT_OFFSET, ATTEMPTS);
 	}
 
-	private static boolean isHere(Address address) {
+	private static boolean isLocal(Address address) {
 		try {
 			InetAddress host = address.getInetAddress();
 			return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;

@@ -33,8 +33,8 @@ import org.springframework.util.Assert;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.Registration;
-import io.processhub.cluster.direct.Drain;
 import io.processhub.cluster.direct.FallbackMessaging;
+import io.processhub.cluster.direct.PollingWait;
 import io.processhub.memory.MemoryBudget;
 
 /**
@@ -55,13 +55,13 @@ final class ExecutorMessaging implements FallbackMessaging {
 	/**
 	 * How long {@link #close()} waits for pending messages to be sent.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
 	 * How long {@link #close()} then waits for messages that were queued during the first
 	 * wait.
 	 */
-	private static final Duration LAST_PATIENCE = Duration.ofMillis(200);
+	private static final Duration FINAL_CLOSE_TIMEOUT = Duration.ofMillis(200);
 
 	private final String hub;
 
@@ -97,13 +97,13 @@ final class ExecutorMessaging implements FallbackMessaging {
 			thread.setDaemon(true);
 			return thread;
 		});
-		this.inbox = new Inbox(membership::heard);
+		this.inbox = new Inbox(membership::recordActivity);
 		this.userContext = instance.getUserContext();
 		Assert.state(this.userContext.putIfAbsent(HubObjects.inbox(hub), this.inbox) == null,
 				() -> "Hub '" + hub
 						+ "' runs on this Hazelcast instance already, perhaps in another application context"
 						+ " of this JVM. Set 'processhub.cluster.own-instance' to true in one of them");
-		this.membershipRegistration = membership.listen(this::forgetPeers);
+		this.membershipRegistration = membership.listen(this::removeDepartedPeers);
 	}
 
 	private IExecutorService executor(Lane lane) {
@@ -112,7 +112,7 @@ final class ExecutorMessaging implements FallbackMessaging {
 
 	@Override
 	public void send(String member, Lane lane, int key, byte[] message) {
-		if (lane == Lane.REPLY && this.inbox.keep(member, message)) {
+		if (lane == Lane.REPLY && this.inbox.offerReply(member, message)) {
 			return;
 		}
 		Peer peer = peer(member);
@@ -135,8 +135,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 	}
 
 	@Override
-	public void heard(String member) {
-		this.membership.heard(member);
+	public void recordActivity(String member) {
+		this.membership.recordActivity(member);
 	}
 
 	@Override
@@ -159,7 +159,7 @@ final class ExecutorMessaging implements FallbackMessaging {
 		return (current != null) ? this.peers.computeIfAbsent(member, (name) -> new Peer(name, current)) : null;
 	}
 
-	private void forgetPeers() {
+	private void removeDepartedPeers() {
 		List<String> members = this.membership.members();
 		this.peers.values().removeIf((peer) -> {
 			boolean gone = !members.contains(peer.name);
@@ -177,10 +177,10 @@ final class ExecutorMessaging implements FallbackMessaging {
 	 */
 	@Override
 	public void close() {
-		drain(PATIENCE);
+		drain(CLOSE_TIMEOUT);
 		this.userContext.remove(HubObjects.inbox(this.hub), this.inbox);
 		// Calls that arrived during the first wait may have been forwarded as well
-		drain(LAST_PATIENCE);
+		drain(FINAL_CLOSE_TIMEOUT);
 		this.closed = true;
 		this.membershipRegistration.close();
 		this.timer.shutdownNow();
@@ -188,8 +188,8 @@ final class ExecutorMessaging implements FallbackMessaging {
 		this.peers.clear();
 	}
 
-	private void drain(Duration patience) {
-		Drain.await(() -> this.peers.values().stream().allMatch(Peer::isIdle), patience);
+	private void drain(Duration timeout) {
+		PollingWait.await(() -> this.peers.values().stream().allMatch(Peer::isIdle), timeout);
 	}
 
 	/**
@@ -221,8 +221,9 @@ final class ExecutorMessaging implements FallbackMessaging {
 		}
 
 		private Outbox outbox(Lane lane) {
-			return new Outbox(ExecutorMessaging.this.limits, (messages, returned) -> ship(lane, messages, returned),
-					ExecutorMessaging.this.timer, System::nanoTime, lane == Lane.CONTROL);
+			return new Outbox(ExecutorMessaging.this.limits,
+					(messages, onCompletion) -> sendBatch(lane, messages, onCompletion), ExecutorMessaging.this.timer,
+					System::nanoTime, lane == Lane.CONTROL);
 		}
 
 		Outbox outbox(Lane lane, int key) {
@@ -253,12 +254,12 @@ final class ExecutorMessaging implements FallbackMessaging {
 			return Stream.concat(Stream.of(this.control, this.reply), Arrays.stream(this.messages));
 		}
 
-		private boolean ship(Lane lane, List<Outbox.Message> messages, Runnable returned) {
+		private boolean sendBatch(Lane lane, List<Outbox.Message> messages, Runnable onCompletion) {
 			ExecutorMessaging messaging = ExecutorMessaging.this;
-			if (messaging.inbox.isTakingReplies()) {
-				return shipLater(lane, messages, returned);
+			if (messaging.inbox.isReceivingReplies()) {
+				return sendBatchLater(lane, messages, onCompletion);
 			}
-			long signs = messaging.membership.signs(this.name);
+			long activityCount = messaging.membership.activityCount(this.name);
 			try {
 				Batch batch = new Batch(messaging.hub, messaging.membership.local(), 0, lane,
 						messages.stream().map(Outbox.Message::bytes).toList());
@@ -269,15 +270,15 @@ final class ExecutorMessaging implements FallbackMessaging {
 					else {
 						this.failing.set(false);
 					}
-					returned.run();
+					onCompletion.run();
 					if (replies != null) {
-						answered(signs, replies);
+						handleResult(activityCount, replies);
 					}
 				}, Runnable::run);
 				return true;
 			}
 			catch (IllegalThreadStateException ex) {
-				return shipLater(lane, messages, returned);
+				return sendBatchLater(lane, messages, onCompletion);
 			}
 			catch (RuntimeException ex) {
 				failed(messages.size(), ex);
@@ -289,11 +290,11 @@ final class ExecutorMessaging implements FallbackMessaging {
 		 * Send the batch from the timer thread, because Hazelcast forbids remote calls on
 		 * some of its own threads.
 		 */
-		private boolean shipLater(Lane lane, List<Outbox.Message> messages, Runnable returned) {
+		private boolean sendBatchLater(Lane lane, List<Outbox.Message> messages, Runnable onCompletion) {
 			try {
 				ExecutorMessaging.this.timer.execute(() -> {
-					if (!ship(lane, messages, returned)) {
-						returned.run();
+					if (!sendBatch(lane, messages, onCompletion)) {
+						onCompletion.run();
 					}
 				});
 				return true;
@@ -311,12 +312,12 @@ final class ExecutorMessaging implements FallbackMessaging {
 			return (CompletionStage<byte @Nullable []>) executor.submitToMember(task, this.member);
 		}
 
-		private void answered(long signs, byte[] replies) {
+		private void handleResult(long activityCount, byte[] replies) {
 			if (Arrays.equals(replies, BatchTask.NO_HUB)) {
-				ExecutorMessaging.this.membership.missing(this.name, signs);
+				ExecutorMessaging.this.membership.recordHubMissing(this.name, activityCount);
 			}
 			else {
-				ExecutorMessaging.this.inbox.takeReplies(this.name, replies);
+				ExecutorMessaging.this.inbox.receiveReplies(this.name, replies);
 			}
 		}
 
@@ -324,7 +325,7 @@ final class ExecutorMessaging implements FallbackMessaging {
 		 * Return whether the target member could not load {@link BatchTask}, which means
 		 * that ProcessHub is not on its class path.
 		 */
-		private static boolean isStranger(Throwable failure) {
+		private static boolean isLibraryMissing(Throwable failure) {
 			Throwable cause = failure;
 			for (int i = 0; i < 10 && cause != null; i++) {
 				if (cause instanceof ClassNotFoundException) {
@@ -340,11 +341,11 @@ final class ExecutorMessaging implements FallbackMessaging {
 					+ this.name;
 			boolean leaving = failure instanceof MemberLeftException || failure instanceof TargetNotMemberException
 					|| failure instanceof HazelcastInstanceNotActiveException || ExecutorMessaging.this.closed;
-			boolean stranger = isStranger(failure);
-			if (leaving || (stranger && this.member.isLiteMember()) || !this.failing.compareAndSet(false, true)) {
+			boolean lacksLibrary = isLibraryMissing(failure);
+			if (leaving || (lacksLibrary && this.member.isLiteMember()) || !this.failing.compareAndSet(false, true)) {
 				logger.debug(text, failure);
 			}
-			else if (stranger) {
+			else if (lacksLibrary) {
 				logger
 					.error(("Member %s is in the cluster but does not have ProcessHub on its class path. While it holds "
 							+ "a part of the directory of hub '%s', the processes of that part can neither be started nor "

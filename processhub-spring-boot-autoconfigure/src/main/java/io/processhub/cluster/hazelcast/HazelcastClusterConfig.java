@@ -46,7 +46,7 @@ public final class HazelcastClusterConfig {
 	 * The delay between two attempts of an operation. It is short because changes of the
 	 * directory are delayed by it when a member has died.
 	 */
-	private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
 	private static final Duration MIN_RETRY_TIME = Duration.ofSeconds(30);
 
@@ -74,8 +74,8 @@ public final class HazelcastClusterConfig {
 		Assert.hasText(settings.name(), "'name' must not be empty");
 		Config config = new Config();
 		config.setClusterName(settings.name());
-		quieten(config);
-		fence(config);
+		disableUnusedFeatures(config);
+		rejectForeignMembers(config);
 		network(config, settings);
 		detection(config, settings.detection());
 		operationTimeouts(config, settings.detection().maxNoHeartbeat());
@@ -88,7 +88,7 @@ public final class HazelcastClusterConfig {
 			config.getMemberAttributeConfig().setAttribute(APPLICATION, settings.application());
 		}
 		config.addMapConfig(HubObjects.directoryConfig("*", settings.backupCount()));
-		config.addReplicatedMapConfig(HubObjects.newsConfig("*"));
+		config.addReplicatedMapConfig(HubObjects.broadcastConfig("*"));
 		HubObjects.executorConfigs("*", settings.threads().control(), settings.threads().messages())
 			.forEach(config::addExecutorConfig);
 		return config;
@@ -105,13 +105,13 @@ public final class HazelcastClusterConfig {
 	 * port is free
 	 */
 	public static void check(Config config) {
-		KubernetesDiscovery.keepAlone(config);
-		MemberPort.check(config);
+		KubernetesDiscovery.disableBuiltInDiscovery(config);
+		MemberPortCheck.check(config);
 		OpenPortDiscovery.of(config).forEach(OpenPortDiscovery::check);
 		KubernetesAccess.check(config);
 	}
 
-	private static void quieten(Config config) {
+	private static void disableUnusedFeatures(Config config) {
 		config.setProperty("hazelcast.phone.home.enabled", "false");
 		// With its shutdown hook, Hazelcast would stop before the processes have been
 		// migrated
@@ -131,7 +131,7 @@ public final class HazelcastClusterConfig {
 	 * a joining member whose partition group settings differ. Enabling one group per
 	 * member has no other effect, because that is also the default behavior.
 	 */
-	private static void fence(Config config) {
+	private static void rejectForeignMembers(Config config) {
 		config.getPartitionGroupConfig().setEnabled(true).setGroupType(MemberGroupType.PER_MEMBER);
 	}
 
@@ -261,7 +261,7 @@ public final class HazelcastClusterConfig {
 		config.setProperty("hazelcast.connect.all.wait.seconds", seconds(detection.maxNoHeartbeat().multipliedBy(2)));
 		// Limit how long a change waits for the acknowledgement of a backup that has died
 		config.setProperty("hazelcast.operation.backup.timeout.millis", "1000");
-		config.setProperty("hazelcast.invocation.retry.pause.millis", String.valueOf(RETRY_PAUSE.toMillis()));
+		config.setProperty("hazelcast.invocation.retry.pause.millis", String.valueOf(RETRY_DELAY.toMillis()));
 		config.setProperty("hazelcast.invocation.max.retry.count", String.valueOf(retries(detection.maxNoHeartbeat())));
 	}
 
@@ -285,7 +285,7 @@ public final class HazelcastClusterConfig {
 	 * ended, and those cannot succeed if their target has left the frozen cluster.
 	 */
 	private static long retries(Duration maxNoHeartbeat) {
-		return Math.max(MIN_RETRY_TIME.toMillis(), 3 * maxNoHeartbeat.toMillis()) / RETRY_PAUSE.toMillis();
+		return Math.max(MIN_RETRY_TIME.toMillis(), 3 * maxNoHeartbeat.toMillis()) / RETRY_DELAY.toMillis();
 	}
 
 	/**
@@ -299,7 +299,7 @@ public final class HazelcastClusterConfig {
 	 * failure of a third
 	 */
 	private static long claimAttempts(Duration heartbeatInterval) {
-		return Math.max(MIN_CLAIM_ATTEMPTS, heartbeatInterval.multipliedBy(3).dividedBy(RETRY_PAUSE));
+		return Math.max(MIN_CLAIM_ATTEMPTS, heartbeatInterval.multipliedBy(3).dividedBy(RETRY_DELAY));
 	}
 
 	private static String seconds(Duration duration) {

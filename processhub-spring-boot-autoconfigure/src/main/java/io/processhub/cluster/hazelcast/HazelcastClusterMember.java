@@ -84,7 +84,7 @@ public final class HazelcastClusterMember {
 	}
 
 	static HazelcastInstance start(Config config, @Nullable NodeTls tls, Runnable refused, Duration reportInterval) {
-		JoinRefusal refusal = new JoinRefusal(refused);
+		JoinRejectionDetector refusal = new JoinRejectionDetector(refused);
 		JoinProgress progress = new JoinProgress();
 		List<ListenerConfig> listeners = List.of(new ListenerConfig(refusal), new ListenerConfig(progress));
 		listeners.forEach(config::addListenerConfig);
@@ -92,7 +92,8 @@ public final class HazelcastClusterMember {
 		try {
 			HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls)
 					: Hazelcast.newHazelcastInstance(config);
-			instance.getLoggingService().addLogListener(Level.INFO, new OtherVersions(config.getClusterName()));
+			instance.getLoggingService()
+				.addLogListener(Level.INFO, new VersionMismatchLogListener(config.getClusterName()));
 			if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::needsLabel)) {
 				PortLabel.attach(instance);
 			}
@@ -153,7 +154,7 @@ public final class HazelcastClusterMember {
 		List<String> others = cluster.getMembers()
 			.stream()
 			.filter((member) -> !member.localMember())
-			.map((member) -> InstanceMembership.text(member.getAddress()))
+			.map((member) -> InstanceMembership.format(member.getAddress()))
 			.toList();
 		String found = switch (others.size()) {
 			case 0 -> "no other node yet";
@@ -161,7 +162,7 @@ public final class HazelcastClusterMember {
 			default -> others.size() + " other nodes, at " + String.join(", ", others);
 		};
 		return "This node listens at %s and has found %s"
-			.formatted(InstanceMembership.text(cluster.getLocalMember().getAddress()), found);
+			.formatted(InstanceMembership.format(cluster.getLocalMember().getAddress()), found);
 	}
 
 }

@@ -52,7 +52,7 @@ final class HubObjects {
 		return PREFIX + hub + ".inbox";
 	}
 
-	static String news(String hub) {
+	static String broadcast(String hub) {
 		return PREFIX + hub + ".news";
 	}
 
@@ -61,8 +61,8 @@ final class HubObjects {
 	 * network partition, the entries of the smaller side are discarded, because they are
 	 * irrelevant to the other side.
 	 */
-	static ReplicatedMapConfig newsConfig(String hub) {
-		ReplicatedMapConfig config = new ReplicatedMapConfig(news(hub)).setAsyncFillup(true)
+	static ReplicatedMapConfig broadcastConfig(String hub) {
+		ReplicatedMapConfig config = new ReplicatedMapConfig(broadcast(hub)).setAsyncFillup(true)
 			.setInMemoryFormat(InMemoryFormat.OBJECT)
 			.setStatisticsEnabled(false);
 		config.getMergePolicyConfig().setPolicy(DiscardMergePolicy.class.getName());
@@ -139,9 +139,10 @@ final class HubObjects {
 	 * Add the configuration of the broadcast map to a running member, unless it already
 	 * has one with a matching name.
 	 */
-	static void configureNews(Config config, String hub) {
-		if (config.findReplicatedMapConfig(news(hub)).getName().equals(DEFAULT)) {
-			config.addReplicatedMapConfig(newsConfig(hub).setName(StringPartitioningStrategy.getBaseName(news(hub))));
+	static void configureBroadcast(Config config, String hub) {
+		if (config.findReplicatedMapConfig(broadcast(hub)).getName().equals(DEFAULT)) {
+			config.addReplicatedMapConfig(
+					broadcastConfig(hub).setName(StringPartitioningStrategy.getBaseName(broadcast(hub))));
 		}
 	}
 

@@ -29,9 +29,9 @@ final class Inbox {
 
 	private static final Log logger = LogFactory.getLog(Inbox.class);
 
-	private static final int MAX_LOOKS = (Runtime.getRuntime().availableProcessors() > 1) ? 2000 : 0;
+	private static final int MAX_SPINS = (Runtime.getRuntime().availableProcessors() > 1) ? 2000 : 0;
 
-	private static final int MIN_LOOKS = MAX_LOOKS / 64;
+	private static final int MIN_SPINS = MAX_SPINS / 64;
 
 	private final Predicate<String> members;
 
@@ -39,18 +39,18 @@ final class Inbox {
 
 	private final GuardedReceiver receiver = new GuardedReceiver(this.warnings);
 
-	private final ThreadLocal<@Nullable Boolean> takingReplies = new ThreadLocal<>();
+	private final ThreadLocal<@Nullable Boolean> receivingReplies = new ThreadLocal<>();
 
 	/**
 	 * The batches that are being handled and have not returned their result yet.
 	 */
-	private final Set<Delivery> deliveries = ConcurrentHashMap.newKeySet();
+	private final Set<ReplyCollector> collectors = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * How many times a thread spins for a reply before it parks. The limit doubles when
 	 * spinning succeeds, and is halved when it does not.
 	 */
-	private volatile int looks = MAX_LOOKS;
+	private volatile int spins = MAX_SPINS;
 
 	/**
 	 * Create an inbox.
@@ -64,27 +64,27 @@ final class Inbox {
 		return this.receiver.register(handler);
 	}
 
-	byte @Nullable [] take(Batch batch) {
+	byte @Nullable [] receiveBatch(Batch batch) {
 		if (!this.members.test(batch.sender())) {
 			this.warnings
 				.warn(() -> "Ignored a batch for hub '%s' that names no member as its sender".formatted(batch.hub()));
 			return null;
 		}
-		Delivery delivery = new Delivery(batch.sender());
-		this.deliveries.add(delivery);
+		ReplyCollector collector = new ReplyCollector(batch.sender());
+		this.collectors.add(collector);
 		try {
 			batch.messages()
-				.forEach((message) -> this.receiver.receive(batch.sender(), batch.lane(), message, delivery));
-			if (delivery.isOneExpected()) {
-				int current = this.looks;
-				this.looks = delivery.look(current) ? Math.min(MAX_LOOKS, 2 * current)
-						: Math.max(MIN_LOOKS, current / 2);
+				.forEach((message) -> this.receiver.receive(batch.sender(), batch.lane(), message, collector));
+			if (collector.isOneExpected()) {
+				int current = this.spins;
+				this.spins = collector.spin(current) ? Math.min(MAX_SPINS, 2 * current)
+						: Math.max(MIN_SPINS, current / 2);
 			}
-			List<byte[]> replies = delivery.end();
+			List<byte[]> replies = collector.awaitReplies();
 			return replies.isEmpty() ? null : Batch.messagesToBytes(replies);
 		}
 		finally {
-			this.deliveries.remove(delivery);
+			this.collectors.remove(collector);
 		}
 	}
 
@@ -93,9 +93,9 @@ final class Inbox {
 	 * @param member the member that the reply is for
 	 * @return whether the reply was added; if not, the caller must send it
 	 */
-	boolean keep(String member, byte[] reply) {
-		for (Delivery delivery : this.deliveries) {
-			if (delivery.keep(member, reply)) {
+	boolean offerReply(String member, byte[] reply) {
+		for (ReplyCollector collector : this.collectors) {
+			if (collector.offer(member, reply)) {
 				return true;
 			}
 		}
@@ -106,8 +106,8 @@ final class Inbox {
 	 * Handle the replies that were returned as the result of a batch.
 	 * @param member the member that sent them
 	 */
-	void takeReplies(String member, byte[] replies) {
-		this.takingReplies.set(true);
+	void receiveReplies(String member, byte[] replies) {
+		this.receivingReplies.set(true);
 		try {
 			Batch.messagesFromBytes(replies).forEach((reply) -> this.receiver.receive(member, Lane.REPLY, reply, null));
 		}
@@ -115,7 +115,7 @@ final class Inbox {
 			this.warnings.warn(() -> "Ignored malformed replies from member " + member + ": " + ex.getMessage());
 		}
 		finally {
-			this.takingReplies.remove();
+			this.receivingReplies.remove();
 		}
 	}
 
@@ -123,8 +123,8 @@ final class Inbox {
 	 * Return whether the calling thread is a Hazelcast thread that is delivering replies.
 	 * Such a thread must not send.
 	 */
-	boolean isTakingReplies() {
-		return this.takingReplies.get() != null;
+	boolean isReceivingReplies() {
+		return this.receivingReplies.get() != null;
 	}
 
 }

@@ -55,7 +55,7 @@ final class InstanceMembership implements Membership {
 	/**
 	 * The members that have reported that they do not run the hub.
 	 */
-	private final Set<String> lacking = ConcurrentHashMap.newKeySet();
+	private final Set<String> membersWithoutHub = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * For each member, a counter that increases whenever its hub contacts this one.
@@ -95,14 +95,14 @@ final class InstanceMembership implements Membership {
 			names = new Names(members, members.stream().map((member) -> member.getUuid().toString()).toList());
 			this.all = names;
 			this.signs.keySet().retainAll(names.texts());
-			this.lacking.retainAll(names.texts());
+			this.membersWithoutHub.retainAll(names.texts());
 		}
 		return names.texts();
 	}
 
 	@Override
 	public boolean lacksHub(String member) {
-		return !this.lacking.isEmpty() && this.lacking.contains(member);
+		return !this.membersWithoutHub.isEmpty() && this.membersWithoutHub.contains(member);
 	}
 
 	/**
@@ -110,17 +110,17 @@ final class InstanceMembership implements Membership {
 	 * @param name the name that the sender claims to have
 	 * @return whether the cluster has such a member
 	 */
-	boolean heard(String name) {
-		AtomicLong signs = this.signs.get(name);
-		if (signs == null) {
+	boolean recordActivity(String name) {
+		AtomicLong activityCount = this.signs.get(name);
+		if (activityCount == null) {
 			if (!members().contains(name)) {
 				return false;
 			}
-			signs = this.signs.computeIfAbsent(name, (member) -> new AtomicLong());
+			activityCount = this.signs.computeIfAbsent(name, (member) -> new AtomicLong());
 		}
-		signs.incrementAndGet();
-		if (!this.lacking.isEmpty()) {
-			this.lacking.remove(name);
+		activityCount.incrementAndGet();
+		if (!this.membersWithoutHub.isEmpty()) {
+			this.membersWithoutHub.remove(name);
 		}
 		return true;
 	}
@@ -128,44 +128,44 @@ final class InstanceMembership implements Membership {
 	/**
 	 * Return how often the hub on the given member has contacted this one.
 	 */
-	long signs(String member) {
-		AtomicLong signs = this.signs.get(member);
-		return (signs != null) ? signs.get() : 0;
+	long activityCount(String member) {
+		AtomicLong activityCount = this.signs.get(member);
+		return (activityCount != null) ? activityCount.get() : 0;
 	}
 
 	/**
 	 * Record that a member has replied that it does not run the hub. The reply is ignored
 	 * if the member has contacted this hub since the request was sent, because its hub
 	 * has then started in the meantime.
-	 * @param signs the activity count of the member when the request was sent
+	 * @param activityCount the activity count of the member when the request was sent
 	 */
-	void missing(String member, long signs) {
-		if (signs(member) != signs || !this.lacking.add(member)) {
+	void recordHubMissing(String member, long activityCount) {
+		if (activityCount(member) != activityCount || !this.membersWithoutHub.add(member)) {
 			return;
 		}
-		if (signs(member) == signs) {
+		if (activityCount(member) == activityCount) {
 			this.listeners.forEach(Runnable::run);
 		}
 		else {
-			this.lacking.remove(member);
+			this.membersWithoutHub.remove(member);
 		}
 	}
 
 	@Override
 	public String address(String member) {
 		Member current = member(member);
-		return (current != null) ? text(current.getAddress()) : member;
+		return (current != null) ? format(current.getAddress()) : member;
 	}
 
 	/**
 	 * Format an address as {@code host:port}.
 	 */
-	static String text(Address address) {
+	static String format(Address address) {
 		return address.getHost() + ":" + address.getPort();
 	}
 
-	static String text(Collection<Address> addresses) {
-		return addresses.stream().map(InstanceMembership::text).sorted().collect(Collectors.joining(", "));
+	static String format(Collection<Address> addresses) {
+		return addresses.stream().map(InstanceMembership::format).sorted().collect(Collectors.joining(", "));
 	}
 
 	/**
@@ -191,13 +191,13 @@ final class InstanceMembership implements Membership {
 	}
 
 	@Override
-	public Duration maxSilence() {
+	public Duration heartbeatTimeout() {
 		return time(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS);
 	}
 
 	@Override
 	public boolean rejoin() {
-		return MemberRejoin.start(this.instance, maxSilence());
+		return MemberRejoin.start(this.instance, heartbeatTimeout());
 	}
 
 	private Duration time(HazelcastProperty property) {

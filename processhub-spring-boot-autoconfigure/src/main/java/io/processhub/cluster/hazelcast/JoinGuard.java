@@ -61,7 +61,7 @@ final class JoinGuard {
 
 	private final boolean starting;
 
-	private final Duration maxSilence;
+	private final Duration silentPortTimeout;
 
 	private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -73,7 +73,8 @@ final class JoinGuard {
 		this.discovery = discovery;
 		this.node = node;
 		this.starting = starting;
-		this.maxSilence = Duration.ofMillis(node.getProperties().getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS))
+		this.silentPortTimeout = Duration
+			.ofMillis(node.getProperties().getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS))
 			.multipliedBy(2);
 	}
 
@@ -115,14 +116,14 @@ final class JoinGuard {
 		if (result == PortProbe.Result.OTHER_PROGRAM) {
 			if (skip(address)) {
 				logger.info("This node ignores %s in its search for other nodes, because another program listens there"
-					.formatted(InstanceMembership.text(address)));
+					.formatted(InstanceMembership.format(address)));
 			}
 		}
-		else if (result == PortProbe.Result.SILENT && probe.age().compareTo(this.maxSilence) >= 0
+		else if (result == PortProbe.Result.SILENT && probe.age().compareTo(this.silentPortTimeout) >= 0
 				&& !isExpected(address) && skip(address)) {
 			logger.warn(("This node no longer waits for %s, which accepts connections but has not replied for %d s. "
 					+ "If that is a suspended node, the two join when it resumes")
-				.formatted(InstanceMembership.text(address), this.maxSilence.toSeconds()));
+				.formatted(InstanceMembership.format(address), this.silentPortTimeout.toSeconds()));
 		}
 	}
 

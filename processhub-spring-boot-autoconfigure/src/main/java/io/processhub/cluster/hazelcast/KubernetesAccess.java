@@ -43,24 +43,24 @@ final class KubernetesAccess {
 	/**
 	 * How often a request at startup is retried after HTTP 429 (Too Many Requests).
 	 */
-	private static final int MAX_PAUSES = 10;
+	private static final int MAX_THROTTLE_RETRIES = 10;
 
 	private final Map<String, String> properties;
 
 	private final Path serviceAccount;
 
-	private final Consumer<Duration> pause;
+	private final Consumer<Duration> sleeper;
 
 	/**
 	 * Create a new {@code KubernetesAccess}.
 	 * @param properties the properties of Hazelcast's discovery
 	 * @param serviceAccount the directory with the service account files of the pod
-	 * @param pause waits for the given time before a throttled request is retried
+	 * @param sleeper waits for the given time before a throttled request is retried
 	 */
-	KubernetesAccess(Map<String, String> properties, Path serviceAccount, Consumer<Duration> pause) {
+	KubernetesAccess(Map<String, String> properties, Path serviceAccount, Consumer<Duration> sleeper) {
 		this.properties = properties;
 		this.serviceAccount = serviceAccount;
-		this.pause = pause;
+		this.sleeper = sleeper;
 	}
 
 	/**
@@ -101,7 +101,8 @@ final class KubernetesAccess {
 	 */
 	List<KubernetesApi.Pod> check() {
 		String retries = value("kubernetes-api-retries");
-		List<KubernetesApi.Pod> pods = ask((retries != null) ? Integer.parseInt(retries) : 3, MAX_PAUSES);
+		List<KubernetesApi.Pod> pods = lookUpPods((retries != null) ? Integer.parseInt(retries) : 3,
+				MAX_THROTTLE_RETRIES);
 		String service = value("service-name");
 		if (service != null && pods.isEmpty()) {
 			logger.warn(("Kubernetes knows no pod of the service '%s' in the namespace '%s', not even this one. Nodes "
@@ -115,11 +116,11 @@ final class KubernetesAccess {
 	 * Look up the pods without retries.
 	 * @throws HazelcastClusterKubernetesException if the lookup fails
 	 */
-	List<KubernetesApi.Pod> askOnce() {
-		return ask(0, 0);
+	List<KubernetesApi.Pod> lookUpPodsOnce() {
+		return lookUpPods(0, 0);
 	}
 
-	private List<KubernetesApi.Pod> ask(int retries, int pauses) {
+	private List<KubernetesApi.Pod> lookUpPods(int retries, int throttleRetries) {
 		String name = value("service-dns");
 		if (name != null) {
 			return List.of(new KubernetesApi.Pod(name, null));
@@ -128,7 +129,7 @@ final class KubernetesAccess {
 		KubernetesApi api = new KubernetesApi(
 				new KubernetesHttp((master != null) ? master : "https://kubernetes.default.svc",
 						valueOrFile("api-token", "token"), valueOrFile("ca-certificate", "ca.crt")),
-				namespace(), retries, pauses, this.pause);
+				namespace(), retries, throttleRetries, this.sleeper);
 		String service = value("service-name");
 		if (service != null) {
 			return api.ofService(service);

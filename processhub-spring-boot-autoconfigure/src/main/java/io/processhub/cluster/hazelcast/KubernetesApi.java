@@ -23,7 +23,7 @@ import com.hazelcast.spi.utils.RetryUtils;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException.Reason;
-import io.processhub.cluster.hazelcast.KubernetesHttp.Answer;
+import io.processhub.cluster.hazelcast.KubernetesHttp.ApiResponse;
 
 /**
  * A client for the Kubernetes API calls that list the pods of a namespace.
@@ -31,10 +31,11 @@ import io.processhub.cluster.hazelcast.KubernetesHttp.Answer;
  * @param http the HTTP client
  * @param namespace the namespace
  * @param retries the number of retries after an I/O error or a server error
- * @param pauses the number of retries after HTTP 429 (Too Many Requests)
- * @param pause waits for the given time before a throttled request is retried
+ * @param throttleRetries the number of retries after HTTP 429 (Too Many Requests)
+ * @param sleeper waits for the given time before a throttled request is retried
  */
-record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pauses, Consumer<Duration> pause) {
+record KubernetesApi(KubernetesHttp http, String namespace, int retries, int throttleRetries,
+		Consumer<Duration> sleeper) {
 
 	private static final Pattern ACCOUNT = Pattern.compile("system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)");
 
@@ -57,11 +58,11 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 	 * does not exist
 	 */
 	List<Pod> ofService(String service) {
-		Answer slices = get(slices() + "?labelSelector=kubernetes.io/service-name=" + service);
+		ApiResponse slices = get(slices() + "?labelSelector=kubernetes.io/service-name=" + service);
 		if (!isRefused(slices)) {
 			return read(slices, KubernetesJson::ofSlices);
 		}
-		Answer endpoints = get(core("endpoints/" + service));
+		ApiResponse endpoints = get(core("endpoints/" + service));
 		if (endpoints.status() == NOT_FOUND) {
 			throw new HazelcastClusterKubernetesException(Reason.NO_SERVICE,
 					"There is no service '%s' in the namespace '%s'.".formatted(service, this.namespace),
@@ -74,7 +75,7 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 	 * Return the pods of the services that match a label selector.
 	 */
 	List<Pod> ofServices(String labels) {
-		Answer slices = get(slices() + query(labels));
+		ApiResponse slices = get(slices() + query(labels));
 		return isRefused(slices) ? read(get(core("endpoints") + query(labels)), KubernetesJson::ofEndpoints)
 				: read(slices, KubernetesJson::ofSlices);
 	}
@@ -90,7 +91,7 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 	 * Return whether to fall back to the Endpoints API, because the Kubernetes version or
 	 * the role of the service account may predate EndpointSlices.
 	 */
-	private static boolean isRefused(Answer slices) {
+	private static boolean isRefused(ApiResponse slices) {
 		return slices.status() == FORBIDDEN || slices.status() == NOT_FOUND;
 	}
 
@@ -106,10 +107,10 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 		return "/api/v1/namespaces/" + this.namespace + "/" + what;
 	}
 
-	private List<Pod> read(Answer answer, Function<JsonValue, List<Pod>> reader) {
-		check(answer);
+	private List<Pod> read(ApiResponse response, Function<JsonValue, List<Pod>> reader) {
+		check(response);
 		try {
-			return reader.apply(Json.parse(answer.body()));
+			return reader.apply(Json.parse(response.body()));
 		}
 		catch (ParseException | UnsupportedOperationException ex) {
 			throw new HazelcastClusterKubernetesException(Reason.UNREACHABLE,
@@ -119,27 +120,27 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 		}
 	}
 
-	private void check(Answer answer) {
-		if (answer.status() == OK) {
+	private void check(ApiResponse response) {
+		if (response.status() == OK) {
 			return;
 		}
-		boolean refused = answer.status() == UNAUTHORIZED || answer.status() == FORBIDDEN;
-		Matcher account = ACCOUNT.matcher(answer.body());
+		boolean refused = response.status() == UNAUTHORIZED || response.status() == FORBIDDEN;
+		Matcher account = ACCOUNT.matcher(response.body());
 		throw new HazelcastClusterKubernetesException(refused ? Reason.FORBIDDEN : Reason.UNREACHABLE,
 				(refused ? "The Kubernetes API does not allow this pod to look up the other nodes (HTTP status %d)."
 						: "The Kubernetes API did not return the other nodes (HTTP status %d).")
-					.formatted(answer.status()),
+					.formatted(response.status()),
 				this.namespace, account.find() ? account.group(1) : this.namespace + ":default", null);
 	}
 
-	private Answer get(String path) {
+	private ApiResponse get(String path) {
 		try {
-			Answer answer = RetryUtils.retry(() -> ask(path), this.retries);
-			for (int i = 0; i < this.pauses && answer.status() == TOO_MANY_REQUESTS; i++) {
-				this.pause.accept(answer.retryAfter());
-				answer = RetryUtils.retry(() -> ask(path), this.retries);
+			ApiResponse response = RetryUtils.retry(() -> request(path), this.retries);
+			for (int i = 0; i < this.throttleRetries && response.status() == TOO_MANY_REQUESTS; i++) {
+				this.sleeper.accept(response.retryAfter());
+				response = RetryUtils.retry(() -> request(path), this.retries);
 			}
-			return answer;
+			return response;
 		}
 		catch (UncheckedIOException ex) {
 			throw new HazelcastClusterKubernetesException(Reason.UNREACHABLE,
@@ -148,12 +149,12 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int pau
 		}
 	}
 
-	private Answer ask(String path) {
-		Answer answer = this.http.get(path);
-		if (answer.status() >= SERVER_ERROR) {
-			throw new UncheckedIOException(new IOException("HTTP status " + answer.status()));
+	private ApiResponse request(String path) {
+		ApiResponse response = this.http.get(path);
+		if (response.status() >= SERVER_ERROR) {
+			throw new UncheckedIOException(new IOException("HTTP status " + response.status()));
 		}
-		return answer;
+		return response;
 	}
 
 	/**

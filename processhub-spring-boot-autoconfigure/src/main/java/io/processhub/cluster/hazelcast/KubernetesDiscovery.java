@@ -52,8 +52,8 @@ final class KubernetesDiscovery {
 	 * with its settings. Those settings still apply, and a member would not start with
 	 * both discoveries.
 	 */
-	static void keepAlone(Config config) {
-		if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::asksKubernetes)) {
+	static void disableBuiltInDiscovery(Config config) {
+		if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::usesKubernetes)) {
 			config.getAdvancedNetworkConfig().getJoin().getKubernetesConfig().setEnabled(false);
 		}
 	}

@@ -39,7 +39,7 @@ record KubernetesHttp(String url, String token, String certificate) {
 	/**
 	 * The upper limit for a {@code Retry-After} delay.
 	 */
-	private static final long MAX_PAUSE_SECONDS = 30;
+	private static final long MAX_RETRY_AFTER_SECONDS = 30;
 
 	/**
 	 * Send a GET request.
@@ -47,13 +47,13 @@ record KubernetesHttp(String url, String token, String certificate) {
 	 * @return the response, regardless of its status
 	 * @throws UncheckedIOException if no response is received
 	 */
-	Answer get(String path) {
+	ApiResponse get(String path) {
 		try {
 			// Unlike HttpClient, HttpURLConnection starts no threads, and its read
 			// timeout also covers the body
 			HttpURLConnection connection = (HttpURLConnection) URI.create(this.url + path).toURL().openConnection();
 			try {
-				return ask(connection);
+				return execute(connection);
 			}
 			finally {
 				connection.disconnect();
@@ -64,7 +64,7 @@ record KubernetesHttp(String url, String token, String certificate) {
 		}
 	}
 
-	private Answer ask(HttpURLConnection connection) throws IOException {
+	private ApiResponse execute(HttpURLConnection connection) throws IOException {
 		if (connection instanceof HttpsURLConnection secure) {
 			secure.setSSLSocketFactory(trust().getSocketFactory());
 		}
@@ -76,13 +76,13 @@ record KubernetesHttp(String url, String token, String certificate) {
 		int status = connection.getResponseCode();
 		InputStream body = (status < HttpURLConnection.HTTP_BAD_REQUEST) ? connection.getInputStream()
 				: connection.getErrorStream();
-		return new Answer(status, StreamUtils.copyToString(body, StandardCharsets.UTF_8),
-				pause(String.valueOf(connection.getHeaderField("Retry-After"))));
+		return new ApiResponse(status, StreamUtils.copyToString(body, StandardCharsets.UTF_8),
+				parseRetryAfter(String.valueOf(connection.getHeaderField("Retry-After"))));
 	}
 
-	private static Duration pause(String retryAfter) {
-		return Duration
-			.ofSeconds(retryAfter.matches("[0-9]{1,9}") ? Math.min(Long.parseLong(retryAfter), MAX_PAUSE_SECONDS) : 1);
+	private static Duration parseRetryAfter(String retryAfter) {
+		return Duration.ofSeconds(
+				retryAfter.matches("[0-9]{1,9}") ? Math.min(Long.parseLong(retryAfter), MAX_RETRY_AFTER_SECONDS) : 1);
 	}
 
 	private SSLContext trust() throws IOException {
@@ -111,7 +111,7 @@ record KubernetesHttp(String url, String token, String certificate) {
 	 * @param body the JSON result or the error description
 	 * @param retryAfter the delay before a throttled request may be retried
 	 */
-	record Answer(int status, String body, Duration retryAfter) {
+	record ApiResponse(int status, String body, Duration retryAfter) {
 
 	}
 

@@ -50,7 +50,7 @@ final class KubernetesPods implements MemberHosts.NameService {
 
 	private synchronized List<KubernetesApi.Pod> refresh() {
 		try {
-			this.known = this.access.askOnce();
+			this.known = this.access.lookUpPodsOnce();
 			if (this.failing) {
 				logger.info("The Kubernetes API returns the pods of the cluster again");
 			}

@@ -73,7 +73,7 @@ final class LocalCluster {
 		PortLabel label = PortLabel.claim(this.firstPort, this.ports, owner(name));
 		this.endpoint.setPort((label != null) ? label.port() : this.firstPort);
 		this.endpoint.setPortCount(this.firstPort + this.ports - this.endpoint.getPort());
-		OpenPortDiscovery.of(this.config).forEach((discovery) -> discovery.lookFor(name));
+		OpenPortDiscovery.of(this.config).forEach((discovery) -> discovery.restrictTo(name));
 		HazelcastInstance instance = null;
 		try {
 			instance = members.apply(this.config.setClusterName(name));

@@ -76,15 +76,15 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 
 	private final ThreadPoolExecutor publisher;
 
-	private final PendingChanges leaving = new PendingChanges();
+	private final DrainableQueue outbound = new DrainableQueue();
 
-	private final PendingChanges arriving = new PendingChanges();
+	private final DrainableQueue inbound = new DrainableQueue();
 
 	private long entries;
 
 	private volatile @Nullable ReplicatedMap<String, byte[]> map;
 
-	private volatile @Nullable NewsReceiver receiver;
+	private volatile @Nullable BroadcastReceiver receiver;
 
 	private volatile boolean closed;
 
@@ -107,50 +107,50 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 	private ReplicatedMap<String, byte[]> map() {
 		ReplicatedMap<String, byte[]> current = this.map;
 		if (current == null) {
-			HubObjects.configureNews(this.instance.getConfig(), this.hub);
-			current = this.instance.getReplicatedMap(HubObjects.news(this.hub));
+			HubObjects.configureBroadcast(this.instance.getConfig(), this.hub);
+			current = this.instance.getReplicatedMap(HubObjects.broadcast(this.hub));
 			this.map = current;
 		}
 		return current;
 	}
 
 	@Override
-	public void tell(byte[] news) {
+	public void publish(byte[] payload) {
 		if (this.closed) {
 			return;
 		}
-		if (!this.leaving.add(news)) {
+		if (!this.outbound.add(payload)) {
 			throw new ProcessUnavailableException(this.hub, null,
 					"Too many updates of hub '" + this.hub + "' wait to be published");
 		}
-		work(this.leaving, this.publisher, this::publish);
+		scheduleDrain(this.outbound, this.publisher, this::publishPending);
 	}
 
 	/**
 	 * Start a task that drains the queue, unless the queue is empty or such a task is
 	 * already running.
 	 */
-	private void work(PendingChanges pending, Executor executor, Runnable task) {
-		if (pending.begin()) {
+	private void scheduleDrain(DrainableQueue pending, Executor executor, Runnable task) {
+		if (pending.tryClaim()) {
 			try {
 				executor.execute(task);
 			}
 			catch (RejectedExecutionException ex) {
-				pending.leave();
+				pending.release();
 				logger.debug("Updates of hub '" + this.hub + "' wait because there is no free thread", ex);
 			}
 		}
 	}
 
-	private void publish() {
-		for (List<byte[]> news = this.leaving.take(); !news.isEmpty(); news = this.leaving.take()) {
+	private void publishPending() {
+		for (List<byte[]> payload = this.outbound.take(); !payload.isEmpty(); payload = this.outbound.take()) {
 			String member = this.membership.local();
 			long number = ++this.entries;
-			Batch batch = new Batch(this.hub, member, number, Lane.CONTROL, news);
+			Batch batch = new Batch(this.hub, member, number, Lane.CONTROL, payload);
 			try {
 				map().put(member + "/" + number % KEYS, batch.toBytes(), LIFETIME_SECONDS, TimeUnit.SECONDS);
 				if (logger.isDebugEnabled()) {
-					logger.debug("Published " + news.size() + " updates of hub '" + this.hub + "' for all members");
+					logger.debug("Published " + payload.size() + " updates of hub '" + this.hub + "' for all members");
 				}
 			}
 			catch (HazelcastInstanceNotActiveException ex) {
@@ -165,19 +165,19 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 	}
 
 	@Override
-	public Registration receive(NewsReceiver handler) {
+	public Registration receive(BroadcastReceiver handler) {
 		Assert.state(this.receiver == null, "There is a handler already");
 		ReplicatedMap<String, byte[]> map = map();
 		UUID registration = map.addEntryListener(new EntryAdapter<>() {
 
 			@Override
 			public void entryAdded(EntryEvent<String, byte[]> event) {
-				arrived(event.getValue());
+				entryReceived(event.getValue());
 			}
 
 			@Override
 			public void entryUpdated(EntryEvent<String, byte[]> event) {
-				arrived(event.getValue());
+				entryReceived(event.getValue());
 			}
 
 		});
@@ -197,19 +197,19 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 	 * Queue a received entry. This method runs on a Hazelcast thread, which must not be
 	 * blocked.
 	 */
-	private void arrived(@Nullable Object entry) {
+	private void entryReceived(@Nullable Object entry) {
 		if (!(entry instanceof byte[] bytes)) {
 			return;
 		}
-		if (!this.arriving.add(bytes)) {
+		if (!this.inbound.add(bytes)) {
 			this.warnings.warn(() -> "Dropped updates for hub '" + this.hub + "': too many wait to be handled");
 			return;
 		}
-		work(this.arriving, this.callbackExecutor, this::deliver);
+		scheduleDrain(this.inbound, this.callbackExecutor, this::deliver);
 	}
 
 	private void deliver() {
-		for (List<byte[]> entries = this.arriving.take(); !entries.isEmpty(); entries = this.arriving.take()) {
+		for (List<byte[]> entries = this.inbound.take(); !entries.isEmpty(); entries = this.inbound.take()) {
 			entries.forEach(this::deliver);
 		}
 	}
@@ -218,17 +218,17 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 		try {
 			Batch batch = Batch.fromBytes(entry);
 			String sender = batch.sender();
-			NewsReceiver handler = this.receiver;
+			BroadcastReceiver handler = this.receiver;
 			// Ignore senders that are not members, because an update from the other side
 			// of a network partition does not apply to this side
 			if (handler != null && batch.hub().equals(this.hub) && !sender.equals(this.membership.local())
 					&& this.membership.members().contains(sender)) {
-				batch.messages().forEach((news) -> handler.receive(sender, news));
+				batch.messages().forEach((payload) -> handler.receive(sender, payload));
 			}
 		}
 		catch (WireException ex) {
 			this.warnings.warn(() -> "Ignored a malformed entry of " + entry.length + " bytes in '"
-					+ HubObjects.news(this.hub) + "': " + ex.getMessage());
+					+ HubObjects.broadcast(this.hub) + "': " + ex.getMessage());
 		}
 		catch (RuntimeException | Error ex) {
 			this.warnings.warn(() -> "Failed to handle an update for hub '" + this.hub + "'", ex);
@@ -245,13 +245,13 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 	/**
 	 * A bounded queue that also tracks whether a task is draining it.
 	 */
-	private static final class PendingChanges {
+	private static final class DrainableQueue {
 
 		private final Queue<byte[]> waiting = new ArrayDeque<>();
 
 		private long bytes;
 
-		private boolean worked;
+		private boolean draining;
 
 		synchronized boolean add(byte[] item) {
 			if (this.waiting.size() >= MAX_MESSAGES || this.bytes + item.length > MAX_BYTES) {
@@ -266,14 +266,14 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 		 * Claim the queue for draining, and return whether the caller must start a task
 		 * for that.
 		 */
-		synchronized boolean begin() {
-			boolean begun = !this.worked && !this.waiting.isEmpty();
-			this.worked |= begun;
+		synchronized boolean tryClaim() {
+			boolean begun = !this.draining && !this.waiting.isEmpty();
+			this.draining |= begun;
 			return begun;
 		}
 
-		synchronized void leave() {
-			this.worked = false;
+		synchronized void release() {
+			this.draining = false;
 		}
 
 		/**
@@ -289,7 +289,7 @@ final class MapBroadcast implements Broadcast, AutoCloseable {
 				size += next.length;
 			}
 			this.bytes -= size;
-			this.worked = !taken.isEmpty();
+			this.draining = !taken.isEmpty();
 			return taken;
 		}
 

@@ -96,7 +96,7 @@ final class MapDirectory implements Directory {
 				throw new IllegalArgumentException("No slot " + slot + " or no command for it");
 			}
 			byte[] bytes = command.toBytes();
-			submitter.submit(slot, command.isQuestion() ? new SlotQuestion(bytes) : new SlotProcessor(bytes))
+			submitter.submit(slot, command.isQuery() ? new SlotQuestion(bytes) : new SlotProcessor(bytes))
 				.whenCompleteAsync((reply, failure) -> execution.arrived(index, reply, failure), Runnable::run);
 		}
 		catch (RuntimeException ex) {

@@ -55,10 +55,10 @@ final class MemberContacts implements Contacts {
 	 */
 	Registration publish(Contact contact) {
 		byte[] bytes = new WireWriter(64).writeInt(contact.port()).writeBytes(contact.secret()).toByteArray();
-		Answer answer = new Answer(Batch.messagesToBytes(List.of(bytes)));
+		ContactReply reply = new ContactReply(Batch.messagesToBytes(List.of(bytes)));
 		ConcurrentMap<String, Object> userContext = this.instance.getUserContext();
-		userContext.put(HubObjects.inbox(PREFIX + this.hub), answer);
-		return () -> userContext.remove(HubObjects.inbox(PREFIX + this.hub), answer);
+		userContext.put(HubObjects.inbox(PREFIX + this.hub), reply);
+		return () -> userContext.remove(HubObjects.inbox(PREFIX + this.hub), reply);
 	}
 
 	@Override
@@ -72,29 +72,29 @@ final class MemberContacts implements Contacts {
 	}
 
 	@Override
-	public CompletionStage<@Nullable Contact> ask(String member) {
+	public CompletionStage<@Nullable Contact> lookUp(String member) {
 		Member current = this.membership.member(member);
 		return (current != null) ? ask(current) : CompletableFuture.completedStage(null);
 	}
 
 	@SuppressWarnings("unchecked")
 	private CompletionStage<@Nullable Contact> ask(Member member) {
-		byte[] question = new Batch(PREFIX + this.hub, local(), 0, Lane.CONTROL, List.of()).toBytes();
+		byte[] request = new Batch(PREFIX + this.hub, local(), 0, Lane.CONTROL, List.of()).toBytes();
 		try {
-			return ((CompletionStage<byte @Nullable []>) this.executor.submitToMember(new BatchTask(question), member))
-				.thenApply((answer) -> read(member, answer));
+			return ((CompletionStage<byte @Nullable []>) this.executor.submitToMember(new BatchTask(request), member))
+				.thenApply((reply) -> read(member, reply));
 		}
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedStage(ex);
 		}
 	}
 
-	private static @Nullable Contact read(Member member, byte @Nullable [] answer) {
-		List<byte[]> answers = (answer != null) ? Batch.messagesFromBytes(answer) : List.of();
-		if (answers.isEmpty()) {
+	private static @Nullable Contact read(Member member, byte @Nullable [] reply) {
+		List<byte[]> replies = (reply != null) ? Batch.messagesFromBytes(reply) : List.of();
+		if (replies.isEmpty()) {
 			return null;
 		}
-		WireReader reader = new WireReader(answers.get(0));
+		WireReader reader = new WireReader(replies.get(0));
 		return new Contact(member.getAddress().getHost(), reader.readInt(), reader.readBytes());
 	}
 
@@ -103,7 +103,7 @@ final class MemberContacts implements Contacts {
 	 *
 	 * @param bytes the serialized reply
 	 */
-	record Answer(byte[] bytes) {
+	record ContactReply(byte[] bytes) {
 
 	}
 

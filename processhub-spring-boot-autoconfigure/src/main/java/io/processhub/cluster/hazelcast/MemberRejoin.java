@@ -39,11 +39,11 @@ final class MemberRejoin {
 	 * application has configured, because it would affect the application's own data. Nor
 	 * is one started while Hazelcast's heartbeats are overdue, because its failure
 	 * detection is then about to act.
-	 * @param maxSilence the timeout of the failure detection
+	 * @param heartbeatTimeout the timeout of the failure detection
 	 * @return whether the member is leaving under its current UUID, or has left and not
 	 * joined again yet
 	 */
-	static boolean start(HazelcastInstance instance, Duration maxSilence) {
+	static boolean start(HazelcastInstance instance, Duration heartbeatTimeout) {
 		try {
 			Map<String, Object> userContext = instance.getUserContext();
 			if (!(instance.getCluster() instanceof ClusterServiceImpl cluster)) {
@@ -55,7 +55,7 @@ final class MemberRejoin {
 				// A member that has joined again is only merging its data
 				return leaving.equals(current) || !cluster.isJoined();
 			}
-			if (OpenPortDiscovery.of(instance.getConfig()).isEmpty() || !isStable(cluster, maxSilence)) {
+			if (OpenPortDiscovery.of(instance.getConfig()).isEmpty() || !isStable(cluster, heartbeatTimeout)) {
 				return false;
 			}
 			if (userContext.putIfAbsent(IN_PROGRESS, current) == null) {
@@ -73,8 +73,8 @@ final class MemberRejoin {
 		}
 	}
 
-	private static boolean isStable(ClusterServiceImpl cluster, Duration maxSilence) {
-		long oldest = cluster.getClusterTime() - maxSilence.toMillis();
+	private static boolean isStable(ClusterServiceImpl cluster, Duration heartbeatTimeout) {
+		long oldest = cluster.getClusterTime() - heartbeatTimeout.toMillis();
 		return cluster.isJoined() && cluster.getSize() > 1 && cluster.getClusterState() == ClusterState.ACTIVE
 				&& cluster.getMembers()
 					.stream()

@@ -31,7 +31,7 @@ import com.hazelcast.internal.server.ServerConnectionManager;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
-import io.processhub.cluster.direct.Drain;
+import io.processhub.cluster.direct.PollingWait;
 
 /**
  * Prevents a merge into a cluster unless this member reaches all members of that cluster.
@@ -117,7 +117,7 @@ final class MergePrecheck {
 			Collection<Address> addresses) {
 		ServerConnectionManager connections = node.getServer().getConnectionManager(EndpointQualifier.MEMBER);
 		addresses.forEach((address) -> connections.getOrConnect(address, true));
-		Drain.await(() -> addresses.stream().map(connections::get).allMatch(Objects::nonNull), CONNECT_TIMEOUT);
+		PollingWait.await(() -> addresses.stream().map(connections::get).allMatch(Objects::nonNull), CONNECT_TIMEOUT);
 		Map<Address, Request> pending = new HashMap<>();
 		for (Address address : addresses) {
 			Connection connection = connections.get(address);
@@ -187,7 +187,7 @@ final class MergePrecheck {
 		if (!unreachable.isEmpty() && !unreachable.equals(this.lastUnreachable)) {
 			logger.warn(("This node stays apart from the rest of the cluster because it cannot reach %s. It rejoins "
 					+ "when it reaches all nodes")
-				.formatted(InstanceMembership.text(unreachable)));
+				.formatted(InstanceMembership.format(unreachable)));
 		}
 		this.lastUnreachable = unreachable;
 	}

@@ -48,7 +48,7 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	 * How long a port is assumed to stay open without being probed again. An open port
 	 * may belong to another cluster, which logs every connection.
 	 */
-	private static final Duration OPEN_FOR = Duration.ofSeconds(60);
+	private static final Duration OPEN_PORT_TTL = Duration.ofSeconds(60);
 
 	private final MemberHosts hosts;
 
@@ -102,7 +102,7 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	 * Restrict the search to the given cluster, by skipping ports whose {@link PortLabel}
 	 * names another one.
 	 */
-	void lookFor(String cluster) {
+	void restrictTo(String cluster) {
 		this.cluster = cluster;
 	}
 
@@ -145,11 +145,11 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		return this.hosts.searchesRanges() && this.cluster == null;
 	}
 
-	boolean asksKubernetes() {
+	boolean usesKubernetes() {
 		return this.hosts.names() instanceof KubernetesPods;
 	}
 
-	private static boolean mayBeOf(String cluster, Address address) {
+	private static boolean mayBelongTo(String cluster, Address address) {
 		PortLabel.Owner owner = PortLabel.read(address.getPort());
 		return owner == null || owner.cluster().equals(cluster);
 	}
@@ -252,13 +252,13 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 			}
 			long now = System.nanoTime();
 			this.openSince.keySet().retainAll(candidates);
-			this.openSince.values().removeIf((since) -> now - since > OPEN_FOR.toNanos());
+			this.openSince.values().removeIf((since) -> now - since > OPEN_PORT_TTL.toNanos());
 			candidates.removeAll(this.openSince.keySet());
-			OpenPorts.among(candidates, CONNECT_TIMEOUT).forEach((address) -> this.openSince.put(address, now));
+			OpenPortScanner.scan(candidates, CONNECT_TIMEOUT).forEach((address) -> this.openSince.put(address, now));
 			String name = OpenPortDiscovery.this.cluster;
 			Collection<Address> found = this.openSince.keySet()
 				.stream()
-				.filter((address) -> name == null || mayBeOf(name, address))
+				.filter((address) -> name == null || mayBelongTo(name, address))
 				.toList();
 			MergePrecheck precheck = (this.local != null) ? OpenPortDiscovery.this.prechecks.get(this.local) : null;
 			if (precheck != null) {

@@ -35,13 +35,13 @@ import io.processhub.memory.MemoryBudget;
  */
 final class Outbox {
 
-	private static final long IMPATIENCE = TimeUnit.MILLISECONDS.toNanos(5);
+	private static final long OVERDUE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
 	/**
 	 * The time after which a batch is considered lost. If a connection breaks, the result
 	 * of a batch may never arrive.
 	 */
-	private static final long LOSS = TimeUnit.SECONDS.toNanos(10);
+	private static final long LOST_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	private static final long PROBE_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
@@ -67,13 +67,13 @@ final class Outbox {
 
 	private final Deque<Message> queue = new ArrayDeque<>();
 
-	private final List<Shipment> inFlight = new ArrayList<>(MAX_IN_FLIGHT);
+	private final List<InFlightBatch> inFlight = new ArrayList<>(MAX_IN_FLIGHT);
 
 	private long queuedBytes;
 
 	private long lastProbe;
 
-	private boolean armed;
+	private boolean checkScheduled;
 
 	private boolean closed;
 
@@ -92,14 +92,14 @@ final class Outbox {
 	 * @return {@code false} if the message was rejected because the queue is full
 	 */
 	boolean send(int key, byte[] message) {
-		Shipment shipment = null;
+		InFlightBatch batch = null;
 		synchronized (this.lock) {
 			if (this.closed) {
 				return true;
 			}
 			if (this.inFlight.isEmpty() && this.queue.isEmpty()) {
-				shipment = new Shipment(List.of(new Message(key, message)), this.clock.getAsLong());
-				this.inFlight.add(shipment);
+				batch = new InFlightBatch(List.of(new Message(key, message)), this.clock.getAsLong());
+				this.inFlight.add(batch);
 			}
 			else if (this.queue.size() >= this.limits.messages() || this.queuedBytes >= this.limits.bytes()
 					|| !(this.probing || this.limits.memory().admitsOutgoing(this.queuedBytes, message.length))) {
@@ -108,10 +108,10 @@ final class Outbox {
 			else {
 				this.queue.add(new Message(key, message));
 				resize(this.queuedBytes + message.length);
-				arm();
+				scheduleCheck();
 			}
 		}
-		ship(shipment);
+		sendBatches(batch);
 		return true;
 	}
 
@@ -128,8 +128,8 @@ final class Outbox {
 	 */
 	int backlog() {
 		synchronized (this.lock) {
-			forgetLost(this.clock.getAsLong());
-			return this.queue.size() + this.inFlight.stream().mapToInt((shipment) -> shipment.messages.size()).sum();
+			removeLost(this.clock.getAsLong());
+			return this.queue.size() + this.inFlight.stream().mapToInt((batch) -> batch.messages.size()).sum();
 		}
 	}
 
@@ -141,12 +141,12 @@ final class Outbox {
 		}
 	}
 
-	private void ship(@Nullable Shipment first) {
-		Shipment next = first;
+	private void sendBatches(@Nullable InFlightBatch first) {
+		InFlightBatch next = first;
 		while (next != null) {
-			Shipment shipment = next;
-			next = this.transport.ship(shipment.messages, () -> shipLater(returned(shipment))) ? null
-					: returned(shipment);
+			InFlightBatch batch = next;
+			next = this.transport.sendBatch(batch.messages, () -> sendBatchesLater(completed(batch))) ? null
+					: completed(batch);
 		}
 	}
 
@@ -154,10 +154,10 @@ final class Outbox {
 	 * Send the next batch from the timer thread, because batches complete on Hazelcast
 	 * threads that must not send.
 	 */
-	private void shipLater(@Nullable Shipment next) {
+	private void sendBatchesLater(@Nullable InFlightBatch next) {
 		if (next != null) {
 			try {
-				this.timer.execute(() -> ship(next));
+				this.timer.execute(() -> sendBatches(next));
 			}
 			catch (RejectedExecutionException ex) {
 				close();
@@ -165,61 +165,61 @@ final class Outbox {
 		}
 	}
 
-	private @Nullable Shipment returned(Shipment shipment) {
+	private @Nullable InFlightBatch completed(InFlightBatch batch) {
 		synchronized (this.lock) {
-			this.inFlight.remove(shipment);
+			this.inFlight.remove(batch);
 			if (this.probing) {
-				this.inFlight.removeIf((earlier) -> shipment.sent - earlier.sent >= PROBE_INTERVAL);
+				this.inFlight.removeIf((earlier) -> batch.sent - earlier.sent >= PROBE_INTERVAL);
 			}
 			return next();
 		}
 	}
 
-	private void lookAround() {
-		Shipment next;
+	private void checkInFlight() {
+		InFlightBatch next;
 		synchronized (this.lock) {
-			this.armed = false;
+			this.checkScheduled = false;
 			long now = this.clock.getAsLong();
-			forgetLost(now);
-			this.inFlight.forEach((shipment) -> shipment.overdue = now - shipment.sent >= IMPATIENCE);
+			removeLost(now);
+			this.inFlight.forEach((batch) -> batch.overdue = now - batch.sent >= OVERDUE_AFTER_NANOS);
 			next = next();
 			if (next == null && isProbeDue(now)) {
 				this.lastProbe = now;
-				next = new Shipment(List.of(), now);
+				next = new InFlightBatch(List.of(), now);
 			}
 		}
-		ship(next);
+		sendBatches(next);
 	}
 
 	private boolean isProbeDue(long now) {
 		return this.probing && !this.queue.isEmpty() && now - this.lastProbe >= PROBE_INTERVAL
-				&& this.inFlight.stream().anyMatch((shipment) -> now - shipment.sent >= PROBE_INTERVAL);
+				&& this.inFlight.stream().anyMatch((batch) -> now - batch.sent >= PROBE_INTERVAL);
 	}
 
-	private void forgetLost(long now) {
-		this.inFlight.removeIf((shipment) -> now - shipment.sent >= LOSS);
+	private void removeLost(long now) {
+		this.inFlight.removeIf((batch) -> now - batch.sent >= LOST_AFTER_NANOS);
 	}
 
-	private @Nullable Shipment next() {
+	private @Nullable InFlightBatch next() {
 		if (this.queue.isEmpty()) {
 			return null;
 		}
-		Shipment next = null;
+		InFlightBatch next = null;
 		if (this.inFlight.size() < MAX_IN_FLIGHT && this.inFlight.stream().allMatch((each) -> each.overdue)) {
 			List<Message> messages = take();
 			if (!messages.isEmpty()) {
-				next = new Shipment(messages, this.clock.getAsLong());
+				next = new InFlightBatch(messages, this.clock.getAsLong());
 				this.inFlight.add(next);
 			}
 		}
-		arm();
+		scheduleCheck();
 		return next;
 	}
 
 	private List<Message> take() {
 		Set<Integer> held = new HashSet<>();
-		for (Shipment shipment : this.inFlight) {
-			shipment.messages.forEach((message) -> held.add(message.key()));
+		for (InFlightBatch batch : this.inFlight) {
+			batch.messages.forEach((message) -> held.add(message.key()));
 		}
 		List<Message> taken = new ArrayList<>(Math.min(this.queue.size(), MAX_BATCH_MESSAGES));
 		List<Message> skipped = new ArrayList<>(0);
@@ -247,13 +247,13 @@ final class Outbox {
 		this.queuedBytes = bytes;
 	}
 
-	private void arm() {
-		if (this.armed || this.closed || this.queue.isEmpty()) {
+	private void scheduleCheck() {
+		if (this.checkScheduled || this.closed || this.queue.isEmpty()) {
 			return;
 		}
 		try {
-			this.timer.schedule(this::lookAround, IMPATIENCE, TimeUnit.NANOSECONDS);
-			this.armed = true;
+			this.timer.schedule(this::checkInFlight, OVERDUE_AFTER_NANOS, TimeUnit.NANOSECONDS);
+			this.checkScheduled = true;
 		}
 		catch (RejectedExecutionException ex) {
 			// The messaging is closing, so drop the queued messages
@@ -285,14 +285,14 @@ final class Outbox {
 
 		/**
 		 * Send a batch.
-		 * @param returned the callback to run when the batch has completed or failed
-		 * @return whether the batch is in flight; if not, {@code returned} is not called
+		 * @param onCompletion the callback to run when the batch has completed or failed
+		 * @return whether the batch is in flight; if not, {@code completed} is not called
 		 */
-		boolean ship(List<Message> messages, Runnable returned);
+		boolean sendBatch(List<Message> messages, Runnable onCompletion);
 
 	}
 
-	private static final class Shipment {
+	private static final class InFlightBatch {
 
 		private final List<Message> messages;
 
@@ -300,7 +300,7 @@ final class Outbox {
 
 		private boolean overdue;
 
-		Shipment(List<Message> messages, long sent) {
+		InFlightBatch(List<Message> messages, long sent) {
 			this.sent = sent;
 			this.messages = messages;
 		}

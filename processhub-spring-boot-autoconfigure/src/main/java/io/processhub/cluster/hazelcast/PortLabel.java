@@ -63,7 +63,8 @@ final class PortLabel implements AutoCloseable {
 	static @Nullable PortLabel claim(int first, int count, Owner owner) {
 		try {
 			for (int port = first; port < first + count; port++) {
-				PortLabel label = MemberPort.isFree(InetAddress.getLoopbackAddress(), port) ? claim(port, owner) : null;
+				PortLabel label = MemberPortCheck.isFree(InetAddress.getLoopbackAddress(), port) ? claim(port, owner)
+						: null;
 				if (label != null) {
 					return label;
 				}

@@ -48,8 +48,8 @@ class SlotProcessor implements EntryProcessor<Integer, SlotHolder, byte[]>, Data
 	/**
 	 * Return whether a reply means that the change was rejected and not applied.
 	 */
-	static boolean isRejection(byte[] answer) {
-		return answer.length == 0;
+	static boolean isRejection(byte[] reply) {
+		return reply.length == 0;
 	}
 
 	SlotCommand command() {
@@ -64,7 +64,7 @@ class SlotProcessor implements EntryProcessor<Integer, SlotHolder, byte[]>, Data
 	@Override
 	public byte[] process(Entry<Integer, SlotHolder> entry) {
 		SlotCommand decoded = command();
-		this.rejected = !decoded.isWitnessed(this::isMember);
+		this.rejected = !decoded.isFromCurrentMember(this::isMember);
 		return this.rejected ? REJECTED : execute(entry, decoded);
 	}
 

@@ -28,7 +28,7 @@ final class SlotQuestion extends SlotProcessor implements ReadOnly {
 
 	@Override
 	public byte[] process(Entry<Integer, SlotHolder> entry) {
-		if (!command().isQuestion()) {
+		if (!command().isQuery()) {
 			throw new IllegalArgumentException("Not a read-only command");
 		}
 		SlotHolder holder = entry.getValue();

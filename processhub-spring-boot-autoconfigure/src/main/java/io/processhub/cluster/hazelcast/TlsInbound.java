@@ -79,7 +79,7 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 				return discard();
 			}
 			if (result.bytesProduced() > 0) {
-				this.link.admit();
+				this.link.markAuthenticated();
 			}
 			HandshakeStatus handshake = result.getHandshakeStatus();
 			if (handshake != HandshakeStatus.NOT_HANDSHAKING) {
@@ -124,7 +124,7 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 
 	@Override
 	public void interceptError(Throwable error) {
-		this.link.broken(error);
+		this.link.socketFailed(error);
 	}
 
 }

@@ -39,7 +39,7 @@ final class TlsLink {
 	 * How long a failed connection stays open so that its TLS alert can be sent. A socket
 	 * without linger would discard the alert when it is closed.
 	 */
-	private static final Duration ALERT_TIME = Duration.ofMillis(500);
+	private static final Duration ALERT_CLOSE_DELAY = Duration.ofMillis(500);
 
 	private static final int FIRST_RECORD_TYPE = 20;
 
@@ -59,7 +59,7 @@ final class TlsLink {
 	 * Completes with whether data has arrived before the handshake timeout. Hazelcast
 	 * itself would leave a silent connection open.
 	 */
-	private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
+	private final CompletableFuture<Boolean> authenticated = new CompletableFuture<>();
 
 	TlsLink(Channel channel, ServerContext context, NodeTls tls) throws SSLException {
 		this.channel = channel;
@@ -68,8 +68,8 @@ final class TlsLink {
 		this.phase = new AtomicReference<>(channel.isClientMode() ? Phase.TLS : Phase.UNDECIDED);
 		this.engine = tls.engine(channel.isClientMode());
 		this.engine.beginHandshake();
-		channel.addCloseListener((closed) -> this.admitted.cancel(false));
-		this.admitted.completeOnTimeout(false, NodeTls.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+		channel.addCloseListener((closed) -> this.authenticated.cancel(false));
+		this.authenticated.completeOnTimeout(false, NodeTls.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.thenAccept((inTime) -> {
 				if (!inTime) {
 					refuse("no handshake within %d s".formatted(NodeTls.HANDSHAKE_TIMEOUT.toSeconds()));
@@ -104,7 +104,7 @@ final class TlsLink {
 		}
 		else if (this.tls.mode().acceptsPlainText() && this.phase.compareAndSet(Phase.UNDECIDED, Phase.PLAIN)) {
 			reportPlainText(this.channel, this.tls);
-			admit();
+			markAuthenticated();
 		}
 		else {
 			refuse("it uses plain text, and 'processhub.cluster.ssl.mode' is '%s' here".formatted(this.tls.mode()));
@@ -122,9 +122,9 @@ final class TlsLink {
 	 * proof that it was authenticated, because its handshake ends before the server has
 	 * validated its certificate.
 	 */
-	void admit() {
-		if (!this.admitted.isDone()) {
-			this.admitted.complete(true);
+	void markAuthenticated() {
+		if (!this.authenticated.isDone()) {
+			this.authenticated.complete(true);
 		}
 	}
 
@@ -133,7 +133,7 @@ final class TlsLink {
 	 */
 	void fail(SSLException failure) {
 		String reason = NodeTls.reason(failure);
-		if (noteFailure(reason)) {
+		if (recordFailure(reason)) {
 			closeAfterAlert(reason);
 		}
 	}
@@ -144,7 +144,7 @@ final class TlsLink {
 	 */
 	void ended() {
 		String reason = "the peer has ended TLS";
-		if (this.admitted.isDone()) {
+		if (this.authenticated.isDone()) {
 			close(reason);
 		}
 		else {
@@ -153,37 +153,37 @@ final class TlsLink {
 	}
 
 	private void closeAfterAlert(String reason) {
-		CompletableFuture.delayedExecutor(ALERT_TIME.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+		CompletableFuture.delayedExecutor(ALERT_CLOSE_DELAY.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
 			.execute(() -> close(reason));
 		this.channel.outboundPipeline().wakeup();
 	}
 
 	private void refuse(String reason) {
-		noteFailure(reason);
+		recordFailure(reason);
 		close(reason);
 	}
 
-	private boolean noteFailure(String reason) {
+	private boolean recordFailure(String reason) {
 		if (this.phase.getAndSet(Phase.FAILED) == Phase.FAILED) {
 			return false;
 		}
 		this.tls.failed(this.channel.remoteSocketAddress(), reason);
-		giveUpAddress();
+		markAddressFailed();
 		return true;
 	}
 
 	/**
 	 * Handle an I/O error of the socket.
 	 */
-	void broken(Throwable error) {
-		if (this.admitted.isDone()) {
+	void socketFailed(Throwable error) {
+		if (this.authenticated.isDone()) {
 			return;
 		}
 		String reason = "the connection ended during the handshake: " + NodeTls.reason(error);
 		// Do not report inbound connections, because a port probe also disconnects during
 		// the handshake
 		if (this.channel.isClientMode()) {
-			noteFailure(reason);
+			recordFailure(reason);
 		}
 		close(reason);
 	}
@@ -193,7 +193,7 @@ final class TlsLink {
 	 * this peer. Hazelcast would not count it as failed because bytes were received, and
 	 * would retry for five minutes.
 	 */
-	private void giveUpAddress() {
+	private void markAddressFailed() {
 		if (this.channel.isClientMode() && this.channel.attributeMap().get(Address.class) instanceof Address address) {
 			this.context.onFailedConnection(address);
 		}

@@ -105,7 +105,7 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 
 	@Override
 	public void interceptError(Throwable error) {
-		this.link.broken(error);
+		this.link.socketFailed(error);
 	}
 
 }

@@ -10,8 +10,8 @@
  * <b>Members without ProcessHub</b> on their class path cannot apply changes to the part
  * of the directory that they own, and they break the merge of <em>all</em> maps after a
  * network partition. Members that ProcessHub configures therefore reject them
- * ({@code HazelcastClusterConfig.fence}). In a cluster that the application configures,
- * every data member needs the library.
+ * ({@code HazelcastClusterConfig.rejectForeignMembers}). In a cluster that the
+ * application configures, every data member needs the library.
  * <h2>Two codecs</h2> Stored state and {@code @ProcessState} fields are serialized as
  * JSON. The package {@code value} contains the codec for all other values that nodes
  * exchange.

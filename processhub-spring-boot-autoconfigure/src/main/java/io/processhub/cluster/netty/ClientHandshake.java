@@ -13,7 +13,7 @@ import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.direct.Links.LinkListener;
-import io.processhub.cluster.netty.Proof.Side;
+import io.processhub.cluster.netty.HandshakeProof.Side;
 import io.processhub.wire.WireException;
 
 /**
@@ -35,10 +35,10 @@ final class ClientHandshake extends Handshake {
 
 	ClientHandshake(String hub, String local, String member, byte[] secret, LinkListener listener, Duration timeout) {
 		super(timeout);
-		byte[] nonce = new byte[Greeting.NONCE];
+		byte[] nonce = new byte[HandshakeRequest.NONCE_SIZE];
 		random.nextBytes(nonce);
 		this.member = member;
-		this.greeting = new Greeting(Greeting.VERSION, hub, local, member, nonce).toBytes();
+		this.greeting = new HandshakeRequest(HandshakeRequest.VERSION, hub, local, member, nonce).toBytes();
 		this.secret = secret;
 		this.listener = listener;
 	}
@@ -49,21 +49,21 @@ final class ClientHandshake extends Handshake {
 	}
 
 	@Override
-	@Nullable NettyLink block(ChannelHandlerContext context, byte[] block) {
+	@Nullable NettyLink handleBlock(ChannelHandlerContext context, byte[] block) {
 		if (block.length == 0) {
 			this.refused = true;
 			context.close();
 			return null;
 		}
-		if (block.length != Greeting.NONCE + Proof.SIZE) {
+		if (block.length != HandshakeRequest.NONCE_SIZE + HandshakeProof.SIZE) {
 			throw new WireException("Invalid handshake reply of " + block.length + " bytes");
 		}
-		byte[] challenge = Arrays.copyOf(block, Greeting.NONCE);
-		byte[] proof = Arrays.copyOfRange(block, Greeting.NONCE, block.length);
-		if (!Proof.isEqual(proof, Proof.of(this.secret, Side.SERVER, this.greeting, challenge))) {
+		byte[] challenge = Arrays.copyOf(block, HandshakeRequest.NONCE_SIZE);
+		byte[] proof = Arrays.copyOfRange(block, HandshakeRequest.NONCE_SIZE, block.length);
+		if (!HandshakeProof.isEqual(proof, HandshakeProof.of(this.secret, Side.SERVER, this.greeting, challenge))) {
 			throw new WireException("The server could not prove that it is the expected member");
 		}
-		write(context, Proof.of(this.secret, Side.CLIENT, this.greeting, challenge));
+		write(context, HandshakeProof.of(this.secret, Side.CLIENT, this.greeting, challenge));
 		return new NettyLink(this.member, true, context.channel(), this.listener);
 	}
 

@@ -58,7 +58,7 @@ abstract class Handshake extends ChannelInboundHandlerAdapter {
 	 * Handle a block from the peer.
 	 * @return the link if the handshake is complete, otherwise {@code null}
 	 */
-	abstract @Nullable NettyLink block(ChannelHandlerContext context, byte[] block);
+	abstract @Nullable NettyLink handleBlock(ChannelHandlerContext context, byte[] block);
 
 	/**
 	 * Called when the connection has been closed before the handshake completed.
@@ -78,7 +78,7 @@ abstract class Handshake extends ChannelInboundHandlerAdapter {
 			}
 			byte[] block = new byte[length];
 			this.received.skipBytes(4).readBytes(block);
-			NettyLink link = block(context, block);
+			NettyLink link = handleBlock(context, block);
 			if (link != null) {
 				this.done = true;
 				ByteBuf rest = this.received;

@@ -45,12 +45,12 @@ final class LinkWriter {
 	/**
 	 * The maximum number of bytes that are passed to the channel in one write.
 	 */
-	private static final int PIECE = 64 * 1024;
+	private static final int CHUNK_SIZE = 64 * 1024;
 
 	/**
 	 * The maximum size of a packet that the sending thread writes itself.
 	 */
-	private static final int SHORT = 4 * 1024;
+	private static final int MAX_DIRECT_WRITE_SIZE = 4 * 1024;
 
 	private final Channel channel;
 
@@ -101,13 +101,13 @@ final class LinkWriter {
 	}
 
 	void flush() {
-		if (becomeWriter()) {
+		if (tryAcquireWriter()) {
 			execute(this.send);
 		}
 	}
 
-	void flushHere() {
-		if (!becomeWriter()) {
+	void flushOnCallingThread() {
+		if (!tryAcquireWriter()) {
 			return;
 		}
 		boolean sent = false;
@@ -116,7 +116,7 @@ final class LinkWriter {
 		}
 		finally {
 			if (sent) {
-				resign();
+				releaseWriter();
 			}
 			else {
 				execute(this.send);
@@ -124,11 +124,11 @@ final class LinkWriter {
 		}
 	}
 
-	private boolean becomeWriter() {
+	private boolean tryAcquireWriter() {
 		return !this.writing.get() && this.writing.compareAndSet(false, true);
 	}
 
-	private void resign() {
+	private void releaseWriter() {
 		this.writing.set(false);
 		if (this.closing || !this.waiting.isEmpty()) {
 			flush();
@@ -142,11 +142,12 @@ final class LinkWriter {
 	 */
 	private boolean sendOne(SocketChannel socket) {
 		Packet packet = this.waiting.peek();
-		if (packet == null || packet.body().length > SHORT - PacketWriter.PREFIX - Packet.HEADER) {
+		if (packet == null
+				|| packet.body().length > MAX_DIRECT_WRITE_SIZE - PacketWriter.PREFIX_SIZE - Packet.HEADER_SIZE) {
 			return false;
 		}
 		if (this.buffer == null) {
-			this.buffer = ByteBuffer.allocateDirect(SHORT);
+			this.buffer = ByteBuffer.allocateDirect(MAX_DIRECT_WRITE_SIZE);
 		}
 		PacketWriter writer = new PacketWriter(packet);
 		this.current = writer;
@@ -169,21 +170,21 @@ final class LinkWriter {
 	 * it.
 	 */
 	private void send() {
-		ByteBuf piece;
+		ByteBuf chunk;
 		try {
-			piece = next();
+			chunk = next();
 		}
 		catch (RuntimeException | Error ex) {
 			this.channel.pipeline().fireExceptionCaught(ex);
 			return;
 		}
-		if (piece == null) {
+		if (chunk == null) {
 			end();
 			return;
 		}
-		ChannelFuture written = this.channel.writeAndFlush(piece);
+		ChannelFuture written = this.channel.writeAndFlush(chunk);
 		if (written.isSuccess() && this.current == null && !this.closing) {
-			resign();
+			releaseWriter();
 			return;
 		}
 		this.blocked = !written.isDone();
@@ -208,13 +209,13 @@ final class LinkWriter {
 			this.channel.close();
 		}
 		else {
-			resign();
+			releaseWriter();
 		}
 	}
 
 	private @Nullable ByteBuf next() {
-		ByteBuf piece = null;
-		while (piece == null || piece.readableBytes() < PIECE) {
+		ByteBuf chunk = null;
+		while (chunk == null || chunk.readableBytes() < CHUNK_SIZE) {
 			if (this.current == null) {
 				Packet next = this.waiting.poll();
 				if (next == null) {
@@ -222,14 +223,14 @@ final class LinkWriter {
 				}
 				this.current = new PacketWriter(next);
 			}
-			if (piece == null) {
-				piece = this.channel.alloc().ioBuffer(Math.min(PIECE, this.current.left()), PIECE);
+			if (chunk == null) {
+				chunk = this.channel.alloc().ioBuffer(Math.min(CHUNK_SIZE, this.current.remaining()), CHUNK_SIZE);
 			}
-			if (this.current.writeTo(piece)) {
+			if (this.current.writeTo(chunk)) {
 				this.current = null;
 			}
 		}
-		return piece;
+		return chunk;
 	}
 
 	/**
@@ -242,7 +243,7 @@ final class LinkWriter {
 			if (this.blocked) {
 				this.channel.close();
 			}
-			else if (becomeWriter()) {
+			else if (tryAcquireWriter()) {
 				send();
 			}
 		});

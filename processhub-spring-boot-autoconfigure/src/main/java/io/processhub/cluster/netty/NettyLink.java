@@ -25,7 +25,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
 	private final String member;
 
-	private final boolean own;
+	private final boolean outbound;
 
 	private final LinkWriter writer;
 
@@ -33,9 +33,9 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
 	private final PacketReader reader = new PacketReader();
 
-	NettyLink(String member, boolean own, Channel channel, LinkListener listener) {
+	NettyLink(String member, boolean outbound, Channel channel, LinkListener listener) {
 		this.member = member;
-		this.own = own;
+		this.outbound = outbound;
 		this.writer = new LinkWriter(channel);
 		this.listener = listener;
 	}
@@ -46,8 +46,8 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 	}
 
 	@Override
-	public boolean isOwn() {
-		return this.own;
+	public boolean isOutbound() {
+		return this.outbound;
 	}
 
 	/**
@@ -56,7 +56,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 	void begin(ByteBuf rest) {
 		this.writer.begin();
 		this.listener.connected(this);
-		take(rest);
+		readPackets(rest);
 	}
 
 	@Override
@@ -70,8 +70,8 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 	}
 
 	@Override
-	public void flushHere() {
-		this.writer.flushHere();
+	public void flushOnCallingThread() {
+		this.writer.flushOnCallingThread();
 	}
 
 	@Override
@@ -81,10 +81,10 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link {
 
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
-		take((ByteBuf) message);
+		readPackets((ByteBuf) message);
 	}
 
-	private void take(ByteBuf bytes) {
+	private void readPackets(ByteBuf bytes) {
 		try {
 			for (Packet packet = this.reader.read(bytes); packet != null; packet = this.reader.read(bytes)) {
 				this.listener.received(this, packet);

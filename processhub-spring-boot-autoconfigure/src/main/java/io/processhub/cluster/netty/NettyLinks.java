@@ -162,7 +162,7 @@ public final class NettyLinks implements Links {
 
 		@Override
 		public void connect(String member) {
-			this.contacts.ask(member).whenComplete((contact, failure) -> {
+			this.contacts.lookUp(member).whenComplete((contact, failure) -> {
 				if (contact != null && !NettyLinks.this.threads.isShuttingDown()) {
 					connect(member, contact);
 				}

@@ -24,7 +24,7 @@ final class PacketReader {
 	 */
 	private static final int MAX_SIZE = 1 << 29;
 
-	private final byte[] head = new byte[PacketWriter.PREFIX + Packet.HEADER];
+	private final byte[] head = new byte[PacketWriter.PREFIX_SIZE + Packet.HEADER_SIZE];
 
 	private int headRead;
 
@@ -60,7 +60,7 @@ final class PacketReader {
 		}
 		this.headRead = 0;
 		this.body = null;
-		header.position(PacketWriter.PREFIX);
+		header.position(PacketWriter.PREFIX_SIZE);
 		return Packet.read(header.get(), header.get(), header.getLong(), header.getLong(), header.getInt(), current);
 	}
 

@@ -20,9 +20,9 @@ import io.processhub.cluster.direct.Packet;
  */
 final class PacketWriter {
 
-	static final int PREFIX = 8;
+	static final int PREFIX_SIZE = 8;
 
-	private final byte[] head = new byte[PREFIX + Packet.HEADER];
+	private final byte[] head = new byte[PREFIX_SIZE + Packet.HEADER_SIZE];
 
 	private final byte[] body;
 
@@ -30,15 +30,15 @@ final class PacketWriter {
 
 	PacketWriter(Packet packet) {
 		this.body = packet.body();
-		ByteBuffer header = ByteBuffer.wrap(this.head).position(PREFIX);
+		ByteBuffer header = ByteBuffer.wrap(this.head).position(PREFIX_SIZE);
 		header.put((byte) packet.kind().ordinal()).put((byte) packet.lane().ordinal());
-		header.putLong(packet.number()).putLong(packet.received()).putInt(packet.key());
+		header.putLong(packet.sequence()).putLong(packet.received()).putInt(packet.key());
 		header.putInt(0, this.body.length).putInt(4, checksum(this.head, this.body));
 	}
 
 	static int checksum(byte[] head, byte[] body) {
 		CRC32C checksum = new CRC32C();
-		checksum.update(head, PREFIX, Packet.HEADER);
+		checksum.update(head, PREFIX_SIZE, Packet.HEADER_SIZE);
 		checksum.update(body, 0, body.length);
 		return (int) checksum.getValue();
 	}
@@ -46,7 +46,7 @@ final class PacketWriter {
 	/**
 	 * Return the number of bytes that remain to be written.
 	 */
-	int left() {
+	int remaining() {
 		return this.head.length + this.body.length - this.written;
 	}
 
@@ -54,10 +54,10 @@ final class PacketWriter {
 	 * Write as many bytes as fit into the buffer.
 	 * @return whether the packet has been written completely
 	 */
-	boolean writeTo(ByteBuf piece) {
-		write(piece, this.head, this.written);
-		write(piece, this.body, this.written - this.head.length);
-		return left() == 0;
+	boolean writeTo(ByteBuf chunk) {
+		write(chunk, this.head, this.written);
+		write(chunk, this.body, this.written - this.head.length);
+		return remaining() == 0;
 	}
 
 	/**
@@ -67,13 +67,13 @@ final class PacketWriter {
 	 */
 	boolean writeTo(SocketChannel socket, ByteBuffer buffer) throws IOException {
 		this.written = socket.write(buffer.clear().put(this.head).put(this.body).flip());
-		return left() == 0;
+		return remaining() == 0;
 	}
 
-	private void write(ByteBuf piece, byte[] part, int from) {
+	private void write(ByteBuf chunk, byte[] part, int from) {
 		if (from >= 0 && from < part.length) {
-			int length = Math.min(piece.maxWritableBytes(), part.length - from);
-			piece.writeBytes(part, from, length);
+			int length = Math.min(chunk.maxWritableBytes(), part.length - from);
+			chunk.writeBytes(part, from, length);
 			this.written += length;
 		}
 	}

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.cluster.netty.Proof.Side;
+import io.processhub.cluster.netty.HandshakeProof.Side;
 import io.processhub.wire.WireException;
 
 /**
@@ -26,7 +26,7 @@ final class ServerHandshake extends Handshake {
 
 	private final Function<String, NettyLinks.@Nullable Hub> hubs;
 
-	private final byte[] challenge = new byte[Greeting.NONCE];
+	private final byte[] challenge = new byte[HandshakeRequest.NONCE_SIZE];
 
 	private byte @Nullable [] greeting;
 
@@ -42,36 +42,36 @@ final class ServerHandshake extends Handshake {
 	}
 
 	@Override
-	@Nullable NettyLink block(ChannelHandlerContext context, byte[] block) {
+	@Nullable NettyLink handleBlock(ChannelHandlerContext context, byte[] block) {
 		byte[] before = this.greeting;
 		if (before == null) {
 			this.greeting = block;
-			greeted(context, Greeting.fromBytes(block), block);
+			handleRequest(context, HandshakeRequest.fromBytes(block), block);
 			return null;
 		}
-		if (!Proof.isEqual(block, Proof.of(this.secret, Side.CLIENT, before, this.challenge))) {
+		if (!HandshakeProof.isEqual(block, HandshakeProof.of(this.secret, Side.CLIENT, before, this.challenge))) {
 			throw new WireException("The client does not know the secret");
 		}
-		Greeting said = Greeting.fromBytes(before);
-		NettyLinks.Hub hub = this.hubs.apply(said.hub());
+		HandshakeRequest request = HandshakeRequest.fromBytes(before);
+		NettyLinks.Hub hub = this.hubs.apply(request.hub());
 		if (hub == null) {
-			throw new WireException("Hub '" + said.hub() + "' was just closed");
+			throw new WireException("Hub '" + request.hub() + "' was just closed");
 		}
-		return new NettyLink(said.client(), false, context.channel(), hub.listener());
+		return new NettyLink(request.client(), false, context.channel(), hub.listener());
 	}
 
-	private void greeted(ChannelHandlerContext context, Greeting said, byte[] bytes) {
-		NettyLinks.Hub hub = this.hubs.apply(said.hub());
-		if (hub == null || said.version() != Greeting.VERSION) {
+	private void handleRequest(ChannelHandlerContext context, HandshakeRequest request, byte[] bytes) {
+		NettyLinks.Hub hub = this.hubs.apply(request.hub());
+		if (hub == null || request.version() != HandshakeRequest.VERSION) {
 			write(context);
 			return;
 		}
-		if (!said.server().equals(hub.contacts().local()) || !hub.contacts().isMember(said.client())) {
+		if (!request.server().equals(hub.contacts().local()) || !hub.contacts().isMember(request.client())) {
 			// One of the two members has not seen the latest membership change yet
 			context.close();
 			return;
 		}
-		write(context, this.challenge, Proof.of(this.secret, Side.SERVER, bytes, this.challenge));
+		write(context, this.challenge, HandshakeProof.of(this.secret, Side.SERVER, bytes, this.challenge));
 	}
 
 	@Override

@@ -44,7 +44,7 @@ public final class NodeCredentials {
 		this.parameters = new SSLParameters(ciphers, protocols);
 		this.parameters.setNeedClientAuth(true);
 		this.parameters.setUseCipherSuitesOrder(true);
-		this.certificate = SelfCheck.run(engine(true), engine(false));
+		this.certificate = TlsSelfCheck.run(engine(true), engine(false));
 	}
 
 	public X509Certificate certificate() {
@@ -60,7 +60,7 @@ public final class NodeCredentials {
 		return engine;
 	}
 
-	SSLSocket over(Socket connected) throws IOException {
+	SSLSocket wrapSocket(Socket connected) throws IOException {
 		SSLSocket socket = (SSLSocket) this.context.getSocketFactory()
 			.createSocket(connected, connected.getInetAddress().getHostAddress(), connected.getPort(), true);
 		socket.setSSLParameters(this.parameters);

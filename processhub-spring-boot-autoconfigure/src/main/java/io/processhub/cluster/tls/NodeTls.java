@@ -89,7 +89,7 @@ public final class NodeTls {
 			int timeout = (int) HANDSHAKE_TIMEOUT.toMillis();
 			socket.connect(address, timeout);
 			socket.setSoTimeout(timeout);
-			try (SSLSocket secure = this.credentials.over(socket)) {
+			try (SSLSocket secure = this.credentials.wrapSocket(socket)) {
 				secure.startHandshake();
 			}
 		}

@@ -38,8 +38,8 @@ import io.processhub.engine.move.SpecReplacer;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -72,7 +72,7 @@ public final class DeclaredSets {
 
 	private final Requests requests;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final ProcessCommands commands;
 
@@ -83,14 +83,14 @@ public final class DeclaredSets {
 	private final SpecReplacer replacer;
 
 	public DeclaredSets(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
-			Requests requests, Clearance clearance, ProcessCommands commands, Stopper stopper, SpecReader specs,
+			Requests requests, NodeReadiness readiness, ProcessCommands commands, Stopper stopper, SpecReader specs,
 			SpecReplacer replacer) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.commands = commands;
 		this.stopper = stopper;
 		this.specs = specs;
@@ -106,13 +106,16 @@ public final class DeclaredSets {
 		CompletionStage<List<StoredSpec>> read = this.specs.read(tagged, options);
 		long from = this.context.now();
 		long deadline = from + options.timeout().toNanos();
-		return this.clearance.whenCertain(options.timeout()).thenCompose((certain) -> read).thenCompose((wanted) -> {
-			this.specs.checkStayAwake(wanted);
-			return new Run(tag, wanted, deadline).run();
-		}).thenApply((ensured) -> {
-			log(ensured, options, from);
-			return ensured;
-		});
+		return this.clearance.whenViewCurrent(options.timeout())
+			.thenCompose((certain) -> read)
+			.thenCompose((wanted) -> {
+				this.specs.checkNeverPassivated(wanted);
+				return new Reconciliation(tag, wanted, deadline).run();
+			})
+			.thenApply((ensured) -> {
+				log(ensured, options, from);
+				return ensured;
+			});
 	}
 
 	private ProcessSpec tagged(ProcessSpec spec, String tag) {
@@ -143,7 +146,7 @@ public final class DeclaredSets {
 	/**
 	 * One reconciliation of the processes that have a tag.
 	 */
-	private final class Run {
+	private final class Reconciliation {
 
 		private final String tag;
 
@@ -159,7 +162,7 @@ public final class DeclaredSets {
 
 		private final Map<String, ProcessError> errors = new LinkedHashMap<>();
 
-		Run(String tag, List<StoredSpec> wanted, long deadline) {
+		Reconciliation(String tag, List<StoredSpec> wanted, long deadline) {
 			this.tag = tag;
 			wanted.forEach((spec) -> this.wanted.put(spec.id(), spec));
 			this.deadline = deadline;
@@ -185,7 +188,7 @@ public final class DeclaredSets {
 				ProcessRecord current = DeclaredSets.this.registry.get(id);
 				if (current != null && !this.tag.equals(current.spec().tag())) {
 					this.started.remove(id);
-					this.errors.put(id, foreign(current));
+					this.errors.put(id, tagConflict(current));
 				}
 				else if (spec != null && isChanged(spec, current)) {
 					different.add(spec);
@@ -198,7 +201,7 @@ public final class DeclaredSets {
 		 * Refresh the registry from the directory, because the registry may lag behind.
 		 */
 		private CompletionStage<?> learn(Collection<String> ids) {
-			return TimeLimit.answered(DeclaredSets.this.context, DeclaredSets.this.synchronizer.learn(ids),
+			return TimeLimit.withDirectoryDeadline(DeclaredSets.this.context, DeclaredSets.this.synchronizer.learn(ids),
 					this.deadline);
 		}
 
@@ -212,7 +215,7 @@ public final class DeclaredSets {
 					missing.add(spec);
 				}
 				else if (!this.tag.equals(current.spec().tag())) {
-					this.errors.put(id, foreign(current));
+					this.errors.put(id, tagConflict(current));
 				}
 				else if (isChanged(spec, current)) {
 					changed.add(spec);
@@ -227,10 +230,10 @@ public final class DeclaredSets {
 				.filter((record) -> !this.wanted.containsKey(record.id()))
 				.forEach((record) -> surplus.put(record.id(), record.incarnation()));
 			return CompletableFuture.allOf(start(missing).toCompletableFuture(), restart(changed).toCompletableFuture(),
-					describe(described).toCompletableFuture(), stop(surplus).toCompletableFuture());
+					replaceMetadata(described).toCompletableFuture(), stop(surplus).toCompletableFuture());
 		}
 
-		private ProcessError foreign(ProcessRecord current) {
+		private ProcessError tagConflict(ProcessRecord current) {
 			String tag = current.spec().tag();
 			return new ProcessError(current.id(), DeclaredSets.this.nodes.node(current.node()).name(),
 					Reason.ALREADY_STARTED,
@@ -239,7 +242,7 @@ public final class DeclaredSets {
 		}
 
 		private boolean isChanged(StoredSpec spec, @Nullable ProcessRecord current) {
-			return current != null && !DeclaredSets.this.specs.runsAlike(spec, current.spec());
+			return current != null && !DeclaredSets.this.specs.isEquivalent(spec, current.spec());
 		}
 
 		private CompletionStage<Void> start(List<StoredSpec> missing) {
@@ -263,13 +266,13 @@ public final class DeclaredSets {
 			});
 		}
 
-		private CompletionStage<Void> describe(List<StoredSpec> described) {
+		private CompletionStage<Void> replaceMetadata(List<StoredSpec> described) {
 			Map<String, Map<String, String>> metadata = new HashMap<>();
 			described.forEach((spec) -> metadata.put(spec.id(), spec.metadata()));
 			return metadata.isEmpty() ? CompletableFuture.completedStage(null)
 					: TimeLimit
-						.answered(DeclaredSets.this.context, DeclaredSets.this.commands.describe(metadata),
-								this.deadline)
+						.withDirectoryDeadline(DeclaredSets.this.context,
+								DeclaredSets.this.commands.replaceMetadata(metadata), this.deadline)
 						.thenApply((done) -> null);
 		}
 
@@ -303,7 +306,7 @@ public final class DeclaredSets {
 			byNode.forEach((node, specs) -> parts.add(replaceOn(cluster, node, specs).toCompletableFuture()));
 			return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
 				.thenCombine(start(gone), (all, started) -> null)
-				.thenCombine(startAnew(others), (all, started) -> null)
+				.thenCombine(recreate(others), (all, started) -> null)
 				.thenCompose((all) -> {
 					parts.forEach((part) -> this.restarted.addAll(part.join()));
 					List<StoredSpec> left = changed.stream()
@@ -329,14 +332,14 @@ public final class DeclaredSets {
 				return DeclaredSets.this.replacer.replace(specs);
 			}
 			String member = cluster.member(node);
-			Duration left = TimeLimit.left(DeclaredSets.this.context, this.deadline);
+			Duration left = TimeLimit.remaining(DeclaredSets.this.context, this.deadline);
 			if (member == null || left.isNegative()) {
 				return CompletableFuture.completedStage(List.of());
 			}
 			return DeclaredSets.this.requests
 				.ask(member, MessageKind.REPLACE, specs.size() * 64, left,
 						(writer) -> writer.writeAll(specs, (to, spec) -> spec.writeTo(to)))
-				.thenApply((answer) -> List.copyOf(answer.readAll(WireReader::readString)))
+				.thenApply((reply) -> List.copyOf(reply.readAll(WireReader::readString)))
 				.exceptionally((failure) -> List.of());
 		}
 
@@ -344,7 +347,7 @@ public final class DeclaredSets {
 		 * Stop processes whose type has changed and start them again, which discards
 		 * their state.
 		 */
-		private CompletionStage<Void> startAnew(List<StoredSpec> changed) {
+		private CompletionStage<Void> recreate(List<StoredSpec> changed) {
 			if (changed.isEmpty()) {
 				return CompletableFuture.completedStage(null);
 			}

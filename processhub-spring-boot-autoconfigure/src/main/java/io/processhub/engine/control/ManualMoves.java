@@ -23,13 +23,13 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.WireFields;
 import io.processhub.engine.move.Mover;
 import io.processhub.engine.placement.Pins;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.records.AbsenceCheck;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -59,9 +59,9 @@ public final class ManualMoves {
 
 	private final Requests requests;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
 	private final Pins pins;
 
@@ -70,16 +70,16 @@ public final class ManualMoves {
 	private final Duration timeout;
 
 	public ManualMoves(HubContext context, Registry registry, Synchronizer synchronizer, AbsenceCheck absence,
-			Nodes nodes, Requests requests, Clearance clearance, UnopenedStates unopened, Pins pins, Mover mover,
-			Duration timeout) {
+			Nodes nodes, Requests requests, NodeReadiness readiness, UnreadableStates unreadable, Pins pins,
+			Mover mover, Duration timeout) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
 		this.absence = absence;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = clearance;
-		this.unopened = unopened;
+		this.clearance = readiness;
+		this.unreadable = unreadable;
 		this.pins = pins;
 		this.mover = mover;
 		this.timeout = timeout;
@@ -93,8 +93,9 @@ public final class ManualMoves {
 	 */
 	public CompletionStage<Void> move(String id, String node) {
 		long deadline = this.context.now() + this.timeout.toNanos();
-		return this.clearance.whenCertain(this.timeout)
-			.thenCompose((certain) -> TimeLimit.answered(this.context, this.synchronizer.learn(List.of(id)), deadline))
+		return this.clearance.whenViewCurrent(this.timeout)
+			.thenCompose((certain) -> TimeLimit.withDirectoryDeadline(this.context,
+					this.synchronizer.learn(List.of(id)), deadline))
 			.thenCompose((learned) -> learned.isEmpty() ? this.absence.awaitAbsent(List.of(id), deadline)
 					: CompletableFuture.completedStage(null))
 			.thenCompose((confirmed) -> move(id, target(id, node), deadline));
@@ -129,20 +130,20 @@ public final class ManualMoves {
 		if (cluster.topology().lacksStore(target, process.spec().type())) {
 			throw refusal(id, "Node %s cannot reach the process store".formatted(target.name()));
 		}
-		if (this.unopened.isRefusedBy(target, id)) {
+		if (this.unreadable.isRefusedBy(target, id)) {
 			throw refusal(id, "Node %s cannot read its state".formatted(target.name()));
 		}
 		return pin(cluster, id, target, deadline).thenCompose((pinned) -> process.node().equals(target.id())
-				? CompletableFuture.completedStage(Answer.MOVED) : order(cluster, process, target, deadline))
-			.thenCompose((answer) -> {
-				if (answer.reason() != null) {
-					throw refusal(id, "The move was aborted: " + answer.reason());
+				? CompletableFuture.completedStage(MoveOutcome.MOVED) : requestMove(cluster, process, target, deadline))
+			.thenCompose((outcome) -> {
+				if (outcome.reason() != null) {
+					throw refusal(id, "The move was aborted: " + outcome.reason());
 				}
-				return answer.moved() ? CompletableFuture.completedStage(null) : again(id, target, deadline);
+				return outcome.moved() ? CompletableFuture.completedStage(null) : retry(id, target, deadline);
 			});
 	}
 
-	private CompletionStage<Void> again(String id, HubNode target, long deadline) {
+	private CompletionStage<Void> retry(String id, HubNode target, long deadline) {
 		if (this.context.now() + RETRY_DELAY.toNanos() > deadline) {
 			throw refusal(id, "It was busy (starting, moving or being taken over) until the timeout of %d ms"
 				.formatted(this.timeout.toMillis()));
@@ -158,23 +159,24 @@ public final class ManualMoves {
 		return ask(cluster, target.id(), MessageKind.PIN, deadline, (writer) -> writer.writeString(id));
 	}
 
-	private CompletionStage<Answer> order(Cluster cluster, ProcessRecord process, HubNode target, long deadline) {
+	private CompletionStage<MoveOutcome> requestMove(Cluster cluster, ProcessRecord process, HubNode target,
+			long deadline) {
 		if (process.node().equals(this.context.node().id())) {
 			return moveFromHere(process.id(), target);
 		}
 		if (cluster.member(process.node()) == null) {
 			// The node of the process has left, so retry after the failover
-			return CompletableFuture.completedStage(Answer.LATER);
+			return CompletableFuture.completedStage(MoveOutcome.RETRY);
 		}
 		return ask(cluster, process.node(), MessageKind.MOVE, deadline,
 				(writer) -> writer.writeString(process.id()).writeString(target.id()))
-			.thenApply(Answer::readFrom);
+			.thenApply(MoveOutcome::readFrom);
 	}
 
 	private CompletionStage<WireReader> ask(Cluster cluster, String node, MessageKind kind, long deadline,
 			Consumer<WireWriter> body) {
 		String member = cluster.member(node);
-		Duration left = TimeLimit.left(this.context, deadline);
+		Duration left = TimeLimit.remaining(this.context, deadline);
 		if (member == null || left.isNegative() || left.isZero()) {
 			return CompletableFuture.failedStage(new ProcessUnavailableException(this.context.hubId(), null,
 					"Node %s of hub '%s' has left".formatted(this.nodes.node(node), this.context.hubId())));
@@ -203,13 +205,13 @@ public final class ManualMoves {
 			.filter((each) -> each.id().equals(node))
 			.findFirst()
 			.orElse(null);
-		CompletionStage<Answer> moved = (target != null) ? moveFromHere(id, target)
-				: CompletableFuture.completedStage(Answer.LATER);
-		return moved.thenApply((answer) -> answer::writeTo);
+		CompletionStage<MoveOutcome> moved = (target != null) ? moveFromHere(id, target)
+				: CompletableFuture.completedStage(MoveOutcome.RETRY);
+		return moved.thenApply((outcome) -> outcome::writeTo);
 	}
 
-	private CompletionStage<Answer> moveFromHere(String id, HubNode target) {
-		return this.mover.move(id, target).thenApply((reason) -> Answer.of(reason, isOn(id, target)));
+	private CompletionStage<MoveOutcome> moveFromHere(String id, HubNode target) {
+		return this.mover.move(id, target).thenApply((reason) -> MoveOutcome.of(reason, isOn(id, target)));
 	}
 
 	private boolean isOn(String id, HubNode target) {
@@ -224,22 +226,22 @@ public final class ManualMoves {
 	 * @param reason why the move was aborted, or {@code null} if it succeeded or can be
 	 * retried
 	 */
-	private record Answer(boolean moved, @Nullable String reason) {
+	private record MoveOutcome(boolean moved, @Nullable String reason) {
 
-		static final Answer MOVED = new Answer(true, null);
+		static final MoveOutcome MOVED = new MoveOutcome(true, null);
 
-		static final Answer LATER = new Answer(false, null);
+		static final MoveOutcome RETRY = new MoveOutcome(false, null);
 
-		static Answer of(Optional<String> reason, boolean moved) {
-			return moved ? MOVED : new Answer(false, reason.orElse(null));
+		static MoveOutcome of(Optional<String> reason, boolean moved) {
+			return moved ? MOVED : new MoveOutcome(false, reason.orElse(null));
 		}
 
 		void writeTo(WireWriter writer) {
 			writer.writeBoolean(this.moved).writeOptionalString(this.reason);
 		}
 
-		static Answer readFrom(WireReader reader) {
-			return new Answer(reader.readBoolean(), reader.readOptionalString());
+		static MoveOutcome readFrom(WireReader reader) {
+			return new MoveOutcome(reader.readBoolean(), reader.readOptionalString());
 		}
 
 	}

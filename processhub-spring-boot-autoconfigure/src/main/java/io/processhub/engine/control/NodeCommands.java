@@ -50,14 +50,14 @@ public final class NodeCommands {
 	/**
 	 * The delay before a rebalance request that failed or timed out is sent again.
 	 */
-	private static final Duration ASK_AGAIN = Duration.ofMillis(500);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * How long a draining node waits for its reconciler before it reports its progress.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(5);
 
 	private final HubContext context;
 
@@ -83,7 +83,7 @@ public final class NodeCommands {
 	 * Incremented whenever this node accepts processes again, which invalidates the
 	 * deadline of the previous drain.
 	 */
-	private int drains;
+	private int drainGeneration;
 
 	public NodeCommands(HubContext context, Nodes nodes, Requests requests, DirectoryReports reports, Mover mover,
 			StateDiagnosis diagnosis, BusyIds busy, Reconciler reconciler, ReconcileTrigger trigger,
@@ -109,7 +109,7 @@ public final class NodeCommands {
 	 * processes again before that, or keeps processes whose state cannot be handed over
 	 */
 	public CompletionStage<Void> drain(@Nullable String node, @Nullable Duration deadline) {
-		return ask(find(node), Wish.DRAIN, deadline);
+		return ask(find(node), DrainCommand.DRAIN, deadline);
 	}
 
 	/**
@@ -118,7 +118,7 @@ public final class NodeCommands {
 	 * @return a stage that completes when all other nodes have been notified
 	 */
 	public CompletionStage<Void> undrain(@Nullable String node) {
-		return ask(find(node), Wish.UNDRAIN, null);
+		return ask(find(node), DrainCommand.UNDRAIN, null);
 	}
 
 	/**
@@ -180,8 +180,8 @@ public final class NodeCommands {
 		}
 		return this.requests.ask(member, MessageKind.REBALANCE, 16, this.rebalanceTimeout, (writer) -> {
 		})
-			.thenApply((answer) -> Optional.ofNullable(readBlocked(answer)))
-			.exceptionallyCompose((failure) -> this.context.after(ASK_AGAIN, () -> rebalance(node)));
+			.thenApply((reply) -> Optional.ofNullable(readBlocked(reply)))
+			.exceptionallyCompose((failure) -> this.context.after(RETRY_DELAY, () -> rebalance(node)));
 	}
 
 	/**
@@ -199,8 +199,8 @@ public final class NodeCommands {
 					reasons.firstEntry().getValue());
 	}
 
-	private static @Nullable String readBlocked(WireReader answer) {
-		return (answer.remaining() > 0) ? answer.readString() : null;
+	private static @Nullable String readBlocked(WireReader reply) {
+		return (reply.remaining() > 0) ? reply.readString() : null;
 	}
 
 	private HubNode find(@Nullable String node) {
@@ -213,22 +213,22 @@ public final class NodeCommands {
 				.formatted(this.context.hubId(), node, current.stream().map(HubNode::name).toList())));
 	}
 
-	private CompletionStage<Void> ask(HubNode node, Wish wish, @Nullable Duration deadline) {
+	private CompletionStage<Void> ask(HubNode node, DrainCommand command, @Nullable Duration deadline) {
 		Cluster cluster = this.nodes.cluster();
 		if (cluster.isHere(node)) {
-			return fulfil(wish, deadline).thenCompose((report) -> proceed(node, report));
+			return execute(command, deadline).thenCompose((report) -> proceed(node, report));
 		}
 		String member = cluster.member(node.id());
 		if (member == null) {
-			return (wish != Wish.UNDRAIN) ? CompletableFuture.completedStage(null) : CompletableFuture
+			return (command != DrainCommand.UNDRAIN) ? CompletableFuture.completedStage(null) : CompletableFuture
 				.failedStage(unavailable("Node %s of hub '%s' has left".formatted(node.name(), this.context.hubId())));
 		}
 		return this.requests.ask(member, MessageKind.DRAIN, 16, TIMEOUT, (writer) -> {
-			writer.writeByte(wish.ordinal());
+			writer.writeByte(command.ordinal());
 			if (deadline != null) {
 				writer.writeLong(Durations.bounded(deadline).toMillis());
 			}
-		}).thenCompose((answer) -> proceed(node, new Report(answer.readEnum(Progress.values()), readBlocked(answer))));
+		}).thenCompose((reply) -> proceed(node, new Report(reply.readEnum(Progress.values()), readBlocked(reply))));
 	}
 
 	private CompletionStage<Void> proceed(HubNode node, Report report) {
@@ -237,8 +237,8 @@ public final class NodeCommands {
 		}
 		return switch (report.progress()) {
 			case DONE -> CompletableFuture.completedStage(null);
-			case MOVING -> this.context.after(INTERVAL, () -> ask(node, Wish.GO_ON, null));
-			case GIVEN_UP -> CompletableFuture.failedStage(unavailable(
+			case MOVING -> this.context.after(INTERVAL, () -> ask(node, DrainCommand.POLL, null));
+			case ABORTED -> CompletableFuture.failedStage(unavailable(
 					("Node %s of hub '%s' takes processes again: no other node does, or the hub has stopped there, or "
 							+ "'undrain' was called")
 						.formatted(node.name(), this.context.hubId())));
@@ -254,16 +254,16 @@ public final class NodeCommands {
 	 * @return a callback that writes the progress to the reply
 	 */
 	public CompletionStage<Consumer<WireWriter>> requested(WireReader request) {
-		Wish wish = request.readEnum(Wish.values());
-		return fulfil(wish, (request.remaining() > 0) ? Duration.ofMillis(request.readLong()) : null)
+		DrainCommand command = request.readEnum(DrainCommand.values());
+		return execute(command, (request.remaining() > 0) ? Duration.ofMillis(request.readLong()) : null)
 			.thenApply((report) -> report::writeTo);
 	}
 
-	private CompletionStage<Report> fulfil(Wish wish, @Nullable Duration deadline) {
-		return switch (wish) {
+	private CompletionStage<Report> execute(DrainCommand command, @Nullable Duration deadline) {
+		return switch (command) {
 			case DRAIN -> drainHere(deadline).thenCompose((announced) -> this.reports.flush())
-				.thenCompose((flushed) -> continueHere());
-			case GO_ON -> continueHere();
+				.thenCompose((flushed) -> continueDrain());
+			case POLL -> continueDrain();
 			case UNDRAIN -> undrain().thenApply((progress) -> new Report(progress, null));
 		};
 	}
@@ -272,32 +272,32 @@ public final class NodeCommands {
 		this.mover.retryBlocked();
 		CompletionStage<?> announced = this.nodes.drain();
 		if (deadline != null) {
-			int drain = drains();
-			this.context.later(Durations.bounded(deadline), () -> hurry(drain));
+			int drain = drainGeneration();
+			this.context.later(Durations.bounded(deadline), () -> expireDeadline(drain));
 		}
 		return announced;
 	}
 
-	private synchronized int drains() {
-		return this.drains;
+	private synchronized int drainGeneration() {
+		return this.drainGeneration;
 	}
 
-	private void hurry(int drain) {
+	private void expireDeadline(int drain) {
 		boolean drained = this.nodes.isDrained();
 		synchronized (this) {
-			if (drained && drain == this.drains) {
+			if (drained && drain == this.drainGeneration) {
 				this.mover.overdue(true);
 			}
 		}
-		this.trigger.wake();
+		this.trigger.reconcileNow();
 	}
 
 	/**
 	 * Cancel the deadline of a drain when this node accepts processes again.
 	 */
 	public synchronized void clusterChanged(Cluster before, Cluster after) {
-		if (after.takesHere() && !before.takesHere()) {
-			this.drains++;
+		if (after.acceptsProcessesHere() && !before.acceptsProcessesHere()) {
+			this.drainGeneration++;
 			this.mover.overdue(false);
 		}
 	}
@@ -305,9 +305,9 @@ public final class NodeCommands {
 	/**
 	 * Trigger the moves that are possible now, and report the progress of the drain.
 	 */
-	private CompletionStage<Report> continueHere() {
-		return TimeLimit.bound(this.context, this.trigger.wake(), PATIENCE, () -> null)
-			.thenApply((ended) -> this.nodes.isDrained() ? progress() : new Report(Progress.GIVEN_UP, null));
+	private CompletionStage<Report> continueDrain() {
+		return TimeLimit.withTimeout(this.context, this.trigger.reconcileNow(), PROGRESS_TIMEOUT, () -> null)
+			.thenApply((ended) -> this.nodes.isDrained() ? progress() : new Report(Progress.ABORTED, null));
 	}
 
 	private Report progress() {
@@ -315,14 +315,14 @@ public final class NodeCommands {
 			return new Report(Progress.MOVING, null);
 		}
 		String blocked = whyBlocked();
-		return new Report((blocked != null) ? Progress.GIVEN_UP : Progress.DONE, blocked);
+		return new Report((blocked != null) ? Progress.ABORTED : Progress.DONE, blocked);
 	}
 
 	private CompletionStage<Progress> undrain() {
 		if (!this.nodes.isDrained()) {
 			return CompletableFuture.completedStage(Progress.DONE);
 		}
-		return this.nodes.become(Status.UP).thenApply((announced) -> {
+		return this.nodes.changeStatus(Status.UP).thenApply((announced) -> {
 			this.trigger.sweep();
 			return Progress.DONE;
 		});
@@ -331,9 +331,9 @@ public final class NodeCommands {
 	/**
 	 * The command in a drain request: begin a drain, poll its progress, or undrain.
 	 */
-	private enum Wish {
+	private enum DrainCommand {
 
-		DRAIN, GO_ON, UNDRAIN
+		DRAIN, POLL, UNDRAIN
 
 	}
 
@@ -360,7 +360,7 @@ public final class NodeCommands {
 	 */
 	private enum Progress {
 
-		DONE, MOVING, GIVEN_UP
+		DONE, MOVING, ABORTED
 
 	}
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.store.SleepingProcesses;
+import io.processhub.engine.store.PassivatedProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.registry.Registry;
@@ -31,10 +31,10 @@ public final class ProcessPresence {
 
 	private final Synchronizer synchronizer;
 
-	private final SleepingProcesses sleeping;
+	private final PassivatedProcesses sleeping;
 
 	public ProcessPresence(HubContext context, Registry registry, Synchronizer synchronizer,
-			SleepingProcesses sleeping) {
+			PassivatedProcesses sleeping) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -57,7 +57,7 @@ public final class ProcessPresence {
 
 	private CompletionStage<Boolean> isInDirectory(String id) {
 		long deadline = this.context.now() + this.context.directoryTimeout().toNanos();
-		return TimeLimit.answered(this.context, this.synchronizer.learn(List.of(id)), deadline)
+		return TimeLimit.withDirectoryDeadline(this.context, this.synchronizer.learn(List.of(id)), deadline)
 			.handleAsync((records, failure) -> {
 				if (failure != null) {
 					throw new ProcessUnavailableException(this.context.hubId(), id,

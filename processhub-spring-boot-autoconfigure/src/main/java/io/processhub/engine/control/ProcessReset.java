@@ -17,8 +17,8 @@ import io.processhub.StopOptions;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.lifecycle.ProcessCommands;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 
 /**
@@ -33,14 +33,15 @@ public final class ProcessReset {
 
 	private final Synchronizer synchronizer;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final ProcessCommands commands;
 
-	public ProcessReset(HubContext context, Synchronizer synchronizer, Clearance clearance, ProcessCommands commands) {
+	public ProcessReset(HubContext context, Synchronizer synchronizer, NodeReadiness readiness,
+			ProcessCommands commands) {
 		this.context = context;
 		this.synchronizer = synchronizer;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.commands = commands;
 	}
 
@@ -51,10 +52,11 @@ public final class ProcessReset {
 	 * not exist
 	 */
 	public CompletionStage<Void> reset(String id) {
-		Duration patience = StartOptions.defaults().timeout();
-		long deadline = this.context.now() + patience.toNanos();
-		return this.clearance.whenCertain(patience)
-			.thenCompose((certain) -> TimeLimit.answered(this.context, this.synchronizer.learn(List.of(id)), deadline))
+		Duration timeout = StartOptions.defaults().timeout();
+		long deadline = this.context.now() + timeout.toNanos();
+		return this.clearance.whenViewCurrent(timeout)
+			.thenCompose((certain) -> TimeLimit.withDirectoryDeadline(this.context,
+					this.synchronizer.learn(List.of(id)), deadline))
 			.thenCompose((records) -> reset(id,
 					records.stream().filter((record) -> record.id().equals(id)).findFirst().orElse(null)));
 	}

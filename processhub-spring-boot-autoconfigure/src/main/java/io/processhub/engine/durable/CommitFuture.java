@@ -29,7 +29,7 @@ final class CommitFuture extends CallFuture<Void> {
 
 	private final BooleanSupplier waitsForCaller;
 
-	private volatile @Nullable Cancellable nextLook;
+	private volatile @Nullable Cancellable nextCheck;
 
 	/**
 	 * Create a future.
@@ -46,8 +46,8 @@ final class CommitFuture extends CallFuture<Void> {
 	}
 
 	@Override
-	public void awaited() {
-		if (!isAnswered() && waitsForCaller()) {
+	public void onWaitBegin() {
+		if (!hasReply() && waitsForCaller()) {
 			end(new IllegalStateException(ADVICE));
 		}
 	}
@@ -57,34 +57,34 @@ final class CommitFuture extends CallFuture<Void> {
 	 * same object. This is the only way to detect a sender that waits through
 	 * {@link CompletableFuture#allOf} or similar, because those call no method of this
 	 * class.
-	 * @param patience the interval between two checks
-	 * @param obstacle returns the object that the sender is blocked on, or {@code null}
+	 * @param interval the interval between two checks
+	 * @param blockedOn returns the object that the sender is blocked on, or {@code null}
 	 * if the sender is not blocked
 	 */
-	void watch(HubScheduler scheduler, Duration patience, Supplier<@Nullable Object> obstacle) {
-		lookLater(scheduler, patience, obstacle, null);
+	void watch(HubScheduler scheduler, Duration interval, Supplier<@Nullable Object> blockedOn) {
+		scheduleCheck(scheduler, interval, blockedOn, null);
 	}
 
-	private void lookLater(HubScheduler scheduler, Duration patience, Supplier<@Nullable Object> obstacle,
+	private void scheduleCheck(HubScheduler scheduler, Duration interval, Supplier<@Nullable Object> blockedOn,
 			@Nullable Object before) {
-		if (isAnswered()) {
+		if (hasReply()) {
 			return;
 		}
-		this.nextLook = scheduler.schedule(patience, () -> {
-			Object now = (getNumberOfDependents() > 0) ? obstacle.get() : null;
+		this.nextCheck = scheduler.schedule(interval, () -> {
+			Object now = (getNumberOfDependents() > 0) ? blockedOn.get() : null;
 			if (now != null && now == before) {
 				end(new IllegalStateException(ADVICE + ". The message is still sent if the commit succeeds"));
 			}
 			else {
-				lookLater(scheduler, patience, obstacle, now);
+				scheduleCheck(scheduler, interval, blockedOn, now);
 			}
 		});
 	}
 
 	void unwatch() {
-		Cancellable look = this.nextLook;
-		if (look != null) {
-			look.cancel();
+		Cancellable check = this.nextCheck;
+		if (check != null) {
+			check.cancel();
 		}
 	}
 

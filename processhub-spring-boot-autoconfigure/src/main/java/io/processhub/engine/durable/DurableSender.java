@@ -52,7 +52,7 @@ public final class DurableSender {
 
 	private final MessageWriter writer;
 
-	private final MessageNotices notices;
+	private final MessageNotifier notifier;
 
 	private final SpecReader specs;
 
@@ -64,13 +64,13 @@ public final class DurableSender {
 
 	private final Duration callTimeout;
 
-	public DurableSender(CallContext calls, MessageTable table, MessageWriter writer, MessageNotices notices,
+	public DurableSender(CallContext calls, MessageTable table, MessageWriter writer, MessageNotifier notifier,
 			SpecReader specs, Observer observer, Propagation propagation, HubScheduler scheduler,
 			Duration callTimeout) {
 		this.calls = calls;
 		this.table = table;
 		this.writer = writer;
-		this.notices = notices;
+		this.notifier = notifier;
 		this.specs = specs;
 		this.observer = observer;
 		this.propagation = propagation;
@@ -119,7 +119,7 @@ public final class DurableSender {
 		Instant now = this.table.now();
 		try {
 			return new NewMessage(id, options.key(), name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)),
-					this.table.form().write(content, through), now, options.dueAt(now));
+					this.table.serializer().write(content, through), now, options.dueAt(now));
 		}
 		catch (RuntimeException ex) {
 			throw new MessageSerializationException(this.calls.hubId(), id,
@@ -146,7 +146,7 @@ public final class DurableSender {
 		if (process != null) {
 			return follow(message, process.include(message),
 					"may not have been sent: its sender ended before the save of its last state was confirmed",
-					() -> callers.isAt(process.id()), process.obstacle());
+					() -> callers.isCurrentProcess(process.id()), process.blockedOn());
 		}
 		return follow(message, this.writer.add(message),
 				"was not sent: the process store rejected it or is unavailable. See the log for details", () -> false,
@@ -159,14 +159,14 @@ public final class DurableSender {
 	 * @param committed completes with whether the message was committed; fails if the
 	 * outcome is unknown
 	 * @param otherwise the end of the error message if the message was not committed
-	 * @param obstacle returns the object that the sender is blocked on; {@code null} if
+	 * @param blockedOn returns the object that the sender is blocked on; {@code null} if
 	 * the commit does not wait for the sender
 	 */
 	private CommitFuture follow(NewMessage message, CompletionStage<Boolean> committed, String otherwise,
-			BooleanSupplier waitsForCaller, @Nullable Supplier<@Nullable Object> obstacle) {
+			BooleanSupplier waitsForCaller, @Nullable Supplier<@Nullable Object> blockedOn) {
 		CommitFuture commit = new CommitFuture(this.calls, waitsForCaller);
-		if (obstacle != null) {
-			commit.watch(this.scheduler, this.callTimeout, obstacle);
+		if (blockedOn != null) {
+			commit.watch(this.scheduler, this.callTimeout, blockedOn);
 		}
 		commit.follow(committed.<Void>handle((done, failure) -> {
 			commit.unwatch();
@@ -180,7 +180,7 @@ public final class DurableSender {
 						(failure != null) ? FailureCode.unwrap(failure) : null);
 			}
 			if (message.dueAt() == null) {
-				this.notices.give(message.processId());
+				this.notifier.notifyRecipients(message.processId());
 			}
 			return null;
 		}));

@@ -35,16 +35,16 @@ public final class MessageBacklog {
 
 	private final MessageTable table;
 
-	private final MessageNotices notices;
+	private final MessageNotifier notifier;
 
-	public MessageBacklog(MessageTable table, MessageNotices notices) {
+	public MessageBacklog(MessageTable table, MessageNotifier notifier) {
 		this.table = table;
-		this.notices = notices;
+		this.notifier = notifier;
 	}
 
 	public CompletionStage<StoredPage<MessageInfo>> list(MessageQuery query) {
 		Position from = Position.of(query);
-		return this.table.askForCaller((store, hub) -> list(store, hub, query, from));
+		return this.table.queryForCaller((store, hub) -> list(store, hub, query, from));
 	}
 
 	private StoredPage<MessageInfo> list(MessageStore store, String hub, MessageQuery query, Position from) {
@@ -78,19 +78,19 @@ public final class MessageBacklog {
 	}
 
 	private MessageStatus status(MessageInfo row) {
-		return (row.status() == MessageStatus.WAITING && this.notices.isStuck(row.processId())) ? MessageStatus.STUCK
+		return (row.status() == MessageStatus.WAITING && this.notifier.isStuck(row.processId())) ? MessageStatus.STUCK
 				: row.status();
 	}
 
 	public CompletionStage<Boolean> repeat(long id) {
-		return this.table.askForCaller((store, hub) -> store.repeat(hub, id)).thenApply((process) -> {
-			process.ifPresent(this.notices::give);
+		return this.table.queryForCaller((store, hub) -> store.repeat(hub, id)).thenApply((process) -> {
+			process.ifPresent(this.notifier::notifyRecipients);
 			return process.isPresent();
 		});
 	}
 
 	public CompletionStage<Boolean> drop(long id) {
-		return this.table.askForCaller((store, hub) -> store.drop(hub, id));
+		return this.table.queryForCaller((store, hub) -> store.drop(hub, id));
 	}
 
 	/**

@@ -54,7 +54,7 @@ public final class MessageGroups {
 
 	private final MessageTable table;
 
-	private final MessageNotices notices;
+	private final MessageNotifier notifier;
 
 	private volatile Backlog last = Backlog.UNKNOWN;
 
@@ -62,10 +62,10 @@ public final class MessageGroups {
 
 	private long countedAt;
 
-	public MessageGroups(HubContext context, MessageTable table, MessageNotices notices) {
+	public MessageGroups(HubContext context, MessageTable table, MessageNotifier notifier) {
 		this.context = context;
 		this.table = table;
-		this.notices = notices;
+		this.notifier = notifier;
 	}
 
 	/**
@@ -111,7 +111,7 @@ public final class MessageGroups {
 	}
 
 	private Backlog.@Nullable Key keyOf(MessageInfo message) {
-		return (message.status() == MessageStatus.WAITING && this.notices.isStuck(message.processId()))
+		return (message.status() == MessageStatus.WAITING && this.notifier.isStuck(message.processId()))
 				? new Backlog.Key(Backlog.Status.STUCK, message.name(), "") : Backlog.Key.of(message);
 	}
 
@@ -125,7 +125,7 @@ public final class MessageGroups {
 		return scan(status, null, RETRY_PAGE, Integer.MAX_VALUE, (store, message) -> {
 			if (group.equals(Backlog.Key.of(message)) && store.repeat(this.context.hubId(), message.id()).isPresent()) {
 				retried.incrementAndGet();
-				this.notices.give(message.processId());
+				this.notifier.notifyRecipients(message.processId());
 			}
 		}).whenComplete((all, failure) -> forget()).thenApply((all) -> retried.get());
 	}
@@ -144,7 +144,7 @@ public final class MessageGroups {
 		if (pages == 0 || this.table.isClosed()) {
 			return CompletableFuture.completedStage(false);
 		}
-		return this.table.askForCaller((store, hub) -> {
+		return this.table.queryForCaller((store, hub) -> {
 			List<MessageInfo> page = new ArrayList<>(
 					(after != null) ? store.listOf(hub, status, after.processId(), after.id(), size) : List.of());
 			if (page.size() < size) {

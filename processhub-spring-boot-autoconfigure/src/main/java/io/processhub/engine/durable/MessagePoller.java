@@ -12,9 +12,9 @@ import java.util.concurrent.CompletionStage;
 
 import io.processhub.HubNode;
 import io.processhub.engine.store.RequestKind;
-import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.engine.support.Repeater;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
 import io.processhub.store.MessageStore.Slice;
@@ -38,34 +38,34 @@ public final class MessagePoller {
 	 */
 	private static final int MAX_SWEPT_PAGES = 20;
 
-	private final Repeater releasing;
+	private final CoalescingTask releaseTask;
 
-	private final Repeater sweeping;
+	private final CoalescingTask sweepTask;
 
 	/**
 	 * The id of the process after which the sweep resumes.
 	 */
-	private volatile String swept = "";
+	private volatile String sweepCursor = "";
 
 	private final HubContext context;
 
 	private final Nodes nodes;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final MessageTable table;
 
-	private final MessageNotices notices;
+	private final MessageNotifier notifier;
 
-	public MessagePoller(HubContext context, Nodes nodes, Clearance clearance, MessageTable table,
-			MessageNotices notices) {
+	public MessagePoller(HubContext context, Nodes nodes, NodeReadiness readiness, MessageTable table,
+			MessageNotifier notifier) {
 		this.context = context;
 		this.nodes = nodes;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.table = table;
-		this.notices = notices;
-		this.releasing = new Repeater(context.background(), "Releasing messages", this::release);
-		this.sweeping = new Repeater(context.background(), "Looking for messages", () -> sweep(MAX_SWEPT_PAGES));
+		this.notifier = notifier;
+		this.releaseTask = new CoalescingTask(context.background(), "Releasing messages", this::release);
+		this.sweepTask = new CoalescingTask(context.background(), "Looking for messages", () -> sweep(MAX_SWEPT_PAGES));
 	}
 
 	/**
@@ -77,8 +77,8 @@ public final class MessagePoller {
 			if (this.clearance.isRunning()) {
 				start();
 				if (hasTurn()) {
-					this.releasing.wake();
-					this.sweeping.wake();
+					this.releaseTask.trigger();
+					this.sweepTask.trigger();
 				}
 			}
 		});
@@ -92,20 +92,22 @@ public final class MessagePoller {
 	}
 
 	private CompletionStage<?> release() {
-		return this.table.ask(RequestKind.CONDITIONAL_WRITE, (store, hub) -> store.release(hub, this.table.now(), PAGE))
-			.thenCompose((due) -> give(due).thenRun(() -> {
+		return this.table
+			.query(RequestKind.CONDITIONAL_WRITE, (store, hub) -> store.release(hub, this.table.now(), PAGE))
+			.thenCompose((due) -> notifyRecipients(due).thenRun(() -> {
 				if (due.more() && hasTurn()) {
-					this.releasing.wake();
+					this.releaseTask.trigger();
 				}
 			}));
 	}
 
 	private CompletionStage<Void> sweep(int pages) {
-		return this.table.ask((store, hub) -> store.recipients(hub, this.swept, PAGE)).thenCompose((waiting) -> {
-			this.swept = waiting.more() ? waiting.items().get(waiting.items().size() - 1) : "";
-			return give(waiting).thenCompose((given) -> (waiting.more() && pages > 1) ? sweep(pages - 1)
-					: CompletableFuture.completedStage(null));
-		});
+		return this.table.query((store, hub) -> store.recipients(hub, this.sweepCursor, PAGE))
+			.thenCompose((waiting) -> {
+				this.sweepCursor = waiting.more() ? waiting.items().get(waiting.items().size() - 1) : "";
+				return notifyRecipients(waiting).thenCompose((given) -> (waiting.more() && pages > 1) ? sweep(pages - 1)
+						: CompletableFuture.completedStage(null));
+			});
 	}
 
 	/**
@@ -113,9 +115,10 @@ public final class MessagePoller {
 	 * so that the poller does not outpace them, but only for one turn, because a start
 	 * may hang.
 	 */
-	private CompletionStage<Void> give(Slice<String> processes) {
-		CompletionStage<Void> started = this.notices.give(processes.items());
-		return processes.more() ? TimeLimit.bound(this.context, started, Duration.ofMillis(TURN_MILLIS), () -> null)
+	private CompletionStage<Void> notifyRecipients(Slice<String> processes) {
+		CompletionStage<Void> started = this.notifier.notifyRecipients(processes.items());
+		return processes.more()
+				? TimeLimit.withTimeout(this.context, started, Duration.ofMillis(TURN_MILLIS), () -> null)
 				: CompletableFuture.completedStage(null);
 	}
 

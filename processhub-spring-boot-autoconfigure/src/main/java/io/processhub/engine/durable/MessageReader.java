@@ -24,9 +24,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.engine.support.Repeater;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
@@ -58,7 +58,7 @@ public final class MessageReader {
 	 * The delay before retrying a process that is starting, is restarting or has a full
 	 * mailbox.
 	 */
-	private static final Duration PAUSE = Duration.ofMillis(25);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(25);
 
 	/**
 	 * The processes whose messages are to be read, in FIFO order.
@@ -69,7 +69,7 @@ public final class MessageReader {
 
 	private final Map<String, Batch> batches = new HashMap<>();
 
-	private final Repeater reading;
+	private final CoalescingTask readTask;
 
 	private long bytes;
 
@@ -82,7 +82,7 @@ public final class MessageReader {
 
 	private final ProcessSupervisor supervisor;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final MessageTable table;
 
@@ -90,15 +90,15 @@ public final class MessageReader {
 
 	private final MemoryBudget memory;
 
-	public MessageReader(HubContext context, ProcessSupervisor supervisor, Clearance clearance, MessageTable table,
+	public MessageReader(HubContext context, ProcessSupervisor supervisor, NodeReadiness readiness, MessageTable table,
 			MessageResults results, MemoryBudget memory) {
 		this.memory = memory;
 		this.context = context;
 		this.supervisor = supervisor;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.table = table;
 		this.results = results;
-		this.reading = new Repeater(context.background(), "Reading messages", this::readNext);
+		this.readTask = new CoalescingTask(context.background(), "Reading messages", this::readNext);
 	}
 
 	/**
@@ -123,8 +123,8 @@ public final class MessageReader {
 		// may never return
 		busy.stream()
 			.filter((batch) -> batch.recipient.isGone())
-			.forEach((batch) -> batch.deliveries.forEach(DurableDelivery::giveBack));
-		this.reading.wake();
+			.forEach((batch) -> batch.deliveries.forEach(DurableDelivery::leaveInStore));
+		this.readTask.trigger();
 	}
 
 	private CompletionStage<?> readNext() {
@@ -132,12 +132,12 @@ public final class MessageReader {
 		if (next.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.table.ask((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), BATCH))
+		return this.table.query((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), BATCH))
 			.whenComplete((queues, failure) -> {
 				// A failed read is not retried here, because the poller repeats the
 				// notification
 				next.forEach((batch) -> deliver(batch, (failure == null) ? queues.get(batch.id) : null));
-				this.reading.wake();
+				this.readTask.trigger();
 			});
 	}
 
@@ -163,7 +163,7 @@ public final class MessageReader {
 				next.add(batch);
 			}
 			else if (this.paused.add(id) && this.paused.size() == 1) {
-				this.context.later(PAUSE, () -> read(takePaused()));
+				this.context.later(RETRY_DELAY, () -> read(takePaused()));
 			}
 		}
 		return next;
@@ -177,7 +177,7 @@ public final class MessageReader {
 
 	private void deliver(Batch batch, @Nullable Slice<StoredMessage> queue) {
 		List<StoredMessage> read = (queue != null) ? queue.items() : List.of();
-		List<StoredMessage> messages = together(read);
+		List<StoredMessage> messages = leadingBatch(read);
 		long size = messages.stream().mapToLong((message) -> message.body().length + MessageWriter.OVERHEAD).sum();
 		synchronized (this) {
 			this.memory.resize(this.bytes, this.bytes + size);
@@ -190,7 +190,7 @@ public final class MessageReader {
 		for (StoredMessage message : messages) {
 			DurableDelivery delivery = new DurableDelivery(batch.recipient,
 					Objects.requireNonNullElse(message.key(), "#" + message.id()),
-					() -> this.table.form().read(message.body(), batch.recipient.type().handlers()),
+					() -> this.table.serializer().read(message.body(), batch.recipient.type().handlers()),
 					this.results.removal(message));
 			batch.deliveries.add(delivery);
 			settled.add(this.results.record(batch.id, message, delivery.result()).toCompletableFuture());
@@ -198,7 +198,7 @@ public final class MessageReader {
 			// the order
 			accepted = accepted && batch.recipient.offer(delivery);
 			if (!accepted) {
-				delivery.giveBack();
+				delivery.leaveInStore();
 			}
 		}
 		CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new))
@@ -213,7 +213,7 @@ public final class MessageReader {
 	 * failed before is delivered alone, so that another failure does not affect other
 	 * messages.
 	 */
-	private static List<StoredMessage> together(List<StoredMessage> messages) {
+	private static List<StoredMessage> leadingBatch(List<StoredMessage> messages) {
 		List<StoredMessage> fresh = messages.stream().takeWhile((message) -> message.attempts() == 0).toList();
 		return (fresh.isEmpty() && !messages.isEmpty()) ? List.of(messages.get(0)) : fresh;
 	}
@@ -231,7 +231,7 @@ public final class MessageReader {
 				return;
 			}
 		}
-		this.reading.wake();
+		this.readTask.trigger();
 	}
 
 	/**

@@ -19,8 +19,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.engine.support.Repeater;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubMonitor;
@@ -43,7 +43,7 @@ public final class MessageResults {
 
 	private final Queue<Removal> handled = new ConcurrentLinkedQueue<>();
 
-	private final Repeater removing;
+	private final CoalescingTask removalTask;
 
 	private final RateLimitedLog warnings;
 
@@ -60,7 +60,7 @@ public final class MessageResults {
 		this.table = table;
 		this.writer = writer;
 		this.monitor = monitor;
-		this.removing = new Repeater(context.background(), "Removing messages", this::removeHandled);
+		this.removalTask = new CoalescingTask(context.background(), "Removing messages", this::removeHandled);
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
 
@@ -92,7 +92,7 @@ public final class MessageResults {
 		}
 
 		this.handled.add(removal);
-		this.removing.wake();
+		this.removalTask.trigger();
 		return removal.done();
 	}
 
@@ -113,7 +113,7 @@ public final class MessageResults {
 			.map((each) -> removal(each.message()))
 			.toList();
 		CompletionStage<Boolean> removed = safe.isEmpty() ? CompletableFuture.completedStage(true)
-				: this.table.changeSurely((store, hub) -> store.remove(hub, safe));
+				: this.table.changeWithRetries((store, hub) -> store.remove(hub, safe));
 		for (Removal each : batch) {
 			CompletionStage<Boolean> recorded = (each.losses() == losses) ? removed : fail(each.processId(),
 					each.message(),
@@ -127,7 +127,7 @@ public final class MessageResults {
 	 * Return a stage that completes when the messages handled so far have been removed.
 	 */
 	CompletionStage<Void> flush() {
-		return this.removing.isRunning() ? this.removing.wake() : CompletableFuture.completedStage(null);
+		return this.removalTask.isRunning() ? this.removalTask.trigger() : CompletableFuture.completedStage(null);
 	}
 
 	private CompletionStage<Boolean> fail(String processId, StoredMessage message, Throwable error) {
@@ -142,7 +142,7 @@ public final class MessageResults {
 						ErrorText.withRoot(error)),
 					(attempts == 1 || delay == null) ? error : null);
 		String text = ErrorText.withRoot(error).replace('\0', ' ');
-		return this.table.changeSurely((store, hub) -> {
+		return this.table.changeWithRetries((store, hub) -> {
 			try {
 				store.fail(hub, message.id(), attempts, text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH)),
 						retryAt);

@@ -32,7 +32,7 @@ public final class MessageTable {
 
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-	private final MessageForm form;
+	private final DurableMessageSerializer serializer;
 
 	private volatile boolean closed;
 
@@ -50,15 +50,15 @@ public final class MessageTable {
 		this.requests = requests;
 		this.store = store;
 		this.policy = policy;
-		this.form = new MessageForm(policy.codec().forHub(peers));
+		this.serializer = new DurableMessageSerializer(policy.codec().forHub(peers));
 	}
 
 	MessagePolicy policy() {
 		return this.policy;
 	}
 
-	MessageForm form() {
-		return this.form;
+	DurableMessageSerializer serializer() {
+		return this.serializer;
 	}
 
 	Instant now() {
@@ -73,20 +73,20 @@ public final class MessageTable {
 	 * Query the store once, without retrying.
 	 * @param request receives the store and the hub id
 	 */
-	<T> CompletionStage<T> ask(BiFunction<MessageStore, String, T> request) {
-		return ask(RequestKind.READ, request);
+	<T> CompletionStage<T> query(BiFunction<MessageStore, String, T> request) {
+		return query(RequestKind.READ, request);
 	}
 
-	<T> CompletionStage<T> ask(RequestKind kind, BiFunction<MessageStore, String, T> request) {
+	<T> CompletionStage<T> query(RequestKind kind, BiFunction<MessageStore, String, T> request) {
 		return this.requests.attempt(kind, (processes) -> request.apply(this.store, this.context.hubId()));
 	}
 
-	<T> CompletionStage<T> askForCaller(BiFunction<MessageStore, String, T> request) {
+	<T> CompletionStage<T> queryForCaller(BiFunction<MessageStore, String, T> request) {
 		return this.requests.forCaller((processes) -> request.apply(this.store, this.context.hubId()));
 	}
 
 	CompletionStage<Boolean> change(BiConsumer<MessageStore, String> change) {
-		return ask(RequestKind.WRITE, (store, hub) -> {
+		return query(RequestKind.WRITE, (store, hub) -> {
 			change.accept(store, hub);
 			return true;
 		});
@@ -95,9 +95,9 @@ public final class MessageTable {
 	/**
 	 * Retry a change until it succeeds or the hub has stopped.
 	 */
-	CompletionStage<Boolean> changeSurely(BiConsumer<MessageStore, String> change) {
+	CompletionStage<Boolean> changeWithRetries(BiConsumer<MessageStore, String> change) {
 		return change(change).exceptionallyCompose((failure) -> this.closed ? CompletableFuture.failedStage(failure)
-				: this.context.after(RETRY_DELAY, () -> changeSurely(change)));
+				: this.context.after(RETRY_DELAY, () -> changeWithRetries(change)));
 	}
 
 	boolean isClosed() {

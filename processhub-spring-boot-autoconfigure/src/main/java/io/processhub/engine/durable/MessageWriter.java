@@ -20,8 +20,8 @@ import org.apache.commons.logging.LogFactory;
 
 import io.processhub.MailboxFullException;
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.engine.support.Repeater;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.EntryRefusedException;
@@ -51,7 +51,7 @@ public final class MessageWriter {
 	 */
 	static final int OVERHEAD = 512;
 
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
@@ -60,7 +60,7 @@ public final class MessageWriter {
 	 */
 	private final Deque<Pending> waiting = new ArrayDeque<>();
 
-	private final Repeater writing;
+	private final CoalescingTask writeTask;
 
 	private final RateLimitedLog warnings;
 
@@ -77,7 +77,7 @@ public final class MessageWriter {
 	public MessageWriter(HubContext context, MessageTable table) {
 		this.context = context;
 		this.table = table;
-		this.writing = new Repeater(context.background(), "Storing messages", this::write);
+		this.writeTask = new CoalescingTask(context.background(), "Storing messages", this::write);
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
 
@@ -97,7 +97,7 @@ public final class MessageWriter {
 			this.waiting.add(pending);
 			this.waitingBytes += pending.size();
 		}
-		this.writing.wake();
+		this.writeTask.trigger();
 		return pending.committed;
 	}
 
@@ -130,7 +130,7 @@ public final class MessageWriter {
 					resize(2 * this.batchSize);
 					take(batch).forEach((pending) -> pending.committed.complete(true));
 				}
-				this.writing.wake();
+				this.writeTask.trigger();
 				return failure != null && failed(batch, FailureCode.unwrap(failure));
 			})
 			.thenCompose(
@@ -164,15 +164,15 @@ public final class MessageWriter {
 			return false;
 		}
 		if (failure instanceof StoreRefusedException) {
-			giveUp(batch, failure);
+			failPermanently(batch, failure);
 			return false;
 		}
 		if (failure instanceof UncertainCommitException) {
 			batch.forEach((pending) -> pending.uncertain = true);
 		}
 		long now = this.context.now();
-		giveUp(all().stream()
-			.filter((pending) -> this.table.isClosed() || now - pending.since > PATIENCE.toNanos()
+		failPermanently(all().stream()
+			.filter((pending) -> this.table.isClosed() || now - pending.since > RETRY_TIMEOUT.toNanos()
 					|| (pending.uncertain && pending.message.key() == null))
 			.toList(), failure);
 		return true;
@@ -184,10 +184,10 @@ public final class MessageWriter {
 	void close() {
 		List<Pending> left = all();
 		left.forEach((pending) -> pending.uncertain = true);
-		giveUp(left, new IllegalStateException("The hub has stopped on this node"));
+		failPermanently(left, new IllegalStateException("The hub has stopped on this node"));
 	}
 
-	private void giveUp(List<Pending> messages, Throwable failure) {
+	private void failPermanently(List<Pending> messages, Throwable failure) {
 		this.losses.addAndGet(messages.size());
 		for (Pending pending : take(messages)) {
 			// Log the loss, because the sender may ignore the returned future

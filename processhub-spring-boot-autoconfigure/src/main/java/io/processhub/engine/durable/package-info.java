@@ -18,7 +18,7 @@
  * revision of the first such snapshot, so a save that is retried or overtaken never
  * applies a change twice.</li>
  * <li>If an instance ends while one of its commits may still succeed, the next instance
- * gets a higher epoch ({@code OpenCommits}).</li>
+ * gets a higher epoch ({@code InDoubtCommits}).</li>
  * <li>After a commit, the sender notifies the node of the receiving process. In addition,
  * one node per second releases the delayed messages that are due, and sweeps up to 10,000
  * recipients of waiting messages in case a notification was lost

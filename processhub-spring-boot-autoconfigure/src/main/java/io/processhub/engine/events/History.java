@@ -42,7 +42,7 @@ public final class History {
 	/**
 	 * The time window within which changes of the same kind are grouped into one event.
 	 */
-	private static final long TOGETHER_NANOS = 1_000_000_000;
+	private static final long GROUPING_WINDOW_NANOS = 1_000_000_000;
 
 	private static final int MAX_EVENTS = 1_000;
 
@@ -65,7 +65,7 @@ public final class History {
 	/**
 	 * The most recently departed nodes, by node id.
 	 */
-	private final Map<String, Gone> gone = new LinkedHashMap<>();
+	private final Map<String, DepartedNode> gone = new LinkedHashMap<>();
 
 	private int ids;
 
@@ -83,7 +83,7 @@ public final class History {
 	 * @param lost whether the node was lost rather than shut down in an orderly way
 	 */
 	synchronized void gone(HubNode node, boolean lost) {
-		this.gone.put(node.id(), new Gone(node, lost));
+		this.gone.put(node.id(), new DepartedNode(node, lost));
 		if (this.gone.size() > MAX_GONE) {
 			this.gone.remove(this.gone.keySet().iterator().next());
 		}
@@ -95,7 +95,7 @@ public final class History {
 			Iterator<Event> latest = this.events.descendingIterator();
 			while (latest.hasNext()) {
 				Event event = latest.next();
-				if (now - event.at > TOGETHER_NANOS) {
+				if (now - event.at > GROUPING_WINDOW_NANOS) {
 					break;
 				}
 				if (event.kind == Kind.REBALANCED && node.id().equals(event.from)) {
@@ -129,7 +129,7 @@ public final class History {
 	 * Record that processes have started without their previous state, which was lost
 	 * with their node.
 	 */
-	public synchronized void begunWithoutState(Collection<String> processes) {
+	public synchronized void startedWithoutState(Collection<String> processes) {
 		for (String process : processes) {
 			Iterator<Event> latest = this.events.descendingIterator();
 			while (latest.hasNext()) {
@@ -150,7 +150,7 @@ public final class History {
 		if (isAmong(view.targets(), from)) {
 			return Kind.REBALANCED;
 		}
-		Gone gone = this.gone.get(from);
+		DepartedNode gone = this.gone.get(from);
 		// Check the view too, because a lost node may have rejoined
 		boolean inOrder = isAmong(view.nodes(), from) || (gone != null && !gone.lost);
 		return inOrder ? Kind.HANDED_OVER : Kind.TAKEN_OVER;
@@ -172,7 +172,7 @@ public final class History {
 			Iterator<Event> latest = this.events.descendingIterator();
 			while (event == null && latest.hasNext()) {
 				Event candidate = latest.next();
-				if (now - candidate.at > TOGETHER_NANOS) {
+				if (now - candidate.at > GROUPING_WINDOW_NANOS) {
 					break;
 				}
 				event = candidate.isLike(kind, node, from) ? candidate : null;
@@ -225,14 +225,14 @@ public final class History {
 	}
 
 	private HubNode node(String id) {
-		Gone gone = this.gone.get(id);
+		DepartedNode gone = this.gone.get(id);
 		return (gone != null) ? gone.node : this.nodes.node(id);
 	}
 
 	/**
 	 * A node that has departed, and whether it was lost.
 	 */
-	private record Gone(HubNode node, boolean lost) {
+	private record DepartedNode(HubNode node, boolean lost) {
 	}
 
 	/**

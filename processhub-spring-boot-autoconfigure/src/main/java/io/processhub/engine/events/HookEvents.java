@@ -140,7 +140,7 @@ public final class HookEvents {
 					() -> new PostClusterLeave(this.context.hubId(), node, now.nodes()));
 		}
 		if (before.targets().contains(now.local())) {
-			note(before, now, joined, left, gone);
+			recordMembership(before, now, joined, left, gone);
 		}
 		this.known.addAll(now.targets());
 		this.known.retainAll(now.nodes());
@@ -151,7 +151,8 @@ public final class HookEvents {
 	 * Record joining and leaving nodes in the history and the log. Called only while this
 	 * node is up, so the nodes that were already present when it joined are not recorded.
 	 */
-	private void note(HubView before, HubView now, List<HubNode> joined, List<HubNode> left, List<HubNode> gone) {
+	private void recordMembership(HubView before, HubView now, List<HubNode> joined, List<HubNode> left,
+			List<HubNode> gone) {
 		History history = this.history;
 		List<HubNode> fresh = without(joined, this.known);
 		fresh.forEach(history::joined);
@@ -208,11 +209,11 @@ public final class HookEvents {
 
 	public void registryChanged(@Nullable ProcessRecord before, RegistryChange change) {
 		ProcessRecord now = change.record();
-		if (before == null && now != null && now.number() == 0) {
+		if (before == null && now != null && now.replicaNumber() == 0) {
 			this.hooks.tell(HookKey.REGISTRY_INSERTED,
 					() -> new RegistryInserted(this.context.hubId(), this.lookup.info(now)));
 		}
-		else if (before != null && now == null && before.number() == 0) {
+		else if (before != null && now == null && before.replicaNumber() == 0) {
 			this.hooks.tell(HookKey.REGISTRY_REMOVED, () -> new RegistryRemoved(this.context.hubId(), before.id()));
 		}
 	}
@@ -231,10 +232,10 @@ public final class HookEvents {
 	 * Run a step after the hooks have completed or timed out. If they already have, or
 	 * there are none, the step runs immediately on the calling thread.
 	 */
-	public <T extends @Nullable Object> CompletionStage<T> then(CompletionStage<Void> told,
+	public <T extends @Nullable Object> CompletionStage<T> afterHooks(CompletionStage<Void> notified,
 			Supplier<? extends CompletionStage<T>> step) {
-		return told.toCompletableFuture().isDone() ? step.get()
-				: told.thenComposeAsync((done) -> step.get(), this.context.background());
+		return notified.toCompletableFuture().isDone() ? step.get()
+				: notified.thenComposeAsync((done) -> step.get(), this.context.background());
 	}
 
 	/**
@@ -258,11 +259,11 @@ public final class HookEvents {
 	/**
 	 * Publish that processes have migrated away from this node.
 	 * @param node the node to which they have migrated
-	 * @param givenUp the number of other processes that stay because their migration was
+	 * @param aborted the number of other processes that stay because their migration was
 	 * aborted
 	 */
-	public void moved(HubNode node, Collection<String> ids, int givenUp, Duration duration) {
-		this.monitor.moved(ids.size(), givenUp, duration);
+	public void moved(HubNode node, Collection<String> ids, int aborted, Duration duration) {
+		this.monitor.moved(ids.size(), aborted, duration);
 		this.membershipLog.movedAway(ids.size());
 		if (!ids.isEmpty()) {
 			this.hooks.tell(HookKey.CHILDREN_MIGRATED,
@@ -322,7 +323,7 @@ public final class HookEvents {
 	private List<ProcessInfo> processes(List<ProcessRecord> records) {
 		List<ProcessInfo> processes = new ArrayList<>();
 		for (ProcessRecord record : records) {
-			ProcessRecord first = (record.number() == 0) ? record : this.registry.get(record.process());
+			ProcessRecord first = (record.replicaNumber() == 0) ? record : this.registry.get(record.process());
 			if (first != null) {
 				processes.add(this.lookup.info(first));
 			}

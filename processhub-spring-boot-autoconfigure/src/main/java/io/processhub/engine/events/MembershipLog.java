@@ -37,13 +37,13 @@ public final class MembershipLog {
 	/**
 	 * How long no further change must have occurred before the line is logged.
 	 */
-	private static final Duration QUIET = Duration.ofSeconds(1);
+	private static final Duration QUIET_PERIOD = Duration.ofSeconds(1);
 
 	/**
 	 * The maximum delay after which the changes are logged even if the hub has not
 	 * settled.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
 	private static final int MAX_NAMES = 10;
 
@@ -87,7 +87,7 @@ public final class MembershipLog {
 
 	synchronized void joined(HubNode node) {
 		this.joined.add(node);
-		noted();
+		onChange();
 	}
 
 	/**
@@ -102,7 +102,7 @@ public final class MembershipLog {
 	 */
 	synchronized void leaving(HubNode node) {
 		this.leaving.add(node);
-		noted();
+		onChange();
 	}
 
 	/**
@@ -114,7 +114,7 @@ public final class MembershipLog {
 		boolean inOrder = this.leaving.remove(node);
 		if (inOrder || up) {
 			(inOrder ? this.left : this.lost).add(node);
-			noted();
+			onChange();
 		}
 	}
 
@@ -132,7 +132,7 @@ public final class MembershipLog {
 		else {
 			this.movedHere += count;
 		}
-		noted();
+		onChange();
 		this.lastMove = this.last;
 	}
 
@@ -143,13 +143,13 @@ public final class MembershipLog {
 	synchronized void assigned(long claimed) {
 		this.steps.note(Step.CLAIMED, claimed);
 		this.steps.note(Step.ASSIGNED, this.context.now());
-		noted();
+		onChange();
 	}
 
 	synchronized void movedAway(int count) {
 		if (count > 0) {
 			this.movedAway += count;
-			noted();
+			onChange();
 			this.lastMove = this.last;
 		}
 	}
@@ -161,36 +161,36 @@ public final class MembershipLog {
 		this.closed = true;
 	}
 
-	private void noted() {
+	private void onChange() {
 		this.last = this.context.now();
 		if (!this.pending && !this.closed) {
 			this.pending = true;
 			this.first = this.last;
-			lookAfter(QUIET);
+			scheduleCheck(QUIET_PERIOD);
 		}
 	}
 
-	private void lookAfter(Duration delay) {
-		this.context.later(delay, this::look);
+	private void scheduleCheck(Duration delay) {
+		this.context.later(delay, this::logIfSettled);
 	}
 
-	private void look() {
+	private void logIfSettled() {
 		// Query the other components before taking this object's lock. They call this
 		// class while holding their own locks, so the reverse order could deadlock
-		look(this.redistributing.getAsBoolean() && this.nodes.cluster().quorum());
+		logIfSettled(this.redistributing.getAsBoolean() && this.nodes.cluster().quorum());
 	}
 
-	private synchronized void look(boolean working) {
+	private synchronized void logIfSettled(boolean working) {
 		if (this.closed) {
 			return;
 		}
 		long now = this.context.now();
-		boolean late = now - this.first >= PATIENCE.toNanos();
-		if (!late && now - this.last < QUIET.toNanos()) {
-			lookAfter(QUIET.minusNanos(now - this.last));
+		boolean late = now - this.first >= MAX_DELAY.toNanos();
+		if (!late && now - this.last < QUIET_PERIOD.toNanos()) {
+			scheduleCheck(QUIET_PERIOD.minusNanos(now - this.last));
 		}
 		else if (!late && (working || !this.leaving.isEmpty())) {
-			lookAfter(QUIET);
+			scheduleCheck(QUIET_PERIOD);
 		}
 		else {
 			log(late ? ", not finished yet" : "");

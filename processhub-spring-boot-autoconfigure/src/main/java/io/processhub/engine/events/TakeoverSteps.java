@@ -49,7 +49,7 @@ final class TakeoverSteps {
 		this.times.forEach((step, span) -> {
 			long first = Math.max(0, span[0] - from) / 1_000_000;
 			long last = Math.max(0, span[1] - from) / 1_000_000;
-			text.add(step.words + " after " + first + ((last > first) ? " to " + last : "") + " ms");
+			text.add(step.label + " after " + first + ((last > first) ? " to " + last : "") + " ms");
 		});
 		return text.toString();
 	}
@@ -61,10 +61,10 @@ final class TakeoverSteps {
 
 		CLAIMED("claimed"), ASSIGNED("assigned"), RUNNING("running");
 
-		private final String words;
+		private final String label;
 
-		Step(String words) {
-			this.words = words;
+		Step(String label) {
+			this.label = label;
 		}
 
 	}

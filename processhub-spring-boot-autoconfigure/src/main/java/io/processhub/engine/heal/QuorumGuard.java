@@ -34,28 +34,28 @@ public final class QuorumGuard {
 
 	private final ReconcileTrigger trigger;
 
-	private final Runnable whenBack;
+	private final Runnable onQuorumRestored;
 
 	private volatile boolean stopped;
 
 	/**
 	 * Create a new {@code QuorumGuard}.
-	 * @param whenBack a callback that runs when the quorum is gained or restored
+	 * @param onQuorumRestored a callback that runs when the quorum is gained or restored
 	 */
 	public QuorumGuard(HubContext context, Nodes nodes, ProcessSupervisor supervisor, Router router,
-			ReconcileTrigger trigger, Runnable whenBack) {
+			ReconcileTrigger trigger, Runnable onQuorumRestored) {
 		this.context = context;
 		this.nodes = nodes;
 		this.supervisor = supervisor;
 		this.router = router;
 		this.trigger = trigger;
-		this.whenBack = whenBack;
+		this.onQuorumRestored = onQuorumRestored;
 	}
 
 	public void clusterChanged(Cluster before, Cluster after) {
 		boolean never = !after.quorum() && after.complete() && !this.stopped;
 		if (before.quorum() != after.quorum() || never) {
-			this.context.background().execute(this::settle);
+			this.context.background().execute(this::applyQuorum);
 		}
 	}
 
@@ -63,7 +63,7 @@ public final class QuorumGuard {
 	 * Stop the processes or allow them to run, based only on the current quorum rather
 	 * than on the change that triggered this call.
 	 */
-	private synchronized void settle() {
+	private synchronized void applyQuorum() {
 		Cluster cluster = this.nodes.cluster();
 		int nodes = cluster.view().nodes().size() - cluster.silent();
 		if (cluster.quorum()) {
@@ -74,7 +74,7 @@ public final class QuorumGuard {
 				this.supervisor.permit();
 				this.trigger.sweep();
 			}
-			this.whenBack.run();
+			this.onQuorumRestored.run();
 		}
 		else if (!this.stopped) {
 			this.stopped = true;

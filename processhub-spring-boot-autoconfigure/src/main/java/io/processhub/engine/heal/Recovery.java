@@ -25,10 +25,10 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
-import io.processhub.engine.support.Repeater;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -52,7 +52,7 @@ public final class Recovery {
 	 * again. Several checks are needed because the cluster library merges the slots of
 	 * the smaller side one at a time.
 	 */
-	private static final List<Duration> LATER_LOOKS = List.of(Duration.ofMillis(500), Duration.ofSeconds(2),
+	private static final List<Duration> RESYNC_DELAYS = List.of(Duration.ofMillis(500), Duration.ofSeconds(2),
 			Duration.ofSeconds(5));
 
 	private static final int MAX_DEFERRED = 10_000;
@@ -64,7 +64,7 @@ public final class Recovery {
 	 * it continues on its own. It is more likely that they have removed this node than
 	 * that they have all crashed.
 	 */
-	private static final Duration ALONE = Duration.ofSeconds(30);
+	private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
 
 	private final HubContext context;
 
@@ -80,11 +80,11 @@ public final class Recovery {
 
 	private final Membership membership;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final ReconcileTrigger trigger;
 
-	private final Repeater rejoining;
+	private final CoalescingTask rejoining;
 
 	private String member;
 
@@ -107,7 +107,7 @@ public final class Recovery {
 	private List<Runnable> deferred = new ArrayList<>();
 
 	public Recovery(HubContext context, Registry registry, Synchronizer synchronizer, Rejoin rejoin, Nodes nodes,
-			ProcessSupervisor supervisor, Membership membership, Clearance clearance, ReconcileTrigger trigger) {
+			ProcessSupervisor supervisor, Membership membership, NodeReadiness readiness, ReconcileTrigger trigger) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -115,17 +115,18 @@ public final class Recovery {
 		this.nodes = nodes;
 		this.supervisor = supervisor;
 		this.membership = membership;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.trigger = trigger;
 		this.member = membership.local();
-		this.rejoining = new Repeater(context.background(), "Recovery of hub '" + context.hubId() + "'", this::rejoin);
+		this.rejoining = new CoalescingTask(context.background(), "Recovery of hub '" + context.hubId() + "'",
+				this::rejoin);
 	}
 
 	/**
 	 * Return whether a recovery is in progress. If so, this node's view may be stale and
 	 * the node must not act yet.
 	 */
-	public synchronized boolean isUnderWay() {
+	public synchronized boolean isInProgress() {
 		return this.merged || this.stalled || !this.member.equals(this.membership.local());
 	}
 
@@ -135,7 +136,7 @@ public final class Recovery {
 	 * @return {@code false} if the view is current and the task was not deferred
 	 */
 	public boolean defer(Runnable task) {
-		if (!this.supervisor.isStalled() && !isUnderWay()) {
+		if (!this.supervisor.isStalled() && !isInProgress()) {
 			return false;
 		}
 		synchronized (this) {
@@ -143,7 +144,7 @@ public final class Recovery {
 				this.deferred.add(task);
 			}
 		}
-		this.rejoining.wake();
+		this.rejoining.trigger();
 		return true;
 	}
 
@@ -153,12 +154,12 @@ public final class Recovery {
 	 * @return completes when the view is current, which may be immediately, or fails at
 	 * the timeout
 	 */
-	public CompletionStage<Void> whenCertain(Duration patience) {
+	public CompletionStage<Void> whenViewCurrent(Duration timeout) {
 		CompletableFuture<Void> certain = new CompletableFuture<>();
 		if (!defer(() -> certain.complete(null))) {
 			return CompletableFuture.completedStage(null);
 		}
-		return TimeLimit.bound(this.context, certain, patience, () -> {
+		return TimeLimit.withTimeout(this.context, certain, timeout, () -> {
 			throw new ProcessUnavailableException(this.context.hubId(), null,
 					"This node was paused or isolated, and has not caught up with the other nodes yet");
 		});
@@ -179,7 +180,7 @@ public final class Recovery {
 		}
 		logger.info("Hub '%s' on %s has rejoined the cluster after a network partition".formatted(this.context.hubId(),
 				this.context.node()));
-		this.rejoining.wake();
+		this.rejoining.trigger();
 	}
 
 	/**
@@ -211,7 +212,7 @@ public final class Recovery {
 		logger.warn(("Hub '%s' on %s was paused, and checks whether others have taken over its processes before it "
 				+ "resumes")
 			.formatted(this.context.hubId(), this.context.node()));
-		this.rejoining.wake();
+		this.rejoining.trigger();
 	}
 
 	private CompletionStage<Void> rejoin() {
@@ -225,30 +226,32 @@ public final class Recovery {
 			startingOver = this.merged;
 			current = this.member;
 		}
-		CompletionStage<Boolean> back = startingOver ? startOver() : standing();
+		CompletionStage<Boolean> back = startingOver ? reloadAfterMerge() : checkMembership();
 		return back.handle((known, failure) -> {
 			if (failure != null || !known) {
-				this.context.scheduler().schedule(RETRY_DELAY, this.rejoining::wake);
+				this.context.scheduler().schedule(RETRY_DELAY, this.rejoining::trigger);
 			}
 			else {
-				goOn(startingOver, current);
+				resume(startingOver, current);
 			}
 			return null;
 		});
 	}
 
-	private CompletionStage<Boolean> startOver() {
-		return this.nodes.startOver().thenCompose((told) -> this.rejoin.startOver()).thenApply((read) -> true);
+	private CompletionStage<Boolean> reloadAfterMerge() {
+		return this.nodes.resetAfterMerge()
+			.thenCompose((announced) -> this.rejoin.reloadAfterMerge())
+			.thenApply((read) -> true);
 	}
 
 	/**
 	 * Check whether the other nodes still consider this node a member.
 	 */
-	private CompletionStage<Boolean> standing() {
-		return this.nodes.announce().thenApply((answered) -> answered && isAmongMost());
+	private CompletionStage<Boolean> checkMembership() {
+		return this.nodes.announce().thenApply((answered) -> answered && mayResume());
 	}
 
-	private synchronized boolean isAmongMost() {
+	private synchronized boolean mayResume() {
 		if (!this.stalled) {
 			return true;
 		}
@@ -264,7 +267,7 @@ public final class Recovery {
 		this.nodesBefore.stream().filter((node) -> !left.contains(node)).forEach(this.missing::add);
 		long waited = this.context.now() - this.stalledSince;
 		return joined || 2 * left.size() > this.nodesBefore.size() || isQuorum(cluster, isPresent)
-				|| waited > ALONE.toNanos();
+				|| waited > REJOIN_TIMEOUT.toNanos();
 	}
 
 	/**
@@ -282,11 +285,11 @@ public final class Recovery {
 		return present.size() > 1 && this.nodes.required() > 1 && this.nodes.isQuorum(present);
 	}
 
-	private void goOn(boolean startedOver, String as) {
+	private void resume(boolean startedOver, String as) {
 		List<Runnable> tasks;
 		synchronized (this) {
 			if (!this.member.equals(as) || (this.merged && !startedOver)) {
-				this.rejoining.wake();
+				this.rejoining.trigger();
 				return;
 			}
 			this.merged = false;
@@ -299,8 +302,8 @@ public final class Recovery {
 		tasks.forEach(Runnable::run);
 		this.trigger.sweep();
 		if (startedOver) {
-			this.rejoin.bringOrphans();
-			LATER_LOOKS.forEach((delay) -> this.context.later(delay, this::lookAgain));
+			this.rejoin.restoreOrphans();
+			RESYNC_DELAYS.forEach((delay) -> this.context.later(delay, this::resync));
 		}
 	}
 
@@ -313,9 +316,9 @@ public final class Recovery {
 		return record != null && InstanceCheck.isReplaced(assignment, record);
 	}
 
-	private void lookAgain() {
-		if (this.clearance.isRunning() && !isUnderWay()) {
-			this.synchronizer.loadMerged().thenRun(this.rejoin::bringOrphans).thenRun(this.trigger::sweep);
+	private void resync() {
+		if (this.readiness.isRunning() && !isInProgress()) {
+			this.synchronizer.loadMerged().thenRun(this.rejoin::restoreOrphans).thenRun(this.trigger::sweep);
 		}
 	}
 

@@ -64,13 +64,13 @@ public final class Rejoin {
 	 * The records that this node knew before the merge and that are missing from the
 	 * directory of the new side.
 	 */
-	private final Map<String, ProcessRecord> leftBehind = new ConcurrentHashMap<>();
+	private final Map<String, ProcessRecord> missingRecords = new ConcurrentHashMap<>();
 
 	/**
 	 * The ids of the nodes that were present when the registry was reloaded after the
 	 * merge.
 	 */
-	private volatile Set<String> companions = Set.of();
+	private volatile Set<String> nodesAtMerge = Set.of();
 
 	public Rejoin(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Membership membership) {
@@ -91,23 +91,23 @@ public final class Rejoin {
 	 * it.
 	 * @return completes when the registry matches the directory
 	 */
-	CompletionStage<Void> startOver() {
+	CompletionStage<Void> reloadAfterMerge() {
 		String member = this.membership.local();
-		this.leftBehind.clear();
-		return this.directory.readAnew().thenCompose((replies) -> {
+		this.missingRecords.clear();
+		return this.directory.readAllUnchecked().thenCompose((replies) -> {
 			Map<Integer, List<ProcessRecord>> rejoining = new HashMap<>();
 			Map<Integer, Map<String, Long>> removed = new HashMap<>();
 			replies.forEach((slot, reply) -> {
-				Map<String, Long> buried = this.registry.removed(slot);
-				removed.put(slot, buried);
-				rejoining.put(slot, running(slot, present(reply, buried)));
+				Map<String, Long> tombstones = this.registry.removed(slot);
+				removed.put(slot, tombstones);
+				rejoining.put(slot, running(slot, present(reply, tombstones)));
 			});
 			return this.directory.rejoin(rejoining, removed, member).thenAccept((rejoined) -> {
-				rejoining.values().forEach((records) -> this.synchronizer.bury(records, rejoined));
+				rejoining.values().forEach((records) -> this.synchronizer.addTombstones(records, rejoined));
 				replies.forEach((slot, reply) -> replace(slot, reply, rejoined, removed.getOrDefault(slot, Map.of())));
-				this.companions = Set.copyOf(this.nodes.cluster().nodesById().keySet());
-				this.directory.witness(member);
-			}).thenCompose((replaced) -> buryAll(replies.keySet()));
+				this.nodesAtMerge = Set.copyOf(this.nodes.cluster().nodesById().keySet());
+				this.directory.markLoaded(member);
+			}).thenCompose((replaced) -> addEarlierTombstones(replies.keySet()));
 		});
 	}
 
@@ -115,15 +115,15 @@ public final class Rejoin {
 	 * Also apply the removals of earlier incarnations to the directory, because the other
 	 * side may know a process only in such an incarnation.
 	 */
-	private CompletionStage<Void> buryAll(Collection<Integer> slots) {
+	private CompletionStage<Void> addEarlierTombstones(Collection<Integer> slots) {
 		List<SlotOperation> removed = slots.stream()
 			.flatMap((slot) -> this.synchronizer.removedBefore(slot).stream())
 			.toList();
 		return removed.isEmpty() ? CompletableFuture.completedStage(null)
-				: this.directory.change(removed).thenApply((answers) -> null);
+				: this.directory.change(removed).thenApply((replies) -> null);
 	}
 
-	private void replace(int slot, SlotReply reply, Map<String, DirectoryClient.Answer> rejoined,
+	private void replace(int slot, SlotReply reply, Map<String, DirectoryClient.RecordReply> rejoined,
 			Map<String, Long> removed) {
 		List<ProcessRecord> records = present(reply, removed);
 		rejoined.forEach((id, answer) -> {
@@ -133,18 +133,18 @@ public final class Rejoin {
 				records.add(current);
 			}
 		});
-		leaveBehind(slot, records);
+		collectMissingRecords(slot, records);
 		this.registry.replace(slot, records, reply.revision());
 	}
 
-	private void leaveBehind(int slot, List<ProcessRecord> records) {
+	private void collectMissingRecords(int slot, List<ProcessRecord> records) {
 		for (RegistryChange known : this.registry.snapshot(slot)) {
 			ProcessRecord record = known.record();
 			if (record != null) {
-				this.leftBehind.put(known.id(), record);
+				this.missingRecords.put(known.id(), record);
 			}
 		}
-		records.forEach((record) -> this.leftBehind.remove(record.id()));
+		records.forEach((record) -> this.missingRecords.remove(record.id()));
 	}
 
 	/**
@@ -153,31 +153,31 @@ public final class Rejoin {
 	 * @return the record, or {@code null} if there is none or its process was stopped
 	 */
 	@Nullable ProcessRecord missingRecord(String id) {
-		ProcessRecord record = this.leftBehind.get(id);
-		return (record != null && !this.registry.isBuried(record)) ? record : null;
+		ProcessRecord record = this.missingRecords.get(id);
+		return (record != null && !this.registry.hasTombstone(record)) ? record : null;
 	}
 
 	/**
 	 * Add the missing records of departed nodes to the directory. Such a node may have
 	 * crashed before its part of the directory was merged.
 	 */
-	void bringOrphans() {
+	void restoreOrphans() {
 		Map<String, HubNode> nodes = this.nodes.cluster().nodesById();
-		long left = this.companions.stream().filter(nodes::containsKey).count();
-		if (2 * left <= this.companions.size()) {
+		long left = this.nodesAtMerge.stream().filter(nodes::containsKey).count();
+		if (2 * left <= this.nodesAtMerge.size()) {
 			// This node appears to be in a minority again. The nodes that seem to be gone
 			// may have newer records, so restore nothing
-			this.leftBehind.clear();
+			this.missingRecords.clear();
 			return;
 		}
-		this.leftBehind.values()
-			.removeIf((record) -> this.registry.get(record.id()) != null || this.registry.isBuried(record));
-		List<ProcessRecord> orphans = this.leftBehind.values()
+		this.missingRecords.values()
+			.removeIf((record) -> this.registry.get(record.id()) != null || this.registry.hasTombstone(record));
+		List<ProcessRecord> orphans = this.missingRecords.values()
 			.stream()
 			.filter((record) -> !nodes.containsKey(record.node()) || isIdle(record))
 			.toList();
 		if (!orphans.isEmpty()) {
-			this.synchronizer.bringAlong(orphans);
+			this.synchronizer.restoreAssignments(orphans);
 		}
 	}
 

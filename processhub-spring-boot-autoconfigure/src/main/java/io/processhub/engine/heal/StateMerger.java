@@ -20,8 +20,8 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.routing.MessageSender;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
@@ -44,14 +44,14 @@ public final class StateMerger {
 	 * How long to retry the delivery of the state. The process may be migrating, because
 	 * the partition has only just healed.
 	 */
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
 	/**
 	 * The maximum number of deliveries in flight.
 	 */
-	private static final int MAX_UNDER_WAY = 64;
+	private static final int MAX_IN_FLIGHT = 64;
 
 	private final HubContext context;
 
@@ -61,7 +61,7 @@ public final class StateMerger {
 
 	private final MessageSender sender;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final Rejoin rejoin;
 
@@ -73,15 +73,15 @@ public final class StateMerger {
 
 	private final Deque<Offer> waiting = new ArrayDeque<>();
 
-	private int underWay;
+	private int inFlight;
 
 	public StateMerger(HubContext context, Registry registry, ProcessSupervisor supervisor, MessageSender sender,
-			Clearance clearance, Rejoin rejoin, ReplicatedStates replicated, Executor workers) {
+			NodeReadiness readiness, Rejoin rejoin, ReplicatedStates replicated, Executor workers) {
 		this.context = context;
 		this.registry = registry;
 		this.supervisor = supervisor;
 		this.sender = sender;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.rejoin = rejoin;
 		this.replicated = replicated;
 		this.workers = workers;
@@ -92,7 +92,7 @@ public final class StateMerger {
 	 * Return whether no delivery is in flight.
 	 */
 	public synchronized boolean isIdle() {
-		return this.underWay == 0;
+		return this.inFlight == 0;
 	}
 
 	/**
@@ -100,7 +100,7 @@ public final class StateMerger {
 	 * may act.
 	 */
 	public void review() {
-		this.supervisor.states().leftStates().forEach(this::review);
+		this.supervisor.states().unmergedStates().forEach(this::review);
 	}
 
 	/**
@@ -108,8 +108,8 @@ public final class StateMerger {
 	 * replaced it, and offer the state to that instance if it can be merged.
 	 */
 	public void review(String id) {
-		UnmergedState left = this.supervisor.states().leftStates().get(id);
-		if (left != null && this.clearance.mayAct()) {
+		UnmergedState left = this.supervisor.states().unmergedStates().get(id);
+		if (left != null && this.readiness.mayAct()) {
 			review(id, left);
 		}
 	}
@@ -124,7 +124,7 @@ public final class StateMerger {
 			return;
 		}
 		// Replicated state never diverges, so merging it would apply its changes twice
-		if (this.supervisor.states().takeLeftState(id, left) && record != null && left.mergeable()
+		if (this.supervisor.states().removeUnmergedState(id, left) && record != null && left.mergeable()
 				&& !this.replicated.isReplicated(record.spec().type())) {
 			offer(new Offer(id, left));
 		}
@@ -132,27 +132,28 @@ public final class StateMerger {
 
 	private void offer(Offer offer) {
 		synchronized (this) {
-			if (this.underWay == MAX_UNDER_WAY) {
+			if (this.inFlight == MAX_IN_FLIGHT) {
 				this.waiting.add(offer);
 				return;
 			}
-			this.underWay++;
+			this.inFlight++;
 		}
 		begin(offer);
 	}
 
 	private void begin(Offer offer) {
-		this.workers.execute(() -> bring(offer, this.context.now() + PATIENCE.toNanos()));
+		this.workers.execute(() -> deliver(offer, this.context.now() + DELIVERY_TIMEOUT.toNanos()));
 	}
 
-	private void bring(Offer offer, long deadline) {
+	private void deliver(Offer offer, long deadline) {
 		this.sender
-			.call(offer.id(), offer.left().assignment().replica(), new StateOffer(offer.left().state()), null, PATIENCE)
+			.call(offer.id(), offer.left().assignment().replica(), new StateOffer(offer.left().state()), null,
+					DELIVERY_TIMEOUT)
 			.whenComplete((nothing, failure) -> {
 				if (failure != null && FailureCode.unwrap(failure) instanceof MailboxFullException refusal
 						&& offer.id().equals(refusal.getProcessId()) && this.context.now() - deadline < 0) {
 					this.context.scheduler()
-						.schedule(RETRY_DELAY, () -> this.workers.execute(() -> bring(offer, deadline)));
+						.schedule(RETRY_DELAY, () -> this.workers.execute(() -> deliver(offer, deadline)));
 					return;
 				}
 				if (failure != null) {
@@ -170,7 +171,7 @@ public final class StateMerger {
 		synchronized (this) {
 			next = this.waiting.poll();
 			if (next == null) {
-				this.underWay--;
+				this.inFlight--;
 				return;
 			}
 		}

@@ -42,7 +42,7 @@ import io.processhub.hook.StartCause;
 import io.processhub.process.ProcessStart;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
@@ -59,7 +59,7 @@ public final class Activator {
 	 * The maximum delay before processes are announced to the other nodes, even if they
 	 * are still starting.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(3);
+	private static final Duration MAX_ANNOUNCEMENT_DELAY = Duration.ofSeconds(3);
 
 	private final HubContext context;
 
@@ -164,7 +164,7 @@ public final class Activator {
 	 * @param records the records, which assign the processes to this node
 	 * @return the failures of the processes that cannot run here, by process id
 	 */
-	CompletionStage<Map<String, Throwable>> activateForGood(Collection<ProcessRecord> records) {
+	CompletionStage<Map<String, Throwable>> activateWithRetries(Collection<ProcessRecord> records) {
 		return activate(records, StartCause.REQUESTED);
 	}
 
@@ -188,7 +188,7 @@ public final class Activator {
 	private CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start, Duration retention,
 			StartCause cause) {
-		return activate(records, start, retention, cause, told(cause));
+		return activate(records, start, retention, cause, startReasonOf(cause));
 	}
 
 	private CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records,
@@ -196,8 +196,9 @@ public final class Activator {
 			StartCause cause, ProcessStart why) {
 		// Start the processes in groups by the source of their state, so that none waits
 		// for a store or a replicated register that it does not use
-		Map<StateHome, List<ProcessRecord>> parts = new EnumMap<>(StateHome.class);
-		records.forEach((record) -> parts.computeIfAbsent(homeOf(record), (home) -> new ArrayList<>()).add(record));
+		Map<StateLocation, List<ProcessRecord>> parts = new EnumMap<>(StateLocation.class);
+		records.forEach(
+				(record) -> parts.computeIfAbsent(stateLocationOf(record), (home) -> new ArrayList<>()).add(record));
 		if (parts.isEmpty()) {
 			return run(records, start, retention, cause, why);
 		}
@@ -205,19 +206,19 @@ public final class Activator {
 			.stream()
 			.map((part) -> run(part.getValue(), (activations) -> start(part.getKey(), activations, start), retention,
 					cause, why))
-			.reduce((some, others) -> some.thenCombine(others, Activator::both))
+			.reduce((some, others) -> some.thenCombine(others, Activator::merge))
 			.orElseThrow();
 	}
 
-	private StateHome homeOf(ProcessRecord record) {
+	private StateLocation stateLocationOf(ProcessRecord record) {
 		String type = record.spec().type();
 		if (this.stored.isStored(type)) {
-			return StateHome.STORE;
+			return StateLocation.STORE;
 		}
-		return this.replicated.isReplicated(type) ? StateHome.REGISTER : StateHome.DIRECTORY;
+		return this.replicated.isReplicated(type) ? StateLocation.REGISTER : StateLocation.DIRECTORY;
 	}
 
-	private CompletionStage<Map<String, Throwable>> start(StateHome home, List<Activation> activations,
+	private CompletionStage<Map<String, Throwable>> start(StateLocation home, List<Activation> activations,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
 		return switch (home) {
 			case DIRECTORY -> start.apply(activations);
@@ -226,7 +227,7 @@ public final class Activator {
 		};
 	}
 
-	private static Map<String, Throwable> both(Map<String, Throwable> some, Map<String, Throwable> others) {
+	private static Map<String, Throwable> merge(Map<String, Throwable> some, Map<String, Throwable> others) {
 		Map<String, Throwable> failures = new HashMap<>(some);
 		failures.putAll(others);
 		return failures;
@@ -235,7 +236,7 @@ public final class Activator {
 	private CompletionStage<Map<String, Throwable>> run(Collection<ProcessRecord> records,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start, Duration retention,
 			StartCause cause, ProcessStart why) {
-		int lineage = this.directory.lineage();
+		int lineage = this.directory.generation();
 		Map<String, ProcessRecord> wanted = new LinkedHashMap<>();
 		Map<String, Throwable> failures = new HashMap<>();
 		List<Activation> activations = new ArrayList<>(records.size());
@@ -252,7 +253,7 @@ public final class Activator {
 				continue;
 			}
 			wanted.put(record.id(), record);
-			activations.add(this.replicas.activation(record, type, record.handover()).because(why));
+			activations.add(this.replicas.activation(record, type, record.handover()).withCause(why));
 		}
 		this.busy.mark(wanted.keySet());
 		List<ProcessRecord> fresh = new ArrayList<>(wanted.size());
@@ -275,34 +276,34 @@ public final class Activator {
 		// must not receive messages before it has become active
 		continued.forEach((record) -> this.registry.apply(RegistryChange.of(record)));
 		List<ProcessRecord> assigned = List.copyOf(wanted.values());
-		AtomicBoolean told = new AtomicBoolean();
+		AtomicBoolean announced = new AtomicBoolean();
 		Cancellable late = this.context.scheduler()
-			.schedule(PATIENCE, () -> tell(assigned, assigned, Set.of(), told, lineage));
+			.schedule(MAX_ANNOUNCEMENT_DELAY, () -> announce(assigned, assigned, Set.of(), announced, lineage));
 		CompletableFuture<Map<String, Throwable>> result = new CompletableFuture<>();
 		started.thenAccept((failed) -> {
 			late.cancel();
 			failures.putAll(failed);
 			this.events.started(cause, fresh, failures);
-			Map<String, Throwable> unopened = UnopenedStateException.among(failed);
+			Map<String, Throwable> unreadable = UnreadableStateException.filter(failed);
 			if (isNew(why)) {
 				// The process was passivated. This is not a failure, because it is
 				// redirected to a node that can read its state
-				failures.keySet().removeAll(unopened.keySet());
+				failures.keySet().removeAll(unreadable.keySet());
 			}
 			// Complete the caller's future first, so that it does not wait for the
 			// bookkeeping
 			result.complete(failures);
-			tell(assigned, assigned.stream().filter((record) -> !failed.containsKey(record.process())).toList(),
-					(cause == StartCause.TAKEN_OVER) ? withoutState(fresh) : Set.of(), told, lineage);
-			settleAfter(retention, assigned);
+			announce(assigned, assigned.stream().filter((record) -> !failed.containsKey(record.process())).toList(),
+					(cause == StartCause.TAKEN_OVER) ? withoutState(fresh) : Set.of(), announced, lineage);
+			discardHandoverAfter(retention, assigned);
 			stopOutdated(assigned);
 			if (cause == StartCause.TAKEN_OVER || isNew(why)) {
-				this.redirector.passOn(assigned, unopened);
+				this.redirector.redirect(assigned, unreadable);
 			}
 			if (cause != StartCause.REQUESTED && isAnyUnsettled(assigned)) {
-				this.trigger.wake();
+				this.trigger.reconcileNow();
 			}
-			if (assigned.stream().anyMatch(this::isAssignedAnew)) {
+			if (assigned.stream().anyMatch(this::isReassigned)) {
 				this.trigger.sweep();
 			}
 		});
@@ -316,7 +317,7 @@ public final class Activator {
 	/**
 	 * Map the cause of a start to the reason that is reported to the instances.
 	 */
-	private static ProcessStart told(StartCause cause) {
+	private static ProcessStart startReasonOf(StartCause cause) {
 		return switch (cause) {
 			case REQUESTED -> ProcessStart.CREATED;
 			case MOVED -> ProcessStart.MOVED;
@@ -352,7 +353,7 @@ public final class Activator {
 		return this.stored.takeAndStart(current.getOrDefault(false, List.of()), (ready) -> {
 			ready.activations().addAll(current.getOrDefault(true, List.of()));
 			return ready.activations().isEmpty() ? CompletableFuture.completedStage(ready.failures())
-					: start.apply(ready.activations()).thenApply((failed) -> both(failed, ready.failures()));
+					: start.apply(ready.activations()).thenApply((failed) -> merge(failed, ready.failures()));
 		});
 	}
 
@@ -361,7 +362,7 @@ public final class Activator {
 	 */
 	private Set<String> withoutState(List<ProcessRecord> started) {
 		return started.stream()
-			.filter((record) -> record.number() == 0 && this.supervisor.lacksState(record.id()))
+			.filter((record) -> record.replicaNumber() == 0 && this.supervisor.lacksState(record.id()))
 			.map(ProcessRecord::id)
 			.collect(Collectors.toSet());
 	}
@@ -393,9 +394,9 @@ public final class Activator {
 	 * processes if the starts are slow. A second call only announces the processes that
 	 * have lost their state.
 	 */
-	private void tell(List<ProcessRecord> assigned, List<ProcessRecord> running, Set<String> withoutState,
-			AtomicBoolean told, int lineage) {
-		boolean first = told.compareAndSet(false, true);
+	private void announce(List<ProcessRecord> assigned, List<ProcessRecord> running, Set<String> withoutState,
+			AtomicBoolean announced, int lineage) {
+		boolean first = announced.compareAndSet(false, true);
 		if (first) {
 			this.busy.unmark(assigned.stream().map(ProcessRecord::id).toList());
 		}
@@ -415,16 +416,16 @@ public final class Activator {
 
 	private boolean isOutdated(ProcessRecord record) {
 		ProcessRecord here = this.registry.on(record.node(), record.process());
-		if (here != null && here.number() != record.number() && record.number() > 0
-				&& (here.number() == 0 || here.epoch() > record.epoch())) {
+		if (here != null && here.replicaNumber() != record.replicaNumber() && record.replicaNumber() > 0
+				&& (here.replicaNumber() == 0 || here.epoch() > record.epoch())) {
 			// Two nodes with different views of the cluster have each assigned an
 			// instance of the process to this node
 			return true;
 		}
 		ProcessRecord known = this.registry.get(record.id());
 		if (known != null) {
-			boolean givenUp = known.state() == ProcessState.FAILED && known.revision() > record.revision();
-			return known.epoch() > record.epoch() || givenUp;
+			boolean permanentlyFailed = known.state() == ProcessState.FAILED && known.revision() > record.revision();
+			return known.epoch() > record.epoch() || permanentlyFailed;
 		}
 		return this.registry.isRemovedAfter(record.id(), record.epoch());
 	}
@@ -434,7 +435,7 @@ public final class Activator {
 	 * not run under the new assignment. The reconciler skipped that assignment because
 	 * the process was marked as busy.
 	 */
-	private boolean isAssignedAnew(ProcessRecord record) {
+	private boolean isReassigned(ProcessRecord record) {
 		String local = this.context.node().id();
 		ProcessRecord known = this.registry.on(local, record.process());
 		return known != null && known.epoch() > record.epoch()
@@ -457,7 +458,7 @@ public final class Activator {
 	 * Remove the handover state of processes from the directory, once their new instances
 	 * have run for the retention period.
 	 */
-	private void settleAfter(Duration retention, Collection<ProcessRecord> records) {
+	private void discardHandoverAfter(Duration retention, Collection<ProcessRecord> records) {
 		Map<String, Long> waiting = new HashMap<>();
 		for (ProcessRecord record : records) {
 			if (record.handover() != null) {
@@ -465,14 +466,14 @@ public final class Activator {
 			}
 		}
 		if (retention.isZero() || waiting.isEmpty()) {
-			settle(waiting);
+			discardHandover(waiting);
 		}
 		else {
-			this.context.later(retention, () -> settle(waiting));
+			this.context.later(retention, () -> discardHandover(waiting));
 		}
 	}
 
-	private void settle(Map<String, Long> waiting) {
+	private void discardHandover(Map<String, Long> waiting) {
 		waiting.forEach((id, epoch) -> {
 			if (this.supervisor.isUp(id, epoch)) {
 				this.reports.settled(id, epoch);
@@ -483,7 +484,7 @@ public final class Activator {
 	/**
 	 * The source from which an instance loads its state.
 	 */
-	private enum StateHome {
+	private enum StateLocation {
 
 		DIRECTORY, REGISTER, STORE
 

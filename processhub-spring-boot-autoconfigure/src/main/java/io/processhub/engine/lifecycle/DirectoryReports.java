@@ -41,7 +41,7 @@ public final class DirectoryReports {
 
 	private static final Log logger = LogFactory.getLog(DirectoryReports.class);
 
-	private static final Duration GATHER = Duration.ofMillis(50);
+	private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 
 	private final HubContext context;
 
@@ -59,7 +59,7 @@ public final class DirectoryReports {
 
 	private final StoredProcesses stored;
 
-	private final Map<String, SlotOperation> news = new HashMap<>();
+	private final Map<String, SlotOperation> pending = new HashMap<>();
 
 	private boolean scheduled;
 
@@ -81,7 +81,7 @@ public final class DirectoryReports {
 	}
 
 	public void restarted(String id, long epoch, int restarts) {
-		report(new SlotOperation.Amend(recordId(id, epoch), epoch, ProcessState.RUNNING, restarts));
+		report(new SlotOperation.UpdateStatus(recordId(id, epoch), epoch, ProcessState.RUNNING, restarts));
 		settled(id, epoch);
 	}
 
@@ -90,14 +90,14 @@ public final class DirectoryReports {
 	 */
 	public void ended(String id, long epoch) {
 		ProcessRecord record = this.registry.get(recordId(id, epoch));
-		report((record != null && record.number() > 0) ? new SlotOperation.Withdraw(id, record.incarnation())
-				: new SlotOperation.Remove(id, epoch));
+		report((record != null && record.replicaNumber() > 0)
+				? new SlotOperation.RemoveIncarnation(id, record.incarnation()) : new SlotOperation.Remove(id, epoch));
 	}
 
 	public void failed(String id, long epoch, int restarts) {
 		logger.warn("Process '%s' of hub '%s' permanently failed after %d restarts".formatted(id, this.context.hubId(),
 				restarts));
-		report(new SlotOperation.Amend(recordId(id, epoch), epoch, ProcessState.FAILED, restarts));
+		report(new SlotOperation.UpdateStatus(recordId(id, epoch), epoch, ProcessState.FAILED, restarts));
 	}
 
 	public boolean hasOtherInstance(String id, long epoch) {
@@ -115,8 +115,8 @@ public final class DirectoryReports {
 	 * reported.
 	 * @param first the record of the failed first instance
 	 */
-	void succeed(ProcessRecord first) {
-		report(new SlotOperation.Amend(first.id(), first.epoch(), ProcessState.FAILED, first.restarts()));
+	void promoteReplica(ProcessRecord first) {
+		report(new SlotOperation.UpdateStatus(first.id(), first.epoch(), ProcessState.FAILED, first.restarts()));
 	}
 
 	/**
@@ -125,7 +125,7 @@ public final class DirectoryReports {
 	 * @param epoch the epoch of the instance's assignment
 	 */
 	public void settled(String id, long epoch) {
-		report(new SlotOperation.Settle(recordId(id, epoch), epoch));
+		report(new SlotOperation.ClearHandover(recordId(id, epoch), epoch));
 	}
 
 	/**
@@ -141,20 +141,20 @@ public final class DirectoryReports {
 	}
 
 	private synchronized void report(SlotOperation operation) {
-		if (this.news.put(key(operation), operation) == null) {
+		if (this.pending.put(key(operation), operation) == null) {
 			this.busy.mark(List.of(operation.id()));
 		}
 		schedule();
 	}
 
 	private static String key(SlotOperation operation) {
-		return operation.id() + ((operation instanceof SlotOperation.Settle) ? "/settled" : "/news");
+		return operation.id() + ((operation instanceof SlotOperation.ClearHandover) ? "/settled" : "/news");
 	}
 
 	private void schedule() {
 		if (!this.scheduled) {
 			this.scheduled = true;
-			this.context.later(GATHER, this::flush);
+			this.context.later(BATCH_DELAY, this::flush);
 		}
 	}
 
@@ -166,34 +166,34 @@ public final class DirectoryReports {
 		List<SlotOperation> operations;
 		synchronized (this) {
 			this.scheduled = false;
-			operations = new ArrayList<>(this.news.values());
-			this.news.clear();
+			operations = new ArrayList<>(this.pending.values());
+			this.pending.clear();
 		}
 		if (operations.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
 		List<SlotOperation> settled = operations.stream()
-			.filter((each) -> each instanceof SlotOperation.Settle)
+			.filter((each) -> each instanceof SlotOperation.ClearHandover)
 			.toList();
 		List<SlotOperation> others = operations.stream()
-			.filter((each) -> !(each instanceof SlotOperation.Settle))
+			.filter((each) -> !(each instanceof SlotOperation.ClearHandover))
 			.toList();
-		return bring(others).thenCompose((done) -> bring(settled));
+		return send(others).thenCompose((done) -> send(settled));
 	}
 
-	private CompletionStage<Void> bring(List<SlotOperation> operations) {
+	private CompletionStage<Void> send(List<SlotOperation> operations) {
 		if (operations.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.directory.change(operations).handle((answers, failure) -> {
+		return this.directory.change(operations).handle((replies, failure) -> {
 			if (failure != null) {
-				keep(operations);
+				requeue(operations);
 				return null;
 			}
 			List<RegistryChange> changes = new ArrayList<>();
 			Map<String, List<ProcessRecord>> successors = new HashMap<>();
 			for (SlotOperation operation : operations) {
-				apply(operation, answers.get(operation.id()), changes, successors);
+				apply(operation, replies.get(operation.id()), changes, successors);
 			}
 			changes.forEach(this.registry::apply);
 			this.busy.unmark(operations.stream().map(SlotOperation::id).toList());
@@ -203,34 +203,34 @@ public final class DirectoryReports {
 		});
 	}
 
-	private synchronized void keep(List<SlotOperation> operations) {
+	private synchronized void requeue(List<SlotOperation> operations) {
 		for (SlotOperation operation : operations) {
-			if (this.news.putIfAbsent(key(operation), operation) != null) {
+			if (this.pending.putIfAbsent(key(operation), operation) != null) {
 				this.busy.unmark(List.of(operation.id()));
 			}
 		}
 		schedule();
 	}
 
-	private void apply(SlotOperation operation, DirectoryClient.@Nullable Answer answer, List<RegistryChange> changes,
-			Map<String, List<ProcessRecord>> successors) {
-		if (answer == null || !answer.done()) {
+	private void apply(SlotOperation operation, DirectoryClient.@Nullable RecordReply reply,
+			List<RegistryChange> changes, Map<String, List<ProcessRecord>> successors) {
+		if (reply == null || !reply.done()) {
 			return;
 		}
-		ProcessRecord current = answer.outcome().present();
-		if (current != null
-				&& (operation instanceof SlotOperation.Remove || operation instanceof SlotOperation.Withdraw)) {
-			changes.add(RegistryChange.removal(operation.id(), answer.outcome().revision(), current.incarnation()));
-			this.stored.removeEnded(List.of(current.withRevision(answer.outcome().revision())));
+		ProcessRecord current = reply.outcome().present();
+		if (current != null && (operation instanceof SlotOperation.Remove
+				|| operation instanceof SlotOperation.RemoveIncarnation)) {
+			changes.add(RegistryChange.removal(operation.id(), reply.outcome().revision(), current.incarnation()));
+			this.stored.removeEnded(List.of(current.withRevision(reply.outcome().revision())));
 		}
-		else if (operation instanceof SlotOperation.Amend amend && current != null) {
+		else if (operation instanceof SlotOperation.UpdateStatus amend && current != null) {
 			if (current.state() == amend.state()) {
 				changes.add(RegistryChange.of(current));
 			}
 			else {
 				this.registry.apply(RegistryChange.of(current));
 				successors.computeIfAbsent(current.node(), (node) -> new ArrayList<>())
-					.add(current.withHandover(answer.outcome().handover()));
+					.add(current.withHandover(reply.outcome().handover()));
 			}
 		}
 	}

@@ -73,13 +73,13 @@ public final class InstanceRemoval {
 		}
 		List<SlotOperation> removals = new ArrayList<>();
 		records.forEach((record) -> removals.add(new SlotOperation.Abandon(record.id(), record.epoch())));
-		return this.directory.change(removals).thenApply((answers) -> {
+		return this.directory.change(removals).thenApply((replies) -> {
 			List<RegistryChange> changes = new ArrayList<>();
-			answers.forEach((id, answer) -> {
-				if (answer.done() || answer.outcome().present() == null) {
+			replies.forEach((id, reply) -> {
+				if (reply.done() || reply.outcome().present() == null) {
 					RegistryChange change = RegistryChange.removal(id,
-							answer.done() ? answer.outcome().revision() : answer.slotRevision());
-					this.registry.correct(change, answer.slotRevision());
+							reply.done() ? reply.outcome().revision() : reply.slotRevision());
+					this.registry.correct(change, reply.slotRevision());
 					changes.add(change);
 				}
 			});

@@ -56,7 +56,7 @@ public final class LocalStart {
 	 * How long the reply to a start waits for the records of failed processes to be
 	 * removed.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(1);
 
 	private final HubContext context;
 
@@ -90,7 +90,7 @@ public final class LocalStart {
 	 * The requests in progress by token. A retry of a request can arrive while the
 	 * original is still in progress.
 	 */
-	private final Map<Long, Attempt> underWay = new ConcurrentHashMap<>();
+	private final Map<Long, Attempt> inProgress = new ConcurrentHashMap<>();
 
 	public LocalStart(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Replicas replicas, HookEvents events,
@@ -117,23 +117,24 @@ public final class LocalStart {
 	 * @param deadline the deadline on the monotonic clock
 	 * @return the outcomes by process id
 	 */
-	CompletionStage<Map<String, StartOutcome>> start(StartOrder order, long deadline) {
+	CompletionStage<Map<String, StartOutcome>> start(ProcessStartRequest request, long deadline) {
 		if (!this.nodes.cluster().quorum()) {
-			return CompletableFuture.completedStage(this.startErrors.fail(order.specs(), Reason.PARTITIONED,
-					String.valueOf(this.context.refusal(null).getMessage())));
+			return CompletableFuture.completedStage(this.startErrors.fail(request.specs(), Reason.PARTITIONED,
+					String.valueOf(this.context.noQuorumException(null).getMessage())));
 		}
-		Attempt attempt = new Attempt(order, new CompletableFuture<>());
-		Attempt before = this.underWay.putIfAbsent(order.token(), attempt);
-		if (before != null && before.includes(order)) {
+		Attempt attempt = new Attempt(request, new CompletableFuture<>());
+		Attempt before = this.inProgress.putIfAbsent(request.token(), attempt);
+		if (before != null && before.includes(request)) {
 			// Join the attempt in progress. If a second attempt ran beside it, the first
 			// one could fail and remove the processes that the second had started
-			return TimeLimit.bound(this.context, before.outcomesOf(order), TimeLimit.left(this.context, deadline),
-					() -> this.startErrors.late(order.specs()));
+			return TimeLimit.withTimeout(this.context, before.outcomesOf(request),
+					TimeLimit.remaining(this.context, deadline), () -> this.startErrors.timedOut(request.specs()));
 		}
 		return this.events
-			.then(this.events.starting(StartCause.REQUESTED, ids(order.specs())), () -> claim(order, deadline))
+			.afterHooks(this.events.starting(StartCause.REQUESTED, ids(request.specs())),
+					() -> claim(request, deadline))
 			.whenComplete((outcomes, failure) -> {
-				this.underWay.remove(order.token(), attempt);
+				this.inProgress.remove(request.token(), attempt);
 				if (outcomes != null) {
 					attempt.outcomes().complete(outcomes);
 				}
@@ -143,19 +144,19 @@ public final class LocalStart {
 			});
 	}
 
-	private CompletionStage<Map<String, StartOutcome>> claim(StartOrder order, long deadline) {
+	private CompletionStage<Map<String, StartOutcome>> claim(ProcessStartRequest request, long deadline) {
 		String local = this.context.node().id();
 		Cluster cluster = this.nodes.cluster();
 		Map<String, StartOutcome> refused = new HashMap<>();
-		List<SlotOperation> claims = new ArrayList<>(order.size());
-		for (StoredSpec spec : order.specs()) {
+		List<SlotOperation> claims = new ArrayList<>(request.size());
+		for (StoredSpec spec : request.specs()) {
 			if (!cluster.fitsHere(spec)) {
 				// The sender chose this node without knowing its labels, or the labels
 				// that the type requires
-				refused.put(spec.id(), new Failed(this.startErrors.unlabelled(spec, cluster)));
+				refused.put(spec.id(), new Failed(this.startErrors.missingLabels(spec, cluster)));
 			}
 			else if (this.context.types().get(spec.type()) != null) {
-				claims.add(new SlotOperation.Claim(spec, local, order.token()));
+				claims.add(new SlotOperation.Claim(spec, local, request.token()));
 			}
 			else {
 				refused.put(spec.id(),
@@ -163,20 +164,20 @@ public final class LocalStart {
 								"Node %s has no process type '%s'".formatted(this.context.node(), spec.type()))));
 			}
 		}
-		List<String> ids = order.specs().stream().map(StoredSpec::id).toList();
+		List<String> ids = request.specs().stream().map(StoredSpec::id).toList();
 		this.busy.mark(ids);
-		CompletionStage<Map<String, DirectoryClient.Answer>> claimed = this.synchronizer
+		CompletionStage<Map<String, DirectoryClient.RecordReply>> claimed = this.synchronizer
 			.restorations(claims.stream().map(SlotOperation::id).toList())
 			.thenCompose((restorations) -> this.directory.change(withKnownRecords(claims, restorations)));
 		CompletionStage<Map<String, StartOutcome>> ended = claimed
-			.thenCompose((answers) -> run(order, answers, deadline))
+			.thenCompose((replies) -> run(request, replies, deadline))
 			.whenComplete((result, failure) -> this.busy.unmark(ids));
 		return TimeLimit
-			.bound(this.context, claimed.thenApply((answers) -> true), TimeLimit.left(this.context, deadline),
-					() -> false)
+			.withTimeout(this.context, claimed.thenApply((replies) -> true),
+					TimeLimit.remaining(this.context, deadline), () -> false)
 			.thenCompose((answered) -> answered ? ended
-					: CompletableFuture.completedStage(this.startErrors.late(order.specs())))
-			.exceptionally((failure) -> this.startErrors.fail(order.specs(), Reason.UNAVAILABLE,
+					: CompletableFuture.completedStage(this.startErrors.timedOut(request.specs())))
+			.exceptionally((failure) -> this.startErrors.fail(request.specs(), Reason.UNAVAILABLE,
 					"The directory did not answer: " + FailureCode.unwrap(failure).getMessage()))
 			.thenApply((outcomes) -> {
 				outcomes.putAll(refused);
@@ -202,46 +203,46 @@ public final class LocalStart {
 		return operations;
 	}
 
-	private CompletionStage<Map<String, StartOutcome>> run(StartOrder order,
-			Map<String, DirectoryClient.Answer> answers, long deadline) {
+	private CompletionStage<Map<String, StartOutcome>> run(ProcessStartRequest request,
+			Map<String, DirectoryClient.RecordReply> replies, long deadline) {
 		String local = this.context.node().id();
-		Map<String, StartOutcome> outcomes = new HashMap<>(order.size() * 2);
+		Map<String, StartOutcome> outcomes = new HashMap<>(request.size() * 2);
 		Map<String, ProcessRecord> claimed = new LinkedHashMap<>();
 		List<ProcessRecord> repeated = new ArrayList<>();
-		for (StoredSpec spec : order.specs()) {
-			DirectoryClient.Answer answer = answers.get(spec.id());
-			if (answer == null) {
+		for (StoredSpec spec : request.specs()) {
+			DirectoryClient.RecordReply reply = replies.get(spec.id());
+			if (reply == null) {
 				continue;
 			}
-			ProcessRecord current = answer.outcome().present();
-			if (answer.done()) {
+			ProcessRecord current = reply.outcome().present();
+			if (reply.done()) {
 				claimed.put(spec.id(),
-						new ProcessRecord(spec, local, order.token(), answer.outcome().epoch(),
-								answer.outcome().revision(), ProcessState.RUNNING, 0, order.token(),
-								answer.outcome().handover()));
+						new ProcessRecord(spec, local, request.token(), reply.outcome().epoch(),
+								reply.outcome().revision(), ProcessState.RUNNING, 0, request.token(),
+								reply.outcome().handover()));
 			}
 			else if (current != null) {
 				this.registry.apply(RegistryChange.of(current));
-				if (!order.waking() && isWaking(current)) {
+				if (!request.activating() && isBeingActivated(current)) {
 					outcomes.putAll(this.startErrors.fail(List.of(spec), Reason.UNAVAILABLE,
 							"A reminder is reactivating this process; retry the start"));
 					continue;
 				}
 				// Recognize an earlier attempt of this request by the incarnation and not
 				// by the node, because another node may have taken the process over since
-				boolean own = current.incarnation() == order.token();
+				boolean own = current.incarnation() == request.token();
 				if (own) {
 					repeated.add(current);
 				}
-				outcomes.put(spec.id(), order.checkExisting() && !own ? new Failed(this.startErrors.exists(current))
+				outcomes.put(spec.id(), request.checkExisting() && !own ? new Failed(this.startErrors.exists(current))
 						: Started.existing(current));
 			}
 		}
-		if (TimeLimit.left(this.context, deadline).isNegative()) {
+		if (TimeLimit.remaining(this.context, deadline).isNegative()) {
 			// The deadline has passed, so the caller has already received a failure. Undo
 			// the claims, except for processes that have a handover state to preserve
-			outcomes.putAll(this.startErrors.late(claimed.values().stream().map(ProcessRecord::spec).toList()));
-			startForGood(claimed.values().stream().filter((record) -> record.handover() != null).toList());
+			outcomes.putAll(this.startErrors.timedOut(claimed.values().stream().map(ProcessRecord::spec).toList()));
+			startWithRetries(claimed.values().stream().filter((record) -> record.handover() != null).toList());
 			return abandon(claimed.values().stream().filter((record) -> record.handover() == null).toList())
 				.thenApply((removed) -> outcomes);
 		}
@@ -249,7 +250,7 @@ public final class LocalStart {
 		// claimed them may have been lost before it did so
 		return this.stored.add(repeated)
 			.thenCompose((added) -> confirm(repeated, outcomes))
-			.thenCompose((confirmed) -> bringUp(order, claimed, deadline))
+			.thenCompose((confirmed) -> activate(request, claimed, deadline))
 			.thenCompose((failures) -> {
 				failures.forEach((id, failure) -> outcomes.put(id, this.startErrors.failed(id, failure)));
 				this.stored.started(claimed.keySet().stream().filter((id) -> !failures.containsKey(id)).toList());
@@ -266,8 +267,8 @@ public final class LocalStart {
 	 * Return whether this node is activating a passivated process but has not loaded it
 	 * from the store yet. The process may have been stopped and deleted from the store.
 	 */
-	private boolean isWaking(ProcessRecord current) {
-		return HubContext.isWaking(current.incarnation()) && current.node().equals(this.context.node().id())
+	private boolean isBeingActivated(ProcessRecord current) {
+		return HubContext.isActivationToken(current.incarnation()) && current.node().equals(this.context.node().id())
 				&& !this.supervisor.contains(current.id());
 	}
 
@@ -280,8 +281,8 @@ public final class LocalStart {
 			return CompletableFuture.completedStage(null);
 		}
 		return this.directory.read(repeated.stream().map(ProcessRecord::id).toList())
-			.thenAccept((answers) -> answers.forEach((id, answer) -> {
-				if (!answer.done()) {
+			.thenAccept((replies) -> replies.forEach((id, reply) -> {
+				if (!reply.done()) {
 					outcomes.put(id,
 							this.startErrors.failed(id, new TimeoutException("The process did not start in time")));
 				}
@@ -294,30 +295,30 @@ public final class LocalStart {
 	 * the process, and a failed start is retried as if it had crashed.
 	 * @return the failures, excluding processes whose start is being retried
 	 */
-	private CompletionStage<Map<String, Throwable>> bringUp(StartOrder order, Map<String, ProcessRecord> claimed,
-			long deadline) {
+	private CompletionStage<Map<String, Throwable>> activate(ProcessStartRequest request,
+			Map<String, ProcessRecord> claimed, long deadline) {
 		CompletionStage<Map<String, Throwable>> activated = this.activator.activateNew(claimed.values(),
-				order.waking() ? ProcessStart.WOKEN : ProcessStart.CREATED);
+				request.activating() ? ProcessStart.WOKEN : ProcessStart.CREATED);
 		List<ProcessRecord> others = claimed.values()
 			.stream()
-			.filter((record) -> !order.forGood() && record.handover() == null)
+			.filter((record) -> !request.retrying() && record.handover() == null)
 			.toList();
-		return inTime(activated, others, deadline).thenApply((failures) -> {
+		return awaitStarted(activated, others, deadline).thenApply((failures) -> {
 			Map<String, Throwable> left = new HashMap<>(failures);
 			List<ProcessRecord> again = claimed.values().stream().filter((record) -> {
 				Throwable failure = failures.get(record.id());
 				return failure != null && (record.handover() != null
-						|| (order.forGood() && StartErrors.reason(failure) == Reason.START_FAILED));
+						|| (request.retrying() && StartErrors.reason(failure) == Reason.START_FAILED));
 			}).toList();
 			again.forEach((record) -> left.remove(record.id()));
-			startForGood(again);
+			startWithRetries(again);
 			return left;
 		});
 	}
 
-	private void startForGood(List<ProcessRecord> records) {
+	private void startWithRetries(List<ProcessRecord> records) {
 		if (!records.isEmpty()) {
-			this.activator.activateForGood(records);
+			this.activator.activateWithRetries(records);
 		}
 	}
 
@@ -329,11 +330,11 @@ public final class LocalStart {
 			long deadline) {
 		Map<String, ProcessRecord> up = new LinkedHashMap<>(claimed);
 		up.keySet().removeAll(failed);
-		CompletionStage<Void> replicated = this.replicas.areNone(this.nodes.cluster())
-				? CompletableFuture.completedStage(null) : this.replicator.complete(up.keySet());
+		CompletionStage<Void> replicated = this.replicas.isSingleInstance(this.nodes.cluster())
+				? CompletableFuture.completedStage(null) : this.replicator.addMissing(up.keySet());
 		return TimeLimit
-			.bound(this.context, replicated.exceptionally((failure) -> null), TimeLimit.left(this.context, deadline),
-					() -> null)
+			.withTimeout(this.context, replicated.exceptionally((failure) -> null),
+					TimeLimit.remaining(this.context, deadline), () -> null)
 			.thenApply((done) -> {
 				Map<String, StartOutcome> started = new HashMap<>(up.size() * 2);
 				up.forEach((id, record) -> started.put(id, Started.of(record, this.registry.replicas(id))));
@@ -355,7 +356,7 @@ public final class LocalStart {
 			.thenCompose((gone) -> this.stored
 				.removeFailed(records.stream().filter((record) -> gone.contains(record.id())).toList()))
 			.whenComplete((removed, failure) -> this.busy.unmark(ids));
-		return TimeLimit.bound(this.context, abandoned, PATIENCE, () -> null);
+		return TimeLimit.withTimeout(this.context, abandoned, REMOVAL_TIMEOUT, () -> null);
 	}
 
 	/**
@@ -363,9 +364,9 @@ public final class LocalStart {
 	 * passed. A process that has not started by the deadline is stopped and reported as
 	 * failed.
 	 */
-	private CompletionStage<Map<String, Throwable>> inTime(CompletionStage<Map<String, Throwable>> activation,
+	private CompletionStage<Map<String, Throwable>> awaitStarted(CompletionStage<Map<String, Throwable>> activation,
 			Collection<ProcessRecord> records, long deadline) {
-		return TimeLimit.bound(this.context, activation, TimeLimit.left(this.context, deadline), () -> {
+		return TimeLimit.withTimeout(this.context, activation, TimeLimit.remaining(this.context, deadline), () -> {
 			Map<String, Throwable> late = new HashMap<>();
 			Map<String, Long> epochs = new HashMap<>();
 			for (ProcessRecord record : records) {
@@ -388,13 +389,13 @@ public final class LocalStart {
 	/**
 	 * A start request in progress, with the future of its outcomes by process id.
 	 */
-	private record Attempt(StartOrder order, CompletableFuture<Map<String, StartOutcome>> outcomes) {
+	private record Attempt(ProcessStartRequest request, CompletableFuture<Map<String, StartOutcome>> outcomes) {
 
-		boolean includes(StartOrder other) {
-			return Set.copyOf(ids(this.order.specs()).get()).containsAll(ids(other.specs()).get());
+		boolean includes(ProcessStartRequest other) {
+			return Set.copyOf(ids(this.request.specs()).get()).containsAll(ids(other.specs()).get());
 		}
 
-		CompletionStage<Map<String, StartOutcome>> outcomesOf(StartOrder some) {
+		CompletionStage<Map<String, StartOutcome>> outcomesOf(ProcessStartRequest some) {
 			return this.outcomes.thenApply((all) -> {
 				Map<String, StartOutcome> wanted = new HashMap<>(all);
 				wanted.keySet().retainAll(Set.copyOf(ids(some.specs()).get()));

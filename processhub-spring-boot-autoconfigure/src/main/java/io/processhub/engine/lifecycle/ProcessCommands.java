@@ -43,8 +43,8 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.CallContext;
 import io.processhub.engine.routing.CallFuture;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubActivity;
@@ -66,7 +66,7 @@ public final class ProcessCommands {
 	 * How long a caller waits for the directory requests that follow a start: the removal
 	 * of failed processes, or the lookup of existing ones.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	private static final Duration FOLLOW_UP_TIMEOUT = Duration.ofSeconds(1);
 
 	private static final Duration ABSENCE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -84,7 +84,7 @@ public final class ProcessCommands {
 
 	private final Observer observer;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final CallContext calls;
 
@@ -99,7 +99,7 @@ public final class ProcessCommands {
 	private final RateLimitedLog failures;
 
 	public ProcessCommands(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			AbsenceCheck absence, Observer observer, Clearance clearance, CallContext calls, Stopper stopper,
+			AbsenceCheck absence, Observer observer, NodeReadiness readiness, CallContext calls, Stopper stopper,
 			Starter starter, SpecReader specs, StartErrors startErrors, StartResults results) {
 		this.startErrors = startErrors;
 		this.results = results;
@@ -109,7 +109,7 @@ public final class ProcessCommands {
 		this.synchronizer = synchronizer;
 		this.absence = absence;
 		this.observer = observer;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.calls = calls;
 		this.stopper = stopper;
 		this.starter = starter;
@@ -125,11 +125,12 @@ public final class ProcessCommands {
 	 * Start processes for which no caller would retry a failed start. A process that
 	 * fails to start is restarted as if it had crashed, and is reported as started.
 	 */
-	public CompletableFuture<StartResult> startForGood(Collection<ProcessSpec> specs, StartOptions options) {
+	public CompletableFuture<StartResult> startWithRetries(Collection<ProcessSpec> specs, StartOptions options) {
 		return start(specs, options, true);
 	}
 
-	private CompletableFuture<StartResult> start(Collection<ProcessSpec> specs, StartOptions options, boolean forGood) {
+	private CompletableFuture<StartResult> start(Collection<ProcessSpec> specs, StartOptions options,
+			boolean retrying) {
 		List<StoredSpec> stored = this.specs.read(specs, options.metadata(),
 				this.specs.mapping(options.childMapping()));
 		CallFuture<StartResult> result = new CallFuture<>(this.calls) {
@@ -137,7 +138,7 @@ public final class ProcessCommands {
 			@Override
 			public boolean beginToWait(ProcessSupervisor supervisor) {
 				return supervisor.callers()
-					.beginToWait(stored.stream().map(StoredSpec::id).toList(), true, this::refuseToWait);
+					.beginWait(stored.stream().map(StoredSpec::id).toList(), true, this::failAsDeadlocked);
 			}
 
 		};
@@ -146,22 +147,22 @@ public final class ProcessCommands {
 		if (stored.isEmpty()) {
 			result.succeed(new StartResult(this.context.hubId(), Status.STARTED, Map.of(), List.of(), false));
 		}
-		else if (this.specs.areAltered()) {
-			alter(specs, options, forGood, result);
+		else if (this.specs.hasAlterHooks()) {
+			alter(specs, options, retrying, result);
 		}
 		else {
-			start(stored, options, forGood, result);
+			start(stored, options, retrying, result);
 		}
-		return result.made();
+		return result.submitted();
 	}
 
 	/**
 	 * Pass the specs through the {@code CHILD_DATA_ALTER} hooks, and start the result.
 	 */
-	private void alter(Collection<ProcessSpec> specs, StartOptions options, boolean forGood,
+	private void alter(Collection<ProcessSpec> specs, StartOptions options, boolean retrying,
 			CallFuture<StartResult> result) {
 		this.specs.altered(specs, options)
-			.thenAccept((stored) -> start(stored, options, forGood, result))
+			.thenAccept((stored) -> start(stored, options, retrying, result))
 			.exceptionally((failure) -> {
 				result.end(unavailable(failure));
 				return null;
@@ -175,21 +176,22 @@ public final class ProcessCommands {
 	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StartResult> startMissing(List<StoredSpec> specs, long deadline) {
-		return carryOut(new StartOrder(this.context.token(), 0, false, specs, false, false), deadline);
+		return execute(new ProcessStartRequest(this.context.token(), 0, false, specs, false, false), deadline);
 	}
 
 	/**
 	 * Activate passivated processes, unless they have been stopped in the meantime.
 	 * @param deadline the deadline on the monotonic clock
 	 */
-	public CompletionStage<StartResult> wake(List<StoredSpec> specs, long deadline) {
-		return carryOut(new StartOrder(this.context.wakingToken(), 0, false, specs, false, true), deadline);
+	public CompletionStage<StartResult> activate(List<StoredSpec> specs, long deadline) {
+		return execute(new ProcessStartRequest(this.context.activationToken(), 0, false, specs, false, true), deadline);
 	}
 
-	private void start(List<StoredSpec> stored, StartOptions options, boolean forGood, CallFuture<StartResult> result) {
+	private void start(List<StoredSpec> stored, StartOptions options, boolean retrying,
+			CallFuture<StartResult> result) {
 		long from = this.context.now();
-		this.clearance.whenCertain(options.timeout())
-			.thenCompose((certain) -> start(stored, options, forGood, from))
+		this.clearance.whenViewCurrent(options.timeout())
+			.thenCompose((certain) -> start(stored, options, retrying, from))
 			.exceptionally((failure) -> {
 				List<ProcessError> errors = errors(stored.stream().map(StoredSpec::id).toList(), failure);
 				log(options.disableLogging(), "started", 0, errors, from);
@@ -233,31 +235,34 @@ public final class ProcessCommands {
 		return ids.stream().map((id) -> new ProcessError(id, null, Reason.UNAVAILABLE, text)).toList();
 	}
 
-	private CompletionStage<StartResult> start(List<StoredSpec> stored, StartOptions options, boolean forGood,
+	private CompletionStage<StartResult> start(List<StoredSpec> stored, StartOptions options, boolean retrying,
 			long from) {
 		if (!options.checkExisting()) {
-			return order(stored, options, forGood, from);
+			return requestStart(stored, options, retrying, from);
 		}
 		long deadline = from + options.timeout().toNanos();
-		return TimeLimit.answered(this.context, existing(stored), deadline)
-			.thenCompose((existing) -> existing.isEmpty() ? order(stored, options, forGood, from) : CompletableFuture
-				.completedStage(new StartResult(this.context.hubId(), Status.FAILED, Map.of(), existing, false)));
+		return TimeLimit.withDirectoryDeadline(this.context, existing(stored), deadline)
+			.thenCompose((existing) -> existing.isEmpty() ? requestStart(stored, options, retrying, from)
+					: CompletableFuture.completedStage(
+							new StartResult(this.context.hubId(), Status.FAILED, Map.of(), existing, false)));
 	}
 
-	private CompletionStage<StartResult> order(List<StoredSpec> stored, StartOptions options, boolean forGood,
+	private CompletionStage<StartResult> requestStart(List<StoredSpec> stored, StartOptions options, boolean retrying,
 			long from) {
-		StartOrder order = new StartOrder(this.context.token(), 0, options.checkExisting(), stored, forGood, false);
-		Set<String> givenUp = givenUp(stored);
-		return carryOut(order, from + options.timeout().toNanos())
-			.thenCompose((started) -> takeBack(order, started, givenUp).thenApply((done) -> started))
+		ProcessStartRequest request = new ProcessStartRequest(this.context.token(), 0, options.checkExisting(), stored,
+				retrying, false);
+		Set<String> permanentlyFailed = permanentlyFailed(stored);
+		return execute(request, from + options.timeout().toNanos())
+			.thenCompose(
+					(started) -> undoFailedStarts(request, started, permanentlyFailed).thenApply((done) -> started))
 			.thenCompose((started) -> {
 				log(options.disableLogging(), "started", started.ids().size(), started.errors(), from);
 				return (started.errors().isEmpty() || options.onFailure() == OnFailure.CONTINUE)
-						? CompletableFuture.completedStage(started) : rollBack(order, started, options);
+						? CompletableFuture.completedStage(started) : rollBack(request, started, options);
 			});
 	}
 
-	private Set<String> givenUp(List<StoredSpec> stored) {
+	private Set<String> permanentlyFailed(List<StoredSpec> stored) {
 		return stored.stream()
 			.map((spec) -> this.registry.get(spec.id()))
 			.filter((current) -> current != null && current.state() == ProcessState.FAILED)
@@ -265,13 +270,13 @@ public final class ProcessCommands {
 			.collect(Collectors.toSet());
 	}
 
-	private CompletionStage<StartResult> carryOut(StartOrder order, long deadline) {
-		int lineage = this.directory.lineage();
-		return this.starter.start(order, deadline)
-			.exceptionally((failure) -> this.startErrors.fail(order.specs(), Reason.UNAVAILABLE,
+	private CompletionStage<StartResult> execute(ProcessStartRequest request, long deadline) {
+		int lineage = this.directory.generation();
+		return this.starter.start(request, deadline)
+			.exceptionally((failure) -> this.startErrors.fail(request.specs(), Reason.UNAVAILABLE,
 					String.valueOf(FailureCode.unwrap(failure).getMessage())))
 			.thenCompose((outcomes) -> learn(outcomes, this.directory.isCurrent(lineage)))
-			.thenApply((outcomes) -> this.results.of(order.specs(), outcomes, order.token(),
+			.thenApply((outcomes) -> this.results.of(request.specs(), outcomes, request.token(),
 					this.directory.isCurrent(lineage)));
 	}
 
@@ -311,44 +316,48 @@ public final class ProcessCommands {
 				unknown.add(id);
 			}
 		});
-		return unknown.isEmpty() ? CompletableFuture.completedStage(outcomes) : TimeLimit.bound(this.context,
-				this.synchronizer.learn(unknown).handle((learned, failure) -> outcomes), PATIENCE, () -> outcomes);
+		return unknown.isEmpty() ? CompletableFuture.completedStage(outcomes)
+				: TimeLimit.withTimeout(this.context,
+						this.synchronizer.learn(unknown).handle((learned, failure) -> outcomes), FOLLOW_UP_TIMEOUT,
+						() -> outcomes);
 	}
 
 	/**
 	 * Remove the processes that are reported to the caller as failed, because they may
 	 * have started nevertheless.
-	 * @param givenUp the processes that had failed permanently before this request, which
-	 * are kept because they may have a state
+	 * @param permanentlyFailed the processes that had failed permanently before this
+	 * request, which are kept because they may have a state
 	 * @return a stage that completes when the processes are removed, or after a short
 	 * timeout
 	 */
-	private CompletionStage<Void> takeBack(StartOrder order, StartResult started, Set<String> givenUp) {
+	private CompletionStage<Void> undoFailedStarts(ProcessStartRequest request, StartResult started,
+			Set<String> permanentlyFailed) {
 		List<String> failed = new ArrayList<>();
 		for (ProcessError error : started.errors()) {
-			if (error.reason() != Reason.ALREADY_STARTED && !givenUp.contains(error.id())) {
+			if (error.reason() != Reason.ALREADY_STARTED && !permanentlyFailed.contains(error.id())) {
 				failed.add(error.id());
 			}
 		}
 		if (failed.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		Duration patience = StopOptions.defaults().timeout();
-		CompletionStage<Void> takenBack = this.clearance.whenCertain(patience)
-			.thenCompose((certain) -> this.stopper.takeBack(failed, order.token(), later(patience)))
+		Duration timeout = StopOptions.defaults().timeout();
+		CompletionStage<Void> takenBack = this.clearance.whenViewCurrent(timeout)
+			.thenCompose((certain) -> this.stopper.undoStart(failed, request.token(), deadlineAfter(timeout)))
 			.exceptionally((failure) -> null);
-		return TimeLimit.bound(this.context, takenBack, PATIENCE, () -> null);
+		return TimeLimit.withTimeout(this.context, takenBack, FOLLOW_UP_TIMEOUT, () -> null);
 	}
 
-	private long later(Duration time) {
+	private long deadlineAfter(Duration time) {
 		return this.context.now() + time.toNanos();
 	}
 
-	private CompletionStage<StartResult> rollBack(StartOrder order, StartResult started, StartOptions options) {
+	private CompletionStage<StartResult> rollBack(ProcessStartRequest request, StartResult started,
+			StartOptions options) {
 		if (started.ids().isEmpty()) {
 			return CompletableFuture.completedStage(started);
 		}
-		return this.stopper.withdraw(started.ids(), order.token(), later(options.timeout()))
+		return this.stopper.withdraw(started.ids(), request.token(), deadlineAfter(options.timeout()))
 			.thenApply((stopped) -> new StartResult(this.context.hubId(), Status.ROLLED_BACK, Map.of(),
 					started.errors(), true, started.ids()));
 	}
@@ -358,14 +367,14 @@ public final class ProcessCommands {
 	 * @return a stage that completes when the directory is updated, and fails if the
 	 * process does not exist
 	 */
-	public CompletionStage<Void> describe(String id, Map<String, String> metadata) {
+	public CompletionStage<Void> replaceMetadata(String id, Map<String, String> metadata) {
 		this.specs.checkId(id);
 		this.specs.checkMetadata(id, null, metadata);
 		Map<String, Map<String, String>> change = Map.of(id, Map.copyOf(metadata));
-		return describe(change)
+		return replaceMetadata(change)
 			.thenCompose((current) -> current.isEmpty()
-					? this.absence.awaitAbsent(List.of(id), later(ABSENCE_TIMEOUT))
-						.thenCompose((absent) -> absent.isEmpty() ? describe(change)
+					? this.absence.awaitAbsent(List.of(id), deadlineAfter(ABSENCE_TIMEOUT))
+						.thenCompose((absent) -> absent.isEmpty() ? replaceMetadata(change)
 								: CompletableFuture.completedStage(current))
 					: CompletableFuture.completedStage(current))
 			.thenAccept((current) -> {
@@ -381,17 +390,17 @@ public final class ProcessCommands {
 	 * @param metadata the new metadata by process id
 	 * @return the registry changes of the processes that exist
 	 */
-	public CompletionStage<List<RegistryChange>> describe(Map<String, Map<String, String>> metadata) {
+	public CompletionStage<List<RegistryChange>> replaceMetadata(Map<String, Map<String, String>> metadata) {
 		List<SlotOperation> operations = new ArrayList<>();
-		metadata.forEach((id, pairs) -> operations.add(new SlotOperation.Describe(id, pairs)));
-		return this.directory.change(operations).thenApply((answers) -> {
-			List<RegistryChange> described = answers.values()
+		metadata.forEach((id, pairs) -> operations.add(new SlotOperation.UpdateMetadata(id, pairs)));
+		return this.directory.change(operations).thenApply((replies) -> {
+			List<RegistryChange> described = replies.values()
 				.stream()
-				.map((answer) -> answer.outcome().present())
+				.map((reply) -> reply.outcome().present())
 				.filter(Objects::nonNull)
 				.map(RegistryChange::of)
 				.toList();
-			this.synchronizer.announce(described);
+			this.synchronizer.applyAndPublish(described);
 			return described;
 		});
 	}
@@ -402,10 +411,10 @@ public final class ProcessCommands {
 		List<String> distinct = ids.stream().distinct().toList();
 		if (distinct.isEmpty()) {
 			result.succeed(new StopResult(this.context.hubId(), Set.of(), List.of()));
-			return result.made();
+			return result.submitted();
 		}
 		long from = this.context.now();
-		return result.follow(this.clearance.whenCertain(options.timeout())
+		return result.follow(this.clearance.whenViewCurrent(options.timeout())
 			.thenCompose((certain) -> this.stopper.stop(distinct, from + options.timeout().toNanos()))
 			.exceptionally((failure) -> new StopResult(this.context.hubId(), Set.of(), errors(distinct, failure)))
 			.thenApply((stopped) -> {

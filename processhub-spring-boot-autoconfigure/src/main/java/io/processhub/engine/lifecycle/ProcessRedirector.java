@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.HubContext;
@@ -50,23 +52,23 @@ public final class ProcessRedirector {
 
 	private final ReconcileTrigger trigger;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
-	private final RunOrders orders;
+	private final RunRequests runRequests;
 
 	private final InstanceRemoval removal;
 
 	public ProcessRedirector(HubContext context, Registry registry, DirectoryClient directory,
-			Synchronizer synchronizer, Nodes nodes, ReconcileTrigger trigger, UnopenedStates unopened, RunOrders orders,
-			InstanceRemoval removal) {
+			Synchronizer synchronizer, Nodes nodes, ReconcileTrigger trigger, UnreadableStates unreadable,
+			RunRequests runRequests, InstanceRemoval removal) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.trigger = trigger;
-		this.unopened = unopened;
-		this.orders = orders;
+		this.unreadable = unreadable;
+		this.runRequests = runRequests;
 		this.removal = removal;
 	}
 
@@ -76,7 +78,7 @@ public final class ProcessRedirector {
 	 * @param failures the deserialization failures by process id; the state of the other
 	 * processes is recorded as readable
 	 */
-	public void passOn(Collection<ProcessRecord> records, Map<String, Throwable> failures) {
+	public void redirect(Collection<ProcessRecord> records, Map<String, Throwable> failures) {
 		Cluster cluster = this.nodes.cluster();
 		Map<HubNode, List<ProcessRecord>> plan = new HashMap<>();
 		List<ProcessRecord> stranded = new ArrayList<>();
@@ -84,20 +86,20 @@ public final class ProcessRedirector {
 		for (ProcessRecord record : records) {
 			Throwable failure = failures.get(record.process());
 			if (failure == null) {
-				this.unopened.opened(record.process());
+				this.unreadable.markReadable(record.process());
 				continue;
 			}
-			if (record.number() > 0) {
+			if (record.replicaNumber() > 0) {
 				further.add(record);
 				continue;
 			}
 			String reason = ErrorText.message(failure);
-			this.unopened.refuse(this.context.node().id(), Map.of(record.process(), reason));
-			HubNode other = this.unopened.alternative(cluster, record);
+			this.unreadable.refuse(this.context.node().id(), Map.of(record.process(), reason));
+			HubNode other = this.unreadable.alternative(cluster, record);
 			if (other != null) {
 				plan.computeIfAbsent(other, (node) -> new ArrayList<>()).add(record);
 			}
-			else if (this.unopened.await(record.process(), reason)) {
+			else if (this.unreadable.markWaiting(record.process(), reason)) {
 				stranded.add(record);
 			}
 		}
@@ -109,7 +111,7 @@ public final class ProcessRedirector {
 			String first = stranded.get(0).process();
 			logger.error(("%d processes of hub '%s' wait because no node can read their state. They continue when a "
 					+ "node joins that can. The first is '%s': %s")
-				.formatted(stranded.size(), this.context.hubId(), first, this.unopened.whyWaiting(first)));
+				.formatted(stranded.size(), this.context.hubId(), first, this.unreadable.whyWaiting(first)));
 		}
 	}
 
@@ -130,8 +132,8 @@ public final class ProcessRedirector {
 			assignments.add(new SlotOperation.Assign(record.id(), record.epoch(), node.id(), token, null,
 					(there != null) ? there.id() : null));
 		}
-		return this.directory.change(assignments).thenCompose((answers) -> run(member, answers)).thenAccept((back) -> {
-			this.unopened.refuse(node.id(), back.reasons());
+		return this.directory.change(assignments).thenCompose((replies) -> run(member, replies)).thenAccept((back) -> {
+			this.unreadable.refuse(node.id(), back.reasons());
 			if (!back.reasons().isEmpty()) {
 				// The other node has returned some processes, so the reconciler of this
 				// node must handle them again
@@ -140,23 +142,23 @@ public final class ProcessRedirector {
 		});
 	}
 
-	private CompletionStage<ReturnedProcesses> run(String member, Map<String, DirectoryClient.Answer> answers) {
+	private CompletionStage<ReturnedProcesses> run(String member, Map<String, DirectoryClient.RecordReply> replies) {
 		List<ProcessRecord> assigned = new ArrayList<>();
 		List<RegistryChange> dropped = new ArrayList<>();
-		answers.forEach((id, answer) -> {
-			ProcessRecord current = answer.outcome().present();
-			if (answer.done() && current != null) {
+		replies.forEach((id, reply) -> {
+			ProcessRecord current = reply.outcome().present();
+			if (reply.done() && current != null) {
 				dropped.addAll(this.synchronizer.replacedBy(current));
 				this.registry.apply(RegistryChange.of(current));
-				assigned.add(current.withHandover(answer.outcome().handover()));
+				assigned.add(current.withHandover(reply.outcome().handover()));
 			}
 			else {
-				this.synchronizer.learn(id, answer);
+				this.synchronizer.learn(id, reply);
 			}
 		});
-		this.synchronizer.announce(dropped);
+		this.synchronizer.applyAndPublish(dropped);
 		return assigned.isEmpty() ? CompletableFuture.completedStage(ReturnedProcesses.NONE)
-				: this.orders.send(member, assigned);
+				: this.runRequests.send(member, assigned);
 	}
 
 }

@@ -67,13 +67,13 @@ public final class Replicator {
 
 	private final ReconcileTrigger trigger;
 
-	private final RunOrders orders;
+	private final RunRequests runRequests;
 
 	private final DirectoryReports reports;
 
 	public Replicator(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Replicas replicas, Loads loads,
-			ReconcileTrigger trigger, RunOrders orders, DirectoryReports reports) {
+			ReconcileTrigger trigger, RunRequests runRequests, DirectoryReports reports) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -84,7 +84,7 @@ public final class Replicator {
 		this.replicas = replicas;
 		this.loads = loads;
 		this.trigger = trigger;
-		this.orders = orders;
+		this.runRequests = runRequests;
 		this.reports = reports;
 	}
 
@@ -93,16 +93,16 @@ public final class Replicator {
 	 * @return {@code false} if a process was skipped because it is busy or not running
 	 * yet
 	 */
-	public CompletionStage<Boolean> completeAll() {
+	public CompletionStage<Boolean> addAllMissing() {
 		Cluster cluster = this.nodes.cluster();
-		if (this.replicas.areNone(cluster)) {
+		if (this.replicas.isSingleInstance(cluster)) {
 			return CompletableFuture.completedStage(true);
 		}
 		List<String> incomplete = new ArrayList<>();
 		boolean busy = false;
 		for (ProcessRecord record : this.registry.onNode(this.context.node().id())) {
-			succeed(record);
-			boolean working = record.number() == 0 && record.state() == ProcessState.RUNNING;
+			promoteIfFirstFailed(record);
+			boolean working = record.replicaNumber() == 0 && record.state() == ProcessState.RUNNING;
 			if (working && !this.replicas.plan(cluster, record, false).isComplete()) {
 				if (this.busy.contains(record.id()) || !this.supervisor.contains(record.id())) {
 					busy = true;
@@ -114,7 +114,7 @@ public final class Replicator {
 		}
 		// Do not await the result: adding replicas can be slow and must not block the
 		// reconciler
-		complete(incomplete);
+		addMissing(incomplete);
 		return CompletableFuture.completedStage(!busy);
 	}
 
@@ -122,11 +122,11 @@ public final class Replicator {
 	 * Have a replica on this node promoted if the first instance of its process has
 	 * failed permanently.
 	 */
-	private void succeed(ProcessRecord record) {
-		ProcessRecord first = (record.number() > 0) ? this.registry.get(record.process()) : null;
+	private void promoteIfFirstFailed(ProcessRecord record) {
+		ProcessRecord first = (record.replicaNumber() > 0) ? this.registry.get(record.process()) : null;
 		if (first != null && first.state() == ProcessState.FAILED && record.state() == ProcessState.RUNNING
 				&& this.supervisor.contains(record.process()) && !this.busy.contains(first.id())) {
-			this.reports.succeed(first);
+			this.reports.promoteReplica(first);
 		}
 	}
 
@@ -135,7 +135,7 @@ public final class Replicator {
 	 * @return a stage that completes when all new replicas are running or could not be
 	 * started
 	 */
-	CompletionStage<Void> complete(Collection<String> processes) {
+	CompletionStage<Void> addMissing(Collection<String> processes) {
 		Cluster cluster = this.loads.batch();
 		List<SlotOperation> operations = new ArrayList<>();
 		for (String process : processes) {
@@ -149,18 +149,18 @@ public final class Replicator {
 		}
 		this.busy.mark(processes);
 		return this.directory.change(operations)
-			.thenCompose((answers) -> run(operations, answers))
+			.thenCompose((replies) -> run(operations, replies))
 			.whenComplete((done, failure) -> {
 				this.busy.unmark(processes);
 				if (failure != null || processes.stream().anyMatch(this::isIncomplete)) {
-					this.trigger.later();
+					this.trigger.reconcileLater();
 				}
 			});
 	}
 
 	private boolean isIncomplete(String process) {
 		ProcessRecord first = this.registry.on(this.context.node().id(), process);
-		return first != null && first.number() == 0 && first.state() == ProcessState.RUNNING
+		return first != null && first.replicaNumber() == 0 && first.state() == ProcessState.RUNNING
 				&& !this.replicas.plan(this.nodes.cluster(), first, false).isComplete();
 	}
 
@@ -187,36 +187,37 @@ public final class Replicator {
 		return this.context.token();
 	}
 
-	private CompletionStage<Void> run(List<SlotOperation> operations, Map<String, DirectoryClient.Answer> answers) {
+	private CompletionStage<Void> run(List<SlotOperation> operations,
+			Map<String, DirectoryClient.RecordReply> replies) {
 		Map<String, List<ProcessRecord>> byNode = new HashMap<>();
 		List<RegistryChange> dropped = new ArrayList<>();
 		for (SlotOperation operation : operations) {
-			DirectoryClient.Answer answer = answers.get(operation.id());
-			if (answer == null) {
+			DirectoryClient.RecordReply reply = replies.get(operation.id());
+			if (reply == null) {
 				continue;
 			}
-			ProcessRecord current = answer.outcome().present();
-			if (!answer.done() || current == null) {
-				this.synchronizer.learn(operation.id(), answer);
+			ProcessRecord current = reply.outcome().present();
+			if (!reply.done() || current == null) {
+				this.synchronizer.learn(operation.id(), reply);
 			}
 			else if (operation instanceof SlotOperation.Abandon) {
-				dropped.add(RegistryChange.removal(operation.id(), answer.outcome().revision()));
+				dropped.add(RegistryChange.removal(operation.id(), reply.outcome().revision()));
 			}
 			else {
 				this.registry.apply(RegistryChange.of(current));
 				byNode.computeIfAbsent(current.node(), (node) -> new ArrayList<>())
-					.add(current.withHandover(answer.outcome().handover()));
+					.add(current.withHandover(reply.outcome().handover()));
 			}
 		}
-		this.synchronizer.announce(dropped);
-		List<CompletableFuture<?>> orders = new ArrayList<>();
+		this.synchronizer.applyAndPublish(dropped);
+		List<CompletableFuture<?>> runRequests = new ArrayList<>();
 		byNode.forEach((node, records) -> {
 			for (int from = 0; from < records.size(); from += BATCH) {
 				List<ProcessRecord> batch = records.subList(from, Math.min(from + BATCH, records.size()));
-				orders.add(run(node, batch).toCompletableFuture());
+				runRequests.add(run(node, batch).toCompletableFuture());
 			}
 		});
-		return CompletableFuture.allOf(orders.toArray(CompletableFuture[]::new));
+		return CompletableFuture.allOf(runRequests.toArray(CompletableFuture[]::new));
 	}
 
 	private CompletionStage<Void> run(String node, List<ProcessRecord> records) {
@@ -224,7 +225,7 @@ public final class Replicator {
 		if (member == null) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.orders.send(member, records).handle((answer, failure) -> {
+		return this.runRequests.send(member, records).handle((reply, failure) -> {
 			HubNode target = this.nodes.node(node);
 			if (failure != null) {
 				// No retry is needed, because the reconciler of that node finds its

@@ -16,16 +16,16 @@ import io.processhub.wire.WireWriter;
  * The processes that a node could not run and has returned to their previous node.
  *
  * @param reasons the reasons by process id
- * @param unopened the ids of the processes whose state the node cannot read, which should
- * therefore not be sent there again
+ * @param unreadable the ids of the processes whose state the node cannot read, which
+ * should therefore not be sent there again
  * @since 0.1.0
  */
-public record ReturnedProcesses(Map<String, String> reasons, Set<String> unopened) {
+public record ReturnedProcesses(Map<String, String> reasons, Set<String> unreadable) {
 
 	public static final ReturnedProcesses NONE = new ReturnedProcesses(Map.of(), Set.of());
 
 	public void writeTo(WireWriter writer) {
-		writer.writeStrings(this.reasons).writeAll(this.unopened, WireWriter::writeString);
+		writer.writeStrings(this.reasons).writeAll(this.unreadable, WireWriter::writeString);
 	}
 
 	public static ReturnedProcesses readFrom(WireReader reader) {

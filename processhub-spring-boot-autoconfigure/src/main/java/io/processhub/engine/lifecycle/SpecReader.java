@@ -27,8 +27,8 @@ import io.processhub.MessageSerializationException;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.UnknownProcessTypeException;
+import io.processhub.directory.Ids;
 import io.processhub.directory.Labels;
-import io.processhub.directory.OuterBlanks;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.placement.ProcessLookup;
@@ -88,7 +88,7 @@ public final class SpecReader {
 				throw invalid(null, "A process spec must not be null");
 			}
 			checkId(spec.id());
-			if (OuterBlanks.areAround(spec.id())) {
+			if (Ids.hasSurroundingWhitespace(spec.id())) {
 				throw invalid(spec.id(),
 						"The process id '%s' must not begin or end with a blank, because it would look like another id"
 							.formatted(spec.id()));
@@ -111,13 +111,13 @@ public final class SpecReader {
 	 */
 	public CompletionStage<List<StoredSpec>> read(Collection<ProcessSpec> specs, StartOptions options) {
 		List<StoredSpec> stored = read(specs, options.metadata(), mapping(options.childMapping()));
-		return areAltered() ? altered(specs, options) : CompletableFuture.completedStage(stored);
+		return hasAlterHooks() ? altered(specs, options) : CompletableFuture.completedStage(stored);
 	}
 
 	/**
 	 * Return whether any hook is registered that modifies specs before a start.
 	 */
-	boolean areAltered() {
+	boolean hasAlterHooks() {
 		return this.hooks.isHooked(HookKey.CHILD_DATA_ALTER);
 	}
 
@@ -147,7 +147,7 @@ public final class SpecReader {
 			throw invalid(id.substring(0, 32) + "…", "A process id of %d characters is too long, the limit is %d"
 				.formatted(id.length(), ProcessSpec.MAX_ID_LENGTH));
 		}
-		if (ReplicaId.isFurther(id)) {
+		if (ReplicaId.isAdditionalReplica(id)) {
 			throw invalid(id, "A process id must not contain the character U+0001 right before its last character");
 		}
 		if (!isUnicode(id)) {
@@ -166,8 +166,8 @@ public final class SpecReader {
 		checkMetadata(spec.id(), spec.tag(), merged(spec, metadata));
 		for (String label : spec.labels()) {
 			if (!Labels.isValid(label)) {
-				throw invalid(spec.id(),
-						"The label '%s' of process '%s' is not valid. %s".formatted(label, spec.id(), Labels.FORM));
+				throw invalid(spec.id(), "The label '%s' of process '%s' is not valid. %s".formatted(label, spec.id(),
+						Labels.SYNTAX_HINT));
 			}
 		}
 		Duration timeout = spec.shutdownTimeout();
@@ -198,7 +198,7 @@ public final class SpecReader {
 		if (form == null) {
 			return this.payloads.encode(spec.id(), "argument", argument);
 		}
-		if (!form.takes(argument)) {
+		if (!form.supportsArgument(argument)) {
 			throw invalid(spec.id(),
 					("The argument of process '%s' is a %s. Type '%s' is durable = STORE, so name the class with "
 							+ "'argumentType' in its @HubProcess annotation, or use text, numbers, lists and maps")
@@ -260,7 +260,7 @@ public final class SpecReader {
 	 * Reject declared processes, which must always be running, if their type would
 	 * passivate them when they are idle.
 	 */
-	public void checkStayAwake(Collection<StoredSpec> specs) {
+	public void checkNeverPassivated(Collection<StoredSpec> specs) {
 		for (StoredSpec spec : specs) {
 			ProcessType type = this.context.types().get(spec.type());
 			if (type != null && type.idle(spec.id()) != null) {
@@ -277,7 +277,7 @@ public final class SpecReader {
 	 * the process needs no restart. Arguments whose bytes differ are compared after
 	 * deserialization, because equal values can be serialized differently.
 	 */
-	public boolean runsAlike(StoredSpec one, StoredSpec other) {
+	public boolean isEquivalent(StoredSpec one, StoredSpec other) {
 		return one.type().equals(other.type()) && one.restart() == other.restart()
 				&& one.shutdownTimeout() == other.shutdownTimeout() && Objects.equals(one.tag(), other.tag())
 				&& one.places().equals(other.places())

@@ -53,7 +53,7 @@ public final class StartErrors {
 		return outcomes;
 	}
 
-	Map<String, StartOutcome> late(Collection<StoredSpec> specs) {
+	Map<String, StartOutcome> timedOut(Collection<StoredSpec> specs) {
 		return fail(specs, Reason.TIMEOUT, "The directory did not answer in time");
 	}
 
@@ -80,7 +80,7 @@ public final class StartErrors {
 					.formatted(spec.id(), this.context.hubId(), String.join(", ", spec.nodes()), names));
 	}
 
-	ProcessError unlabelled(StoredSpec spec, Cluster cluster) {
+	ProcessError missingLabels(StoredSpec spec, Cluster cluster) {
 		return new ProcessError(spec.id(), null, Reason.NODE_ABSENT,
 				"Process '%s' of hub '%s' needs %s, but no such node accepts it. Set 'processhub.cluster.labels' on a node"
 					.formatted(spec.id(), this.context.hubId(), Labels.describe(cluster.labels(spec))));

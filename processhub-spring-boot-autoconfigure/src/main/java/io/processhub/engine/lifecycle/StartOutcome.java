@@ -33,11 +33,11 @@ public sealed interface StartOutcome {
 	 * @param others the additional replicas of a new process
 	 */
 	record Started(String node, long epoch, long revision, boolean existing,
-			List<Other> others) implements StartOutcome {
+			List<AdditionalReplica> others) implements StartOutcome {
 
 		static Started of(ProcessRecord record, List<ProcessRecord> replicas) {
 			return new Started(record.node(), record.epoch(), record.revision(), false,
-					replicas.stream().map(Other::of).toList());
+					replicas.stream().map(AdditionalReplica::of).toList());
 		}
 
 		static Started existing(ProcessRecord record) {
@@ -51,7 +51,7 @@ public sealed interface StartOutcome {
 
 		private static Started readFrom(WireReader reader) {
 			return new Started(WireFields.readName(reader), WireFields.readEpoch(reader),
-					WireFields.readRevision(reader), reader.readBoolean(), reader.readAll(Other::readFrom));
+					WireFields.readRevision(reader), reader.readBoolean(), reader.readAll(AdditionalReplica::readFrom));
 		}
 
 	}
@@ -65,10 +65,11 @@ public sealed interface StartOutcome {
 	 * @param revision the revision of its record
 	 * @param token the token of its assignment
 	 */
-	record Other(int number, String node, long epoch, long revision, long token) {
+	record AdditionalReplica(int number, String node, long epoch, long revision, long token) {
 
-		static Other of(ProcessRecord record) {
-			return new Other(record.number(), record.node(), record.epoch(), record.revision(), record.token());
+		static AdditionalReplica of(ProcessRecord record) {
+			return new AdditionalReplica(record.replicaNumber(), record.node(), record.epoch(), record.revision(),
+					record.token());
 		}
 
 		private void writeTo(WireWriter writer) {
@@ -76,9 +77,9 @@ public sealed interface StartOutcome {
 			writer.writeLong(this.epoch).writeLong(this.revision).writeLong(this.token);
 		}
 
-		private static Other readFrom(WireReader reader) {
-			return new Other(WireFields.readReplica(reader), WireFields.readName(reader), WireFields.readEpoch(reader),
-					WireFields.readRevision(reader), reader.readLong());
+		private static AdditionalReplica readFrom(WireReader reader) {
+			return new AdditionalReplica(WireFields.readReplica(reader), WireFields.readName(reader),
+					WireFields.readEpoch(reader), WireFields.readRevision(reader), reader.readLong());
 		}
 
 	}

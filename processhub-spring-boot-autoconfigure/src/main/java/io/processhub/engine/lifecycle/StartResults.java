@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 import io.processhub.HubNode;
 import io.processhub.ProcessError;
 import io.processhub.ProcessError.Reason;
@@ -20,8 +21,8 @@ import io.processhub.StartResult.Status;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.StoredSpec;
+import io.processhub.engine.lifecycle.StartOutcome.AdditionalReplica;
 import io.processhub.engine.lifecycle.StartOutcome.Failed;
-import io.processhub.engine.lifecycle.StartOutcome.Other;
 import io.processhub.engine.lifecycle.StartOutcome.Started;
 import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.support.HubContext;
@@ -86,7 +87,7 @@ public final class StartResults {
 	private void learn(StoredSpec spec, Started started, long token) {
 		this.registry.apply(RegistryChange.of(new ProcessRecord(spec, started.node(), token, started.epoch(),
 				started.revision(), ProcessState.RUNNING, 0, token, null)));
-		for (Other other : started.others()) {
+		for (AdditionalReplica other : started.others()) {
 			this.registry.apply(RegistryChange
 				.of(new ProcessRecord(spec.withId(ReplicaId.of(spec.id(), other.number())), other.node(), token,
 						other.epoch(), other.revision(), ProcessState.RUNNING, 0, other.token(), null)));
@@ -100,7 +101,7 @@ public final class StartResults {
 		}
 		Map<HubNode, ProcessReference> references = new LinkedHashMap<>();
 		references.put(node, this.sender.reference(id, 0));
-		for (Other other : started.others()) {
+		for (AdditionalReplica other : started.others()) {
 			references.putIfAbsent(nodes.computeIfAbsent(other.node(), this.nodes::node),
 					this.sender.reference(id, other.number()));
 		}

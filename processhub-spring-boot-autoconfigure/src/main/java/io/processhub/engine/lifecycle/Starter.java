@@ -27,8 +27,8 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -64,20 +64,20 @@ public final class Starter {
 
 	private final Loads loads;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final LocalStart localStart;
 
 	private final StartErrors startErrors;
 
 	public Starter(HubContext context, Nodes nodes, Requests requests, HookEvents events, Loads loads,
-			Clearance clearance, LocalStart localStart, StartErrors startErrors) {
+			NodeReadiness readiness, LocalStart localStart, StartErrors startErrors) {
 		this.context = context;
 		this.nodes = nodes;
 		this.requests = requests;
 		this.events = events;
 		this.loads = loads;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.localStart = localStart;
 		this.startErrors = startErrors;
 	}
@@ -87,45 +87,46 @@ public final class Starter {
 	 * @param deadline the deadline on the monotonic clock
 	 * @return the outcomes by process id
 	 */
-	CompletionStage<Map<String, StartOutcome>> start(StartOrder order, long deadline) {
+	CompletionStage<Map<String, StartOutcome>> start(ProcessStartRequest startRequest, long deadline) {
 		Map<HubNode, List<StoredSpec>> byTarget = new LinkedHashMap<>();
-		Map<String, StartOutcome> outcomes = new HashMap<>(order.specs().size() * 2);
+		Map<String, StartOutcome> outcomes = new HashMap<>(startRequest.specs().size() * 2);
 		Cluster cluster = this.loads.batch();
-		List<StoredSpec> homeless = new ArrayList<>();
-		for (StoredSpec spec : order.specs()) {
+		List<StoredSpec> unplaced = new ArrayList<>();
+		for (StoredSpec spec : startRequest.specs()) {
 			HubNode target = cluster.target(spec);
 			if (target == null && cluster.isAbsent(spec)) {
 				outcomes.put(spec.id(), new Failed(this.startErrors.absent(spec, cluster)));
 			}
-			else if (target == null && cluster.lacks(cluster.labels(spec)) && !mayWait(order, deadline)) {
-				outcomes.put(spec.id(), new Failed(this.startErrors.unlabelled(spec, cluster)));
+			else if (target == null && cluster.lacks(cluster.labels(spec)) && !mayWait(startRequest, deadline)) {
+				outcomes.put(spec.id(), new Failed(this.startErrors.missingLabels(spec, cluster)));
 			}
 			else if (target == null) {
-				homeless.add(spec);
+				unplaced.add(spec);
 			}
 			else {
 				byTarget.computeIfAbsent(target, (node) -> new ArrayList<>()).add(spec);
 			}
 		}
 		List<CompletableFuture<?>> parts = new ArrayList<>();
-		if (!homeless.isEmpty()) {
-			parts.add(again(order.of(homeless), deadline,
+		if (!unplaced.isEmpty()) {
+			parts.add(retry(startRequest.withSpecs(unplaced), deadline,
 					"Hub '%s' has no node to run it on".formatted(this.context.hubId()))
 				.thenAccept((part) -> putAll(outcomes, part))
 				.toCompletableFuture());
 		}
 		byTarget.forEach((target, specs) -> {
-			if (order.hops() > 0 && !target.equals(this.context.node())) {
+			if (startRequest.hops() > 0 && !target.equals(this.context.node())) {
 				this.events.forwarded(target, ids(specs));
 			}
 			for (int from = 0; from < specs.size(); from += BATCH) {
 				List<StoredSpec> batch = specs.subList(from, Math.min(from + BATCH, specs.size()));
-				parts.add(startOn(target, order.of(batch), deadline).thenAccept((part) -> putAll(outcomes, part))
+				parts.add(startOn(target, startRequest.withSpecs(batch), deadline)
+					.thenAccept((part) -> putAll(outcomes, part))
 					.toCompletableFuture());
 			}
 		});
 		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-			.thenCompose((all) -> retryUnavailable(order, outcomes, deadline));
+			.thenCompose((all) -> retryUnavailable(startRequest, outcomes, deadline));
 	}
 
 	/**
@@ -134,9 +135,9 @@ public final class Starter {
 	 * anyway and must not delay application startup. Passivated processes do not wait
 	 * either, because they would delay the reminders of other processes.
 	 */
-	private boolean mayWait(StartOrder order, long deadline) {
-		return !order.forGood() && !order.waking()
-				&& TimeLimit.left(this.context, deadline).compareTo(LAST_ATTEMPT) > 0;
+	private boolean mayWait(ProcessStartRequest startRequest, long deadline) {
+		return !startRequest.retrying() && !startRequest.activating()
+				&& TimeLimit.remaining(this.context, deadline).compareTo(LAST_ATTEMPT) > 0;
 	}
 
 	/**
@@ -144,20 +145,20 @@ public final class Starter {
 	 * directory uses the token to recognize the processes that this request has already
 	 * claimed.
 	 */
-	private CompletionStage<Map<String, StartOutcome>> retryUnavailable(StartOrder order,
+	private CompletionStage<Map<String, StartOutcome>> retryUnavailable(ProcessStartRequest startRequest,
 			Map<String, StartOutcome> outcomes, long deadline) {
 		List<StoredSpec> unavailable = new ArrayList<>();
 		String why = null;
-		for (StoredSpec spec : order.specs()) {
+		for (StoredSpec spec : startRequest.specs()) {
 			if (outcomes.get(spec.id()) instanceof Failed failed && failed.error().reason() == Reason.UNAVAILABLE) {
 				unavailable.add(spec);
 				why = failed.error().message();
 			}
 		}
-		if (order.hops() > 0 || unavailable.isEmpty()) {
+		if (startRequest.hops() > 0 || unavailable.isEmpty()) {
 			return CompletableFuture.completedStage(outcomes);
 		}
-		return again(order.of(unavailable), deadline, why).thenApply((part) -> {
+		return retry(startRequest.withSpecs(unavailable), deadline, why).thenApply((part) -> {
 			putAll(outcomes, part);
 			return outcomes;
 		});
@@ -169,32 +170,34 @@ public final class Starter {
 		}
 	}
 
-	private CompletionStage<Map<String, StartOutcome>> startOn(HubNode target, StartOrder order, long deadline) {
+	private CompletionStage<Map<String, StartOutcome>> startOn(HubNode target, ProcessStartRequest startRequest,
+			long deadline) {
 		if (target.equals(this.context.node())) {
-			return this.localStart.start(order, deadline);
+			return this.localStart.start(startRequest, deadline);
 		}
 		String member = this.nodes.cluster().member(target.id());
-		Duration left = TimeLimit.left(this.context, deadline);
+		Duration left = TimeLimit.remaining(this.context, deadline);
 		if (member == null || left.isNegative() || left.isZero()) {
-			return again(order, deadline, "Node %s has left".formatted(target));
+			return retry(startRequest, deadline, "Node %s has left".formatted(target));
 		}
 		return this.requests
-			.ask(member, MessageKind.START, order.size() * 48, left,
-					(writer) -> order.writeTo(writer, left.toMillis() * 9 / 10))
+			.ask(member, MessageKind.START, startRequest.size() * 48, left,
+					(writer) -> startRequest.writeTo(writer, left.toMillis() * 9 / 10))
 			.thenApply(StartOutcome::readAll)
 			.handle((outcomes, failure) -> (failure == null)
 					? CompletableFuture.<Map<String, StartOutcome>>completedStage(outcomes)
-					: again(order, deadline, FailureCode.unwrap(failure).getMessage()))
+					: retry(startRequest, deadline, FailureCode.unwrap(failure).getMessage()))
 			.thenCompose((stage) -> stage);
 	}
 
-	private CompletionStage<Map<String, StartOutcome>> again(StartOrder order, long deadline, @Nullable String why) {
+	private CompletionStage<Map<String, StartOutcome>> retry(ProcessStartRequest startRequest, long deadline,
+			@Nullable String why) {
 		boolean tooLate = this.context.now() + RETRY_DELAY.toNanos() - deadline >= 0;
-		if (tooLate || order.hops() > 0) {
-			return CompletableFuture.completedStage(this.startErrors.fail(order.specs(),
+		if (tooLate || startRequest.hops() > 0) {
+			return CompletableFuture.completedStage(this.startErrors.fail(startRequest.specs(),
 					tooLate ? Reason.TIMEOUT : Reason.UNAVAILABLE, String.valueOf(why)));
 		}
-		return this.context.after(RETRY_DELAY, () -> startWhenCertain(order, deadline));
+		return this.context.after(RETRY_DELAY, () -> startWhenCertain(startRequest, deadline));
 	}
 
 	/**
@@ -202,10 +205,11 @@ public final class Starter {
 	 * just merged with another side of a network partition, that side does not know yet
 	 * which processes were stopped here.
 	 */
-	private CompletionStage<Map<String, StartOutcome>> startWhenCertain(StartOrder order, long deadline) {
-		return this.clearance.whenCertain(TimeLimit.left(this.context, deadline))
-			.handle((certain, failure) -> (failure == null) ? start(order, deadline)
-					: CompletableFuture.completedStage(this.startErrors.fail(order.specs(), Reason.TIMEOUT,
+	private CompletionStage<Map<String, StartOutcome>> startWhenCertain(ProcessStartRequest startRequest,
+			long deadline) {
+		return this.clearance.whenViewCurrent(TimeLimit.remaining(this.context, deadline))
+			.handle((certain, failure) -> (failure == null) ? start(startRequest, deadline)
+					: CompletableFuture.completedStage(this.startErrors.fail(startRequest.specs(), Reason.TIMEOUT,
 							String.valueOf(FailureCode.unwrap(failure).getMessage()))))
 			.thenCompose((stage) -> stage);
 	}
@@ -216,14 +220,14 @@ public final class Starter {
 	 * @return the outcomes by process id
 	 */
 	public CompletionStage<Map<String, StartOutcome>> requested(WireReader request) {
-		long deadline = this.context.now() + Frame.readPatience(request).toNanos();
-		StartOrder order = StartOrder.readFrom(request);
+		long deadline = this.context.now() + Frame.readTimeout(request).toNanos();
+		ProcessStartRequest startRequest = ProcessStartRequest.readFrom(request);
 		Cluster cluster = this.nodes.cluster();
-		boolean misplaced = order.hops() < MAX_HOPS && order.specs()
+		boolean misplaced = startRequest.hops() < MAX_HOPS && startRequest.specs()
 			.stream()
 			.anyMatch((spec) -> cluster.target(spec) != null
-					&& !this.loads.isStillRight(cluster, spec, cluster.view().local()));
-		return misplaced ? start(order.passedOn(), deadline) : this.localStart.start(order, deadline);
+					&& !this.loads.isStillValidTarget(cluster, spec, cluster.view().local()));
+		return misplaced ? start(startRequest.forwarded(), deadline) : this.localStart.start(startRequest, deadline);
 	}
 
 	private static Supplier<List<String>> ids(List<StoredSpec> specs) {

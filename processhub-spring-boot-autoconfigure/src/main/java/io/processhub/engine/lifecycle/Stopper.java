@@ -35,7 +35,7 @@ import io.processhub.engine.records.AbsenceCheck;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.DeliveryErrors;
-import io.processhub.engine.store.SleepingProcesses;
+import io.processhub.engine.store.PassivatedProcesses;
 import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
@@ -73,13 +73,13 @@ public final class Stopper {
 
 	private final StoredProcesses stored;
 
-	private final SleepingProcesses sleeping;
+	private final PassivatedProcesses sleeping;
 
 	private final AbsenceCheck absence;
 
 	public Stopper(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, ProcessSupervisor supervisor, Requests requests, DeliveryErrors errors, StoredProcesses stored,
-			SleepingProcesses sleeping, AbsenceCheck absence) {
+			PassivatedProcesses sleeping, AbsenceCheck absence) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -99,12 +99,12 @@ public final class Stopper {
 	 */
 	CompletionStage<StopResult> stop(Collection<String> ids, long deadline) {
 		return this.nodes.cluster().quorum()
-				? stopAwake(ids, deadline).thenCompose((result) -> stopAsleep(result, deadline))
+				? stopActive(ids, deadline).thenCompose((result) -> stopPassivated(result, deadline))
 					.thenCompose((result) -> stopUnrecorded(result, deadline))
-				: CompletableFuture.failedStage(this.context.refusal(null));
+				: CompletableFuture.failedStage(this.context.noQuorumException(null));
 	}
 
-	private CompletionStage<StopResult> stopAwake(Collection<String> ids, long deadline) {
+	private CompletionStage<StopResult> stopActive(Collection<String> ids, long deadline) {
 		return stop(ids, (id) -> new SlotOperation.Remove(id, 0), (record) -> true, deadline);
 	}
 
@@ -112,23 +112,24 @@ public final class Stopper {
 	 * Stop the processes that were not found in the directory because they are
 	 * passivated.
 	 */
-	private CompletionStage<StopResult> stopAsleep(StopResult result, long deadline) {
+	private CompletionStage<StopResult> stopPassivated(StopResult result, long deadline) {
 		List<String> missing = notFound(result);
-		if (missing.isEmpty() || !this.sleeping.areAny()) {
+		if (missing.isEmpty() || !this.sleeping.isEnabled()) {
 			return CompletableFuture.completedStage(result);
 		}
-		return TimeLimit.answered(this.context, this.sleeping.remove(missing), deadline).thenCompose((removed) -> {
-			List<String> left = missing.stream().filter((id) -> !removed.contains(id)).toList();
-			// The remaining processes may have been activated in the meantime
-			CompletionStage<StopResult> woken = left.isEmpty()
-					? CompletableFuture.completedStage(new StopResult(result.hub(), Set.of(), List.of()))
-					: stopAwake(left, deadline);
-			return woken.thenApply((again) -> {
-				Set<String> stopped = new LinkedHashSet<>(removed);
-				stopped.addAll(again.stopped());
-				return replaceErrors(result, missing, new StopResult(result.hub(), stopped, again.errors()));
+		return TimeLimit.withDirectoryDeadline(this.context, this.sleeping.remove(missing), deadline)
+			.thenCompose((removed) -> {
+				List<String> left = missing.stream().filter((id) -> !removed.contains(id)).toList();
+				// The remaining processes may have been activated in the meantime
+				CompletionStage<StopResult> activated = left.isEmpty()
+						? CompletableFuture.completedStage(new StopResult(result.hub(), Set.of(), List.of()))
+						: stopActive(left, deadline);
+				return activated.thenApply((again) -> {
+					Set<String> stopped = new LinkedHashSet<>(removed);
+					stopped.addAll(again.stopped());
+					return replaceErrors(result, missing, new StopResult(result.hub(), stopped, again.errors()));
+				});
 			});
-		});
 	}
 
 	/**
@@ -146,7 +147,7 @@ public final class Stopper {
 		return this.absence.awaitAbsent(missing, until).thenCompose((absent) -> {
 			List<String> found = missing.stream().filter((id) -> !absent.contains(id)).toList();
 			return found.isEmpty() ? CompletableFuture.completedStage(result)
-					: stopAwake(found, until).thenApply((again) -> replaceErrors(result, found, again));
+					: stopActive(found, until).thenApply((again) -> replaceErrors(result, found, again));
 		}).exceptionally((failure) -> {
 			String text = String.valueOf(FailureCode.unwrap(failure).getMessage());
 			return replaceErrors(result, missing, new StopResult(result.hub(), Set.of(),
@@ -181,8 +182,8 @@ public final class Stopper {
 	 * @param deadline the deadline on the monotonic clock
 	 */
 	CompletionStage<StopResult> withdraw(Collection<String> ids, long token, long deadline) {
-		return stop(ids, (id) -> new SlotOperation.Withdraw(id, token), (record) -> record.incarnation() == token,
-				deadline);
+		return stop(ids, (id) -> new SlotOperation.RemoveIncarnation(id, token),
+				(record) -> record.incarnation() == token, deadline);
 	}
 
 	/**
@@ -192,7 +193,8 @@ public final class Stopper {
 	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StopResult> withdraw(Map<String, Long> incarnations, long deadline) {
-		return stop(incarnations.keySet(), (id) -> new SlotOperation.Withdraw(id, incarnations.getOrDefault(id, 0L)),
+		return stop(incarnations.keySet(),
+				(id) -> new SlotOperation.RemoveIncarnation(id, incarnations.getOrDefault(id, 0L)),
 				(record) -> incarnations.getOrDefault(record.id(), 0L) == record.incarnation(), deadline);
 	}
 
@@ -204,62 +206,64 @@ public final class Stopper {
 	 * @return a stage that completes when the directory has responded and the registry is
 	 * updated
 	 */
-	CompletionStage<Void> takeBack(Collection<String> ids, long token, long deadline) {
-		return remove(ids, (id) -> new SlotOperation.Withdraw(id, token), (record) -> record.incarnation() == token)
+	CompletionStage<Void> undoStart(Collection<String> ids, long token, long deadline) {
+		return remove(ids, (id) -> new SlotOperation.RemoveIncarnation(id, token),
+				(record) -> record.incarnation() == token)
 			.thenAccept((removed) -> {
-				this.stored.startsTakenBack(removed.records());
-				end(removed, deadline);
+				this.stored.startsRolledBack(removed.records());
+				stopInstances(removed, deadline);
 			});
 	}
 
 	private CompletionStage<StopResult> stop(Collection<String> ids, Function<String, SlotOperation> removal,
-			Predicate<ProcessRecord> meant, long deadline) {
-		return TimeLimit.answered(this.context, remove(ids, removal, meant), deadline).thenCompose((removed) -> {
-			CompletionStage<Void> unstored = TimeLimit.answered(this.context,
-					this.stored.removeEnded(removed.records()), deadline);
-			return end(removed, deadline).thenCombine(unstored, (result, done) -> result);
-		});
+			Predicate<ProcessRecord> applies, long deadline) {
+		return TimeLimit.withDirectoryDeadline(this.context, remove(ids, removal, applies), deadline)
+			.thenCompose((removed) -> {
+				CompletionStage<Void> unstored = TimeLimit.withDirectoryDeadline(this.context,
+						this.stored.removeEnded(removed.records()), deadline);
+				return stopInstances(removed, deadline).thenCombine(unstored, (result, done) -> result);
+			});
 	}
 
 	/**
 	 * Remove the records of processes from the directory and the registry.
 	 * @param removal creates the directory operation for a process id
-	 * @param meant tests whether that operation applies to a record
+	 * @param applies tests whether that operation applies to a record
 	 */
 	private CompletionStage<Removed> remove(Collection<String> ids, Function<String, SlotOperation> removal,
-			Predicate<ProcessRecord> meant) {
+			Predicate<ProcessRecord> applies) {
 		Map<String, ProcessRecord> known = new HashMap<>();
 		for (String id : ids) {
 			ProcessRecord record = this.registry.get(id);
-			if (record != null && meant.test(record)) {
+			if (record != null && applies.test(record)) {
 				known.put(id, record);
 			}
 		}
-		return removeEntries(ids, removal).thenApply((answers) -> {
+		return removeEntries(ids, removal).thenApply((replies) -> {
 			Removed removed = new Removed(new LinkedHashMap<>(), new LinkedHashSet<>(), new ArrayList<>(),
 					new ArrayList<>());
 			List<RegistryChange> removals = new ArrayList<>();
 			for (String id : ids) {
-				DirectoryClient.Answer answer = answers.get(id);
-				ProcessRecord record = (answer != null) ? removed(answer, known.get(id)) : null;
-				if (answer == null || record == null) {
+				DirectoryClient.RecordReply reply = replies.get(id);
+				ProcessRecord record = (reply != null) ? removed(reply, known.get(id)) : null;
+				if (reply == null || record == null) {
 					removed.errors()
 						.add(new ProcessError(id, null, Reason.NOT_FOUND,
 								"There is no process '%s' in hub '%s'".formatted(id, this.context.hubId())));
-					if (answer != null) {
-						this.synchronizer.learn(id, answer);
+					if (reply != null) {
+						this.synchronizer.learn(id, reply);
 					}
 					continue;
 				}
 				RegistryChange change = RegistryChange.removal(id,
-						answer.done() ? answer.outcome().revision() : answer.slotRevision(), record.incarnation());
+						reply.done() ? reply.outcome().revision() : reply.slotRevision(), record.incarnation());
 				removals.add(change);
 				removed.ids().add(id);
 				removed.records().add(record.withRevision(change.revision()));
 				removed.add(change, record);
 				this.registry.replicas(id).forEach((replica) -> removed.add(change, replica));
 			}
-			this.synchronizer.announce(removals);
+			this.synchronizer.applyAndPublish(removals);
 			return removed;
 		});
 	}
@@ -270,23 +274,23 @@ public final class Stopper {
 	 * time. A record that this node knew therefore counts as removed, unless the
 	 * directory has lost it.
 	 */
-	private static @Nullable ProcessRecord removed(DirectoryClient.Answer answer, @Nullable ProcessRecord known) {
-		ProcessRecord current = answer.outcome().present();
-		if (answer.done()) {
+	private static @Nullable ProcessRecord removed(DirectoryClient.RecordReply reply, @Nullable ProcessRecord known) {
+		ProcessRecord current = reply.outcome().present();
+		if (reply.done()) {
 			return current;
 		}
-		return (current == null && known != null && !answer.hasLost(known)) ? known : null;
+		return (current == null && known != null && !reply.hasLost(known)) ? known : null;
 	}
 
 	/**
 	 * Stop the instances of processes whose records have been removed.
 	 */
-	private CompletionStage<StopResult> end(Removed removed, long deadline) {
+	private CompletionStage<StopResult> stopInstances(Removed removed, long deadline) {
 		List<CompletableFuture<?>> parts = new ArrayList<>();
 		removed.byNode()
 			.forEach((node,
 					instances) -> parts.add(stopOn(node, instances, deadline)
-						.exceptionally((failure) -> late(instances, removed.errors(), failure))
+						.exceptionally((failure) -> addTimeoutErrors(instances, removed.errors(), failure))
 						.toCompletableFuture()));
 		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
 			.thenApply((all) -> new StopResult(this.context.hubId(), removed.ids(), removed.errors()));
@@ -296,29 +300,29 @@ public final class Stopper {
 	 * Remove records from the directory. If the directory has lost a record that this
 	 * node knows, the record is resolved first and the removal is retried.
 	 */
-	private CompletionStage<Map<String, DirectoryClient.Answer>> removeEntries(Collection<String> ids,
+	private CompletionStage<Map<String, DirectoryClient.RecordReply>> removeEntries(Collection<String> ids,
 			Function<String, SlotOperation> removal) {
-		return this.directory.change(ids.stream().map(removal).toList()).thenCompose((answers) -> {
+		return this.directory.change(ids.stream().map(removal).toList()).thenCompose((replies) -> {
 			List<String> doubtful = new ArrayList<>();
-			answers.forEach((id, answer) -> {
+			replies.forEach((id, reply) -> {
 				ProcessRecord known = this.registry.get(id);
-				if (!answer.done() && known != null && answer.hasLost(known)) {
+				if (!reply.done() && known != null && reply.hasLost(known)) {
 					doubtful.add(id);
 				}
 			});
 			if (doubtful.isEmpty()) {
-				return CompletableFuture.completedStage(answers);
+				return CompletableFuture.completedStage(replies);
 			}
 			return this.synchronizer.resolve(doubtful)
 				.thenCompose((resolved) -> this.directory.change(doubtful.stream().map(removal).toList()))
 				.thenApply((again) -> {
-					answers.putAll(again);
-					return answers;
+					replies.putAll(again);
+					return replies;
 				});
 		});
 	}
 
-	private Void late(List<Instance> instances, List<ProcessError> errors, Throwable failure) {
+	private Void addTimeoutErrors(List<Instance> instances, List<ProcessError> errors, Throwable failure) {
 		synchronized (errors) {
 			instances.forEach((instance) -> errors.add(new ProcessError(instance.id(), null, Reason.TIMEOUT,
 					"The process is removed, but its instance has not stopped yet: "
@@ -332,7 +336,7 @@ public final class Stopper {
 		if (node.equals(this.context.node().id())) {
 			Map<String, Long> here = new HashMap<>();
 			instances.forEach((instance) -> here.put(instance.id(), instance.epoch()));
-			return TimeLimit.bound(this.context, this.supervisor.stop(here, StopReason.STOPPED), left, () -> {
+			return TimeLimit.withTimeout(this.context, this.supervisor.stop(here, StopReason.STOPPED), left, () -> {
 				throw this.errors.timedOut(instances.get(0).id());
 			});
 		}
@@ -343,12 +347,12 @@ public final class Stopper {
 		if (this.nodes.cluster().isForeign(node)) {
 			// The node uses another protocol version. Its reconciler will notice the
 			// removal and stop the instances
-			return CompletableFuture.failedStage(this.errors.notUnderstood(instances.get(0).id(), node));
+			return CompletableFuture.failedStage(this.errors.incompatibleProtocol(instances.get(0).id(), node));
 		}
 		return this.requests
 			.ask(member, MessageKind.STOP, instances.size() * 24, left,
 					(writer) -> writer.writeAll(instances, (to, instance) -> instance.writeTo(to)))
-			.thenApply((answer) -> null);
+			.thenApply((reply) -> null);
 	}
 
 	/**

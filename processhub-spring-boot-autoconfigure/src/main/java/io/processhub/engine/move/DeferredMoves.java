@@ -35,7 +35,7 @@ final class DeferredMoves {
 	 * How long to wait for a busy process to respond. A process that takes longer is
 	 * treated as having declined.
 	 */
-	private static final Duration LIMIT = Duration.ofMillis(500);
+	private static final Duration REPLY_TIMEOUT = Duration.ofMillis(500);
 
 	private final HubContext context;
 
@@ -45,14 +45,14 @@ final class DeferredMoves {
 
 	private final @Nullable Duration maxDelay;
 
-	private final Map<String, Refusals> unwilling = new ConcurrentHashMap<>();
+	private final Map<String, Refusals> refusals = new ConcurrentHashMap<>();
 
 	/**
 	 * Whether this node is being drained and the deadline of the drain has passed.
 	 */
 	private volatile boolean overdue;
 
-	private final Map<String, Long> givenUp = new ConcurrentHashMap<>();
+	private final Map<String, Long> abortedAt = new ConcurrentHashMap<>();
 
 	DeferredMoves(HubContext context, ProcessSupervisor supervisor, ReconcileTrigger trigger,
 			@Nullable Duration maxDelay) {
@@ -68,25 +68,25 @@ final class DeferredMoves {
 	 */
 	CompletionStage<Set<String>> ask(List<String> ids) {
 		List<String> asked = ids.stream().filter((id) -> !isOverdue(id)).toList();
-		return this.supervisor.unwilling(asked, LIMIT).thenApply((unwilling) -> {
+		return this.supervisor.findUnwillingToMove(asked, REPLY_TIMEOUT).thenApply((declined) -> {
 			long now = this.context.now();
 			long earliest = now;
 			for (String id : ids) {
 				Refusals before = recentRefusals(id);
-				if (unwilling.contains(id)) {
+				if (declined.contains(id)) {
 					long first = (before != null) ? before.first() : now;
 					earliest = (first - earliest < 0) ? first : earliest;
-					this.unwilling.put(id, new Refusals(first, now));
+					this.refusals.put(id, new Refusals(first, now));
 				}
 				else {
-					this.unwilling.remove(id);
+					this.refusals.remove(id);
 				}
 			}
-			if (this.maxDelay != null && !unwilling.isEmpty()) {
+			if (this.maxDelay != null && !declined.isEmpty()) {
 				Duration left = this.maxDelay.minusNanos(now - earliest);
-				this.context.later((left.compareTo(BACKOFF) < 0) ? left : BACKOFF, this.trigger::wake);
+				this.context.later((left.compareTo(BACKOFF) < 0) ? left : BACKOFF, this.trigger::reconcileNow);
 			}
-			return unwilling;
+			return declined;
 		});
 	}
 
@@ -108,22 +108,22 @@ final class DeferredMoves {
 	 * while, its refusals belong to a move that is no longer planned, and are ignored.
 	 */
 	private @Nullable Refusals recentRefusals(String id) {
-		Refusals refusals = this.unwilling.isEmpty() ? null : this.unwilling.get(id);
+		Refusals refusals = this.refusals.isEmpty() ? null : this.refusals.get(id);
 		return (refusals != null && this.context.now() - refusals.last() < 3 * BACKOFF.toNanos()) ? refusals : null;
 	}
 
 	/**
 	 * Record that the moves of processes were aborted.
 	 */
-	void giveUp(Collection<String> ids) {
+	void recordAborted(Collection<String> ids) {
 		long now = this.context.now();
-		ids.forEach((id) -> this.givenUp.put(id, now));
+		ids.forEach((id) -> this.abortedAt.put(id, now));
 	}
 
 	/**
 	 * Return whether a process has recently declined a move and is still allowed to stay.
 	 */
-	boolean isUnwilling(String id) {
+	boolean hasDeclined(String id) {
 		Refusals refusals = recentRefusals(id);
 		return refusals != null && isRecent(refusals.last()) && !isOverdue(id);
 	}
@@ -132,23 +132,23 @@ final class DeferredMoves {
 	 * Return whether any process has recently declined a move and is still allowed to
 	 * stay.
 	 */
-	boolean isAnyUnwilling() {
-		return this.unwilling.keySet().stream().anyMatch(this::isUnwilling);
+	boolean hasAnyDeclined() {
+		return this.refusals.keySet().stream().anyMatch(this::hasDeclined);
 	}
 
 	/**
 	 * Return whether the move of a process was aborted within the backoff period.
 	 */
-	boolean isTriedAlready(String id) {
-		Long time = this.givenUp.isEmpty() ? null : this.givenUp.get(id);
+	boolean wasAbortedRecently(String id) {
+		Long time = this.abortedAt.isEmpty() ? null : this.abortedAt.get(id);
 		return time != null && isRecent(time);
 	}
 
 	/**
 	 * Return whether a move of the process from this node was aborted, however long ago.
 	 */
-	boolean wasGivenUp(String id) {
-		return this.givenUp.containsKey(id);
+	boolean wasAborted(String id) {
+		return this.abortedAt.containsKey(id);
 	}
 
 	private boolean isRecent(long time) {
@@ -156,10 +156,10 @@ final class DeferredMoves {
 	}
 
 	void retain(Collection<String> current) {
-		if (!this.unwilling.isEmpty() || !this.givenUp.isEmpty()) {
+		if (!this.refusals.isEmpty() || !this.abortedAt.isEmpty()) {
 			Set<String> here = Set.copyOf(current);
-			this.unwilling.keySet().retainAll(here);
-			this.givenUp.keySet().retainAll(here);
+			this.refusals.keySet().retainAll(here);
+			this.abortedAt.keySet().retainAll(here);
 		}
 	}
 

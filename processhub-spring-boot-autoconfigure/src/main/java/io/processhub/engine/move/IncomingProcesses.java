@@ -29,7 +29,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubObservation;
 import io.processhub.registry.Registry;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.wire.WireException;
@@ -81,14 +81,14 @@ public final class IncomingProcesses {
 
 	/**
 	 * Create instances for processes that are about to move to this node.
-	 * @param request the serialized {@link PrepareOrder}
+	 * @param request the serialized {@link PrepareRequest}
 	 * @return the failure reasons by process id
 	 */
 	public CompletionStage<Map<String, String>> prepare(WireReader request) {
-		PrepareOrder order = PrepareOrder.readFrom(request);
+		PrepareRequest received = PrepareRequest.readFrom(request);
 		Map<String, ProcessType> types = new HashMap<>();
 		Map<String, String> failed = new HashMap<>();
-		order.types().forEach((id, name) -> {
+		received.types().forEach((id, name) -> {
 			ProcessType type = this.context.types().get(name);
 			if (type != null) {
 				types.put(id, type);
@@ -97,7 +97,7 @@ public final class IncomingProcesses {
 				failed.put(id, "there is no process type '%s' on %s".formatted(name, this.context.node()));
 			}
 		});
-		return this.supervisor.prepare(types, order.limit(), order.retention()).thenApply((failures) -> {
+		return this.supervisor.prepare(types, received.limit(), received.retention()).thenApply((failures) -> {
 			failures.forEach((id, failure) -> failed.put(id, ErrorText.of(failure)));
 			return failed;
 		});
@@ -106,24 +106,24 @@ public final class IncomingProcesses {
 	/**
 	 * Run processes on trial that another node has handed over.
 	 * @param member the sending member
-	 * @param request the serialized {@link HandoverOrder}
+	 * @param request the serialized {@link HandoverRequest}
 	 * @return the processes that failed to start and were returned
 	 */
 	public CompletionStage<ReturnedProcesses> take(String member, WireReader request) {
-		HandoverOrder order = HandoverOrder.readFrom(request);
-		if (!member.equals(this.nodes.cluster().member(order.from()))) {
-			throw new WireException("Processes are handed over by " + order.from() + ", which is another member");
+		HandoverRequest received = HandoverRequest.readFrom(request);
+		if (!member.equals(this.nodes.cluster().member(received.from()))) {
+			throw new WireException("Processes are handed over by " + received.from() + ", which is another member");
 		}
-		HubObservation taking = this.observer.handover(order.records(), order.trace());
-		return assigned(order.records()).thenCompose((records) -> {
+		HubObservation taking = this.observer.handover(received.records(), received.trace());
+		return assigned(received.records()).thenCompose((records) -> {
 			List<String> ids = records.stream().map(ProcessRecord::id).toList();
 			// Keep the reconciler from starting a process here while it is being returned
 			this.busy.mark(ids);
-			return this.activator.activateOnTrial(records, order.trial(), order.confirm(), order.retention())
-				.thenCompose((failures) -> this.returner.giveBack(order.from(), records, failures))
+			return this.activator.activateOnTrial(records, received.trial(), received.confirm(), received.retention())
+				.thenCompose((failures) -> this.returner.returnTo(received.from(), records, failures))
 				.whenComplete((back, failure) -> this.busy.unmark(ids));
 		})
-			.whenComplete((back, failure) -> Observer.end(taking, order.records().size(),
+			.whenComplete((back, failure) -> Observer.end(taking, received.records().size(),
 					(back != null) ? back.reasons() : null, failure));
 	}
 
@@ -136,28 +136,28 @@ public final class IncomingProcesses {
 	 * were returned because this node cannot read their state
 	 */
 	public CompletionStage<ReturnedProcesses> requested(String member, WireReader request) {
-		List<ProcessRecord> ordered = request.readAll(ProcessRecord::readFrom);
-		HubObservation taking = this.observer.handover(ordered, TraceFields.read(request));
-		return assigned(ordered).thenCompose((records) -> {
+		List<ProcessRecord> requested = request.readAll(ProcessRecord::readFrom);
+		HubObservation taking = this.observer.handover(requested, TraceFields.read(request));
+		return assigned(requested).thenCompose((records) -> {
 			List<String> ids = records.stream().map(ProcessRecord::id).toList();
 			// Keep the reconciler from starting a process here while it is being returned
 			this.busy.mark(ids);
 			return this.activator.activateMoved(records)
-				.whenComplete((failures, failure) -> Observer.end(taking, ordered.size(), failures, failure))
-				.thenCompose((failures) -> giveBack(member, records, UnopenedStateException.among(failures)))
+				.whenComplete((failures, failure) -> Observer.end(taking, requested.size(), failures, failure))
+				.thenCompose((failures) -> returnToSender(member, records, UnreadableStateException.filter(failures)))
 				.whenComplete((back, failure) -> this.busy.unmark(ids));
 		});
 	}
 
-	private CompletionStage<ReturnedProcesses> giveBack(String member, List<ProcessRecord> records,
-			Map<String, Throwable> unopened) {
+	private CompletionStage<ReturnedProcesses> returnToSender(String member, List<ProcessRecord> records,
+			Map<String, Throwable> unreadable) {
 		Cluster cluster = this.nodes.cluster();
 		String node = cluster.nodeOn(member);
-		if (unopened.isEmpty() || node == null) {
-			this.redirector.passOn(records, unopened);
+		if (unreadable.isEmpty() || node == null) {
+			this.redirector.redirect(records, unreadable);
 			return CompletableFuture.completedStage(ReturnedProcesses.NONE);
 		}
-		return this.returner.giveBack(node, records, unopened);
+		return this.returner.returnTo(node, records, unreadable);
 	}
 
 	/**
@@ -181,10 +181,10 @@ public final class IncomingProcesses {
 		if (doubtful.isEmpty()) {
 			return CompletableFuture.completedStage(known);
 		}
-		return this.directory.read(doubtful.keySet()).thenApply((answers) -> {
+		return this.directory.read(doubtful.keySet()).thenApply((replies) -> {
 			doubtful.forEach((id, record) -> {
-				DirectoryClient.Answer answer = answers.get(id);
-				ProcessRecord current = (answer != null) ? answer.outcome().present() : null;
+				DirectoryClient.RecordReply reply = replies.get(id);
+				ProcessRecord current = (reply != null) ? reply.outcome().present() : null;
 				if (current != null && current.epoch() == record.epoch() && current.state() == ProcessState.RUNNING) {
 					known.add(record);
 				}

@@ -38,8 +38,8 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.Snapshot;
 import io.processhub.strategy.MigrationStrategy;
+import io.processhub.supervisor.CapturedState;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.Suspended;
 
 /**
  * Moves batches of processes from this node to other nodes, using the steps that the
@@ -56,9 +56,9 @@ public final class MoveBatches {
 
 	private static final Log logger = LogFactory.getLog(MoveBatches.class);
 
-	private static final int SHOWN = 3;
+	private static final int MAX_LOGGED_REASONS = 3;
 
-	private static final Duration LOOK = Duration.ofSeconds(1);
+	private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
 	private final HubContext context;
 
@@ -74,14 +74,14 @@ public final class MoveBatches {
 
 	private final MixedClusterCopies copies;
 
-	private final MoveOrders orders;
+	private final MoveRequests requests;
 
 	private final StatePartSender stateParts;
 
 	private final MoveRollback rollback;
 
 	public MoveBatches(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			ProcessSupervisor supervisor, Router router, MixedClusterCopies copies, MoveOrders orders,
+			ProcessSupervisor supervisor, Router router, MixedClusterCopies copies, MoveRequests requests,
 			StatePartSender stateParts, MoveRollback rollback) {
 		this.context = context;
 		this.registry = registry;
@@ -90,7 +90,7 @@ public final class MoveBatches {
 		this.supervisor = supervisor;
 		this.router = router;
 		this.copies = copies;
-		this.orders = orders;
+		this.requests = requests;
 		this.stateParts = stateParts;
 		this.rollback = rollback;
 	}
@@ -113,20 +113,20 @@ public final class MoveBatches {
 		 */
 		private final Map<String, String> blocked = new ConcurrentHashMap<>();
 
-		private final Map<String, Suspended> suspended = new LinkedHashMap<>();
+		private final Map<String, CapturedState> suspended = new LinkedHashMap<>();
 
 		private final Map<String, ProcessRecord> transferred = new LinkedHashMap<>();
 
 		/**
 		 * The processes whose move was aborted, with the reasons.
 		 */
-		private final Map<String, String> givenUp = new LinkedHashMap<>();
+		private final Map<String, String> aborted = new LinkedHashMap<>();
 
-		private final int lineage = MoveBatches.this.directory.lineage();
+		private final int lineage = MoveBatches.this.directory.generation();
 
 		private final long token = MoveBatches.this.context.token();
 
-		private final MoveRollback.Suspension back;
+		private final MoveRollback.Suspension suspension;
 
 		private HubObservation observation = HubObservation.NONE;
 
@@ -147,7 +147,7 @@ public final class MoveBatches {
 			this.target = target;
 			this.records = records;
 			this.urgent = urgent;
-			this.back = MoveBatches.this.rollback.new Suspension(target, this.token, this::recordId);
+			this.suspension = MoveBatches.this.rollback.new Suspension(target, this.token, this::recordId);
 		}
 
 		/**
@@ -176,16 +176,16 @@ public final class MoveBatches {
 		/**
 		 * Return the processes whose move was aborted, with the reasons.
 		 */
-		Map<String, String> givenUp() {
-			return this.givenUp;
+		Map<String, String> aborted() {
+			return this.aborted;
 		}
 
 		Set<String> blocked() {
 			return this.blocked.keySet();
 		}
 
-		private void giveUpBlocked() {
-			this.blocked.forEach((id, reason) -> this.givenUp.put(id, "its state could not be exported: " + reason));
+		private void abortBlocked() {
+			this.blocked.forEach((id, reason) -> this.aborted.put(id, "its state could not be exported: " + reason));
 		}
 
 		@Override
@@ -198,9 +198,9 @@ public final class MoveBatches {
 			this.deadline = MoveBatches.this.context.now() + timeout.toNanos();
 			Map<String, String> types = new HashMap<>();
 			this.records.forEach((id, record) -> types.put(id, record.spec().type()));
-			return MoveBatches.this.orders.prepare(this.target, timeout, types).thenAccept((failures) -> {
-				this.givenUp.putAll(failures);
-				this.givenUp.keySet().retainAll(this.records.keySet());
+			return MoveBatches.this.requests.prepare(this.target, timeout, types).thenAccept((failures) -> {
+				this.aborted.putAll(failures);
+				this.aborted.keySet().retainAll(this.records.keySet());
 			});
 		}
 
@@ -212,15 +212,15 @@ public final class MoveBatches {
 					: supervisor.suspendWithOversized(ids))
 				.thenAccept((stopped) -> {
 					this.suspended.putAll(stopped);
-					giveUpBlocked();
+					abortBlocked();
 				});
 		}
 
 		@Override
 		public CompletionStage<Void> pauseHere(boolean withState, Duration limit) {
 			List<String> moving = new ArrayList<>(this.records.keySet());
-			moving.removeAll(this.givenUp.keySet());
-			Duration left = TimeLimit.left(MoveBatches.this.context, this.deadline);
+			moving.removeAll(this.aborted.keySet());
+			Duration left = TimeLimit.remaining(MoveBatches.this.context, this.deadline);
 			ProcessSupervisor supervisor = MoveBatches.this.supervisor;
 			return supervisor
 				.pause(moving, withState, (limit.compareTo(left) < 0) ? limit : left,
@@ -228,17 +228,17 @@ public final class MoveBatches {
 				.thenAccept((paused) -> {
 					this.suspended.putAll(paused);
 					moving.removeIf((id) -> paused.containsKey(id) || !supervisor.contains(id));
-					moving.forEach((id) -> this.givenUp.put(id,
+					moving.forEach((id) -> this.aborted.put(id,
 							"it was busy for longer than %d ms, or its state could not be exported"
 								.formatted(limit.toMillis())));
-					giveUpBlocked();
+					abortBlocked();
 				});
 		}
 
 		@Override
 		public CompletionStage<Void> transfer(boolean withState) {
 			CompletionStage<Void> sent = CompletableFuture.completedStage(null);
-			for (Map.Entry<String, Suspended> entry : this.suspended.entrySet()) {
+			for (Map.Entry<String, CapturedState> entry : this.suspended.entrySet()) {
 				Snapshot oversized = entry.getValue().oversized();
 				if (withState && oversized != null) {
 					sent = sent.thenCompose((previous) -> sendOversized(entry.getKey(), oversized));
@@ -255,7 +255,7 @@ public final class MoveBatches {
 			return sent.thenAccept((refusal) -> {
 				// If the target has left, the process resumes here and moves to another
 				// node
-				if (!refusal.isEmpty() && !this.back.isTargetGone()) {
+				if (!refusal.isEmpty() && !this.suspension.isTargetGone()) {
 					logger.error(("Hub '%s', process '%s': its state could not be handed over and is lost. The "
 							+ "process continues from its last copy, if there is one: the state is too large, and %s")
 						.formatted(MoveBatches.this.context.hubId(), id, refusal));
@@ -264,8 +264,8 @@ public final class MoveBatches {
 		}
 
 		private CompletionStage<Void> assign(boolean withState) {
-			if (this.back.isTargetGone() || this.suspended.isEmpty()) {
-				this.suspended.keySet().forEach((id) -> this.givenUp.put(id, "its new node has left"));
+			if (this.suspension.isTargetGone() || this.suspended.isEmpty()) {
+				this.suspended.keySet().forEach((id) -> this.aborted.put(id, "its new node has left"));
 				return CompletableFuture.completedStage(null);
 			}
 			List<SlotOperation> assignments = new ArrayList<>();
@@ -273,7 +273,7 @@ public final class MoveBatches {
 				if (withState && process.state() == null) {
 					// The process has no state now, so discard any older handover state
 					// that the directory still holds
-					assignments.add(new SlotOperation.Settle(recordId(id), process.epoch()));
+					assignments.add(new SlotOperation.ClearHandover(recordId(id), process.epoch()));
 				}
 				assignments.add(assignment(id, process.epoch(),
 						withState ? MoveBatches.this.copies.handover(id, process.state()) : null));
@@ -288,13 +288,13 @@ public final class MoveBatches {
 		 */
 		private SlotOperation assignment(String id, long epoch, byte @Nullable [] state) {
 			String record = recordId(id);
-			ProcessRecord there = ReplicaId.isFurther(record) ? null
+			ProcessRecord there = ReplicaId.isAdditionalReplica(record) ? null
 					: MoveBatches.this.registry.on(this.target.id(), id);
 			if (there == null) {
 				return new SlotOperation.Assign(record, epoch, this.target.id(), this.token, state);
 			}
 			long continued = (state == null) ? there.token() : this.token;
-			this.back.mayComeBack(continued);
+			this.suspension.expectReturn(continued);
 			return new SlotOperation.Assign(record, epoch, this.target.id(), continued, state, there.id());
 		}
 
@@ -303,18 +303,18 @@ public final class MoveBatches {
 			return (record != null) ? record.id() : id;
 		}
 
-		private void transferred(Map<String, DirectoryClient.Answer> answers) {
-			Map<String, Suspended> refused = new LinkedHashMap<>();
+		private void transferred(Map<String, DirectoryClient.RecordReply> replies) {
+			Map<String, CapturedState> refused = new LinkedHashMap<>();
 			List<RegistryChange> dropped = new ArrayList<>();
 			this.suspended.forEach((id, process) -> {
-				DirectoryClient.Answer answer = answers.get(recordId(id));
-				ProcessRecord current = (answer != null) ? answer.outcome().present() : null;
-				if (answer == null || current == null) {
+				DirectoryClient.RecordReply reply = replies.get(recordId(id));
+				ProcessRecord current = (reply != null) ? reply.outcome().present() : null;
+				if (reply == null || current == null) {
 					return;
 				}
-				if (answer.done()) {
-					this.transferred.put(id, current.withHandover(answer.outcome().handover()));
-					if (current.number() == 0) {
+				if (reply.done()) {
+					this.transferred.put(id, current.withHandover(reply.outcome().handover()));
+					if (current.replicaNumber() == 0) {
 						dropped.addAll(MoveBatches.this.synchronizer.replacedBy(current));
 					}
 				}
@@ -322,11 +322,11 @@ public final class MoveBatches {
 					refused.put(id, process);
 				}
 			});
-			MoveBatches.this.synchronizer.announce(dropped);
+			MoveBatches.this.synchronizer.applyAndPublish(dropped);
 			// Resolve the processes whose assignment was rejected now, so that they do
 			// not wait for the rest of the batch
 			this.suspended.keySet().removeAll(refused.keySet());
-			this.resumed = this.back.goOn(refused, answers);
+			this.resumed = this.suspension.resumeOrReroute(refused, replies);
 		}
 
 		@Override
@@ -334,15 +334,15 @@ public final class MoveBatches {
 			if (this.transferred.isEmpty()) {
 				return CompletableFuture.completedStage(null);
 			}
-			CompletableFuture<ReturnedProcesses> running = MoveBatches.this.orders
+			CompletableFuture<ReturnedProcesses> running = MoveBatches.this.requests
 				.run(this.target, this.transferred.values(), this.observation.trace())
 				.toCompletableFuture();
-			lookLater(running);
-			return running.thenAccept(this::givenBack);
+			pollRegistry(running);
+			return running.thenAccept(this::recordReturned);
 		}
 
-		private void givenBack(ReturnedProcesses back) {
-			this.givenUp.putAll(back.reasons());
+		private void recordReturned(ReturnedProcesses back) {
+			this.aborted.putAll(back.reasons());
 			this.transferred.keySet().removeAll(back.reasons().keySet());
 		}
 
@@ -351,16 +351,16 @@ public final class MoveBatches {
 		 * The reply of the target may be lost, and messages stay buffered until this step
 		 * completes.
 		 */
-		private void lookLater(CompletableFuture<ReturnedProcesses> running) {
-			MoveBatches.this.context.later(LOOK, () -> {
+		private void pollRegistry(CompletableFuture<ReturnedProcesses> running) {
+			MoveBatches.this.context.later(POLL_INTERVAL, () -> {
 				if (running.isDone()) {
 					return;
 				}
-				if (this.transferred.values().stream().allMatch(this::isHeardOf)) {
-					running.complete(new ReturnedProcesses(backHere(), Set.of()));
+				if (this.transferred.values().stream().allMatch(this::isAnnounced)) {
+					running.complete(new ReturnedProcesses(returnedHere(), Set.of()));
 				}
 				else {
-					lookLater(running);
+					pollRegistry(running);
 				}
 			});
 		}
@@ -369,7 +369,7 @@ public final class MoveBatches {
 		 * Return the processes that the registry shows as returned to this node. Used
 		 * when the reply with the reasons was lost.
 		 */
-		private Map<String, String> backHere() {
+		private Map<String, String> returnedHere() {
 			Map<String, String> back = new HashMap<>();
 			this.transferred.forEach((id, record) -> {
 				ProcessRecord known = MoveBatches.this.registry.get(record.id());
@@ -380,7 +380,7 @@ public final class MoveBatches {
 			return back;
 		}
 
-		private boolean isHeardOf(ProcessRecord record) {
+		private boolean isAnnounced(ProcessRecord record) {
 			ProcessRecord known = MoveBatches.this.registry.get(record.id());
 			return known == null || known.epoch() >= record.epoch();
 		}
@@ -390,16 +390,16 @@ public final class MoveBatches {
 			if (this.transferred.isEmpty()) {
 				return CompletableFuture.completedStage(null);
 			}
-			Duration trial = confirm ? TimeLimit.left(MoveBatches.this.context, this.deadline) : retention;
-			HandoverOrder order = new HandoverOrder(MoveBatches.this.context.node().id(), trial, confirm, retention,
-					List.copyOf(this.transferred.values()), this.observation.trace());
-			return MoveBatches.this.orders.handOver(this.target, order).handle((back, failure) -> {
+			Duration trial = confirm ? TimeLimit.remaining(MoveBatches.this.context, this.deadline) : retention;
+			HandoverRequest request = new HandoverRequest(MoveBatches.this.context.node().id(), trial, confirm,
+					retention, List.copyOf(this.transferred.values()), this.observation.trace());
+			return MoveBatches.this.requests.handOver(this.target, request).handle((back, failure) -> {
 				if (failure == null) {
-					givenBack(back);
+					recordReturned(back);
 				}
-				else if (this.back.isTargetGone()) {
-					this.transferred.keySet().forEach((id) -> this.givenUp.put(id, "its new node has left"));
-					this.back.reclaim(this.transferred);
+				else if (this.suspension.isTargetGone()) {
+					this.transferred.keySet().forEach((id) -> this.aborted.put(id, "its new node has left"));
+					this.suspension.reclaim(this.transferred);
 					this.transferred.clear();
 				}
 				else {
@@ -434,18 +434,18 @@ public final class MoveBatches {
 		 */
 		CompletionStage<Void> end(@Nullable Throwable failure) {
 			this.observation.end((failure != null) ? ObservationOutcome.FAILURE
-					: ObservationOutcome.of(this.transferred.size(), this.givenUp.size()), failure);
+					: ObservationOutcome.of(this.transferred.size(), this.aborted.size()), failure);
 			String hub = MoveBatches.this.context.hubId();
 			if (failure != null) {
 				logger.warn("Move of %d processes of hub '%s' to %s failed: %s".formatted(size(), hub, this.target,
 						FailureCode.unwrap(failure)));
 			}
-			if (!this.givenUp.isEmpty()) {
+			if (!this.aborted.isEmpty()) {
 				logger.warn("Move of %d of %d processes of hub '%s' to %s was aborted, and they stay here: %s"
-					.formatted(this.givenUp.size(), size(), hub, this.target,
-							this.givenUp.entrySet().stream().limit(SHOWN).map(Object::toString).toList()));
+					.formatted(this.aborted.size(), size(), hub, this.target,
+							this.aborted.entrySet().stream().limit(MAX_LOGGED_REASONS).map(Object::toString).toList()));
 			}
-			return this.back.settle(this.suspended).thenCombine(this.resumed, (settled, resumed) -> settled);
+			return this.suspension.settle(this.suspended).thenCombine(this.resumed, (settled, resumed) -> settled);
 		}
 
 	}

@@ -110,7 +110,7 @@ public final class MovePlanner {
 		return ids.stream()
 			.map((id) -> this.registry.on(local, id))
 			.anyMatch((record) -> record != null
-					&& !this.replicas.fate(cluster, record, false).equals(Replicas.Fate.STAYS));
+					&& !this.replicas.decide(cluster, record, false).equals(Replicas.PlacementDecision.STAYS));
 	}
 
 	/**
@@ -123,15 +123,15 @@ public final class MovePlanner {
 		// Processes are asked for their consent, unless this node is shutting down and
 		// has little time
 		Plan plan = new Plan(new HashMap<>(), new ArrayList<>(), rebalancing ? Reason.BALANCE : Reason.PLACE,
-				!cluster.takesHere(), cluster.takesHere() || this.nodes.isDrained());
-		boolean single = this.replicas.areNone(cluster);
+				!cluster.acceptsProcessesHere(), cluster.acceptsProcessesHere() || this.nodes.isDrained());
+		boolean single = this.replicas.isSingleInstance(cluster);
 		boolean sticky = this.replicas.mayStay(cluster);
 		if (single && sticky && !rebalancing && allFit(cluster)) {
 			return plan;
 		}
 		Map<HubNode, Integer> shares = sticky ? this.loads.surplus() : null;
 		if (rebalancing && shares != null) {
-			give(shares, plan);
+			planShares(shares, plan);
 		}
 		else {
 			place(single ? this.loads.batch() : this.loads.takeover(), plan);
@@ -163,19 +163,19 @@ public final class MovePlanner {
 		Collection<String> ids = this.supervisor.ids();
 		this.deferred.retain(ids);
 		if (!plan.leaving() && plan.reason() != Reason.BALANCE) {
-			ids.removeIf(this.deferred::isTriedAlready);
+			ids.removeIf(this.deferred::wasAbortedRecently);
 		}
-		if (plan.patient()) {
-			ids.removeIf(this.deferred::isUnwilling);
+		if (plan.asksConsent()) {
+			ids.removeIf(this.deferred::hasDeclined);
 			ids.removeIf(this.blocked::isBackingOff);
 		}
 		String local = this.context.node().id();
 		for (String id : ids) {
 			ProcessRecord here = this.registry.on(local, id);
-			if (here == null || hasToStay(id) || (plan.patient() && !canBeTaken(here))) {
+			if (here == null || hasToStay(id) || (plan.asksConsent() && !canBeTaken(here))) {
 				continue;
 			}
-			Replicas.Fate fate = this.replicas.fate(cluster, here, plan.reason() == Reason.BALANCE);
+			Replicas.PlacementDecision fate = this.replicas.decide(cluster, here, plan.reason() == Reason.BALANCE);
 			if (fate.destination() != null) {
 				plan.moves().computeIfAbsent(fate.destination(), (node) -> new ArrayList<>()).add(id);
 			}
@@ -189,26 +189,26 @@ public final class MovePlanner {
 	 * Plan to move the given number of processes to each node. Any movable processes are
 	 * chosen.
 	 */
-	private void give(Map<HubNode, Integer> shares, Plan plan) {
+	private void planShares(Map<HubNode, Integer> shares, Plan plan) {
 		Cluster cluster = this.nodes.cluster();
 		Set<String> left = new LinkedHashSet<>(this.supervisor.ids());
 		shares.forEach((node, count) -> {
-			List<String> gifts = left.stream().filter((id) -> mayGo(cluster, id, node)).limit(count).toList();
-			left.removeAll(Set.copyOf(gifts));
-			if (!gifts.isEmpty()) {
-				plan.moves().put(node, new ArrayList<>(gifts));
+			List<String> selected = left.stream().filter((id) -> mayMoveTo(cluster, id, node)).limit(count).toList();
+			left.removeAll(Set.copyOf(selected));
+			if (!selected.isEmpty()) {
+				plan.moves().put(node, new ArrayList<>(selected));
 			}
 		});
 	}
 
-	private boolean mayGo(Cluster cluster, String id, HubNode node) {
+	private boolean mayMoveTo(Cluster cluster, String id, HubNode node) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
-		return here != null && !hasToStay(id) && canBeTaken(here) && !this.deferred.isUnwilling(id)
-				&& !this.blocked.isBackingOff(id) && this.replicas.mayGo(cluster, here, node);
+		return here != null && !hasToStay(id) && canBeTaken(here) && !this.deferred.hasDeclined(id)
+				&& !this.blocked.isBackingOff(id) && this.replicas.mayMoveTo(cluster, here, node);
 	}
 
 	private boolean hasToStay(String id) {
-		return this.busy.contains(id) || this.copies.isBehind(id);
+		return this.busy.contains(id) || this.copies.isStoreBehind(id);
 	}
 
 	/**
@@ -222,15 +222,15 @@ public final class MovePlanner {
 	}
 
 	private boolean canBeTaken(ProcessRecord process) {
-		return this.stored.isAnswering() || !this.stored.isStored(process.spec().type());
+		return this.stored.isStoreResponsive() || !this.stored.isStored(process.spec().type());
 	}
 
 	/**
 	 * Divide the processes of a plan into batches.
 	 * @param size the maximum size of a batch
 	 */
-	List<Part> divide(Plan plan, int size) {
-		List<Part> parts = new ArrayList<>();
+	List<PlannedBatch> divide(Plan plan, int size) {
+		List<PlannedBatch> parts = new ArrayList<>();
 		plan.moves().forEach((target, ids) -> {
 			// Sort by directory slot, so that a slot is updated by one batch instead of
 			// by every batch
@@ -243,7 +243,7 @@ public final class MovePlanner {
 						Collectors.toList()))
 				.forEach((group, members) -> {
 					for (int from = 0; from < members.size(); from += size) {
-						parts.add(new Part(target, members.subList(from, Math.min(from + size, members.size())),
+						parts.add(new PlannedBatch(target, members.subList(from, Math.min(from + size, members.size())),
 								group.cold()));
 					}
 				});
@@ -261,9 +261,9 @@ public final class MovePlanner {
 	private Group group(String id, boolean leaving) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
 		ProcessType type = (here != null) ? this.context.types().get(here.spec().type()) : null;
-		boolean cold = (type != null && type.states().isWriteThrough()) || (leaving && this.deferred.wasGivenUp(id))
+		boolean cold = (type != null && type.states().isWriteThrough()) || (leaving && this.deferred.wasAborted(id))
 				|| !this.registry.replicas(id).isEmpty();
-		return new Group(this.supervisor.isLoop(id) || this.supervisor.isHandling(id),
+		return new Group(this.supervisor.isBackgroundProcess(id) || this.supervisor.isHandling(id),
 				type != null && this.stored.isStored(type.name()), cold);
 	}
 
@@ -272,7 +272,7 @@ public final class MovePlanner {
 	 * since it was planned.
 	 * @param records receives the records of the processes that are to move
 	 */
-	void begin(Part part, Reason reason, Map<String, ProcessRecord> records) {
+	void begin(PlannedBatch part, Reason reason, Map<String, ProcessRecord> records) {
 		Cluster cluster = this.nodes.cluster();
 		if (cluster.member(part.target().id()) == null) {
 			return;
@@ -280,7 +280,7 @@ public final class MovePlanner {
 		for (String id : part.ids()) {
 			ProcessRecord here = this.registry.on(this.context.node().id(), id);
 			boolean right = here != null && (reason == Reason.USER
-					|| this.loads.isStillRight(cluster, here, part.target(), reason == Reason.BALANCE));
+					|| this.loads.isStillValidTarget(cluster, here, part.target(), reason == Reason.BALANCE));
 			if (here != null && right && this.busy.tryMark(id)) {
 				records.put(id, here);
 			}
@@ -292,7 +292,7 @@ public final class MovePlanner {
 	 */
 	void end(Collection<String> ids) {
 		this.busy.unmark(ids);
-		if (!this.replicas.areNone(this.nodes.cluster())) {
+		if (!this.replicas.isSingleInstance(this.nodes.cluster())) {
 			// Replicas may have been assigned to this node while the processes were busy
 			this.trigger.sweep();
 		}
@@ -327,16 +327,16 @@ public final class MovePlanner {
 	 * @param surplus the replicas on this node that are no longer needed
 	 * @param reason why the processes move
 	 * @param leaving whether this node no longer accepts processes
-	 * @param patient whether processes are asked for their consent first
+	 * @param asksConsent whether processes are asked for their consent first
 	 */
 	record Plan(Map<HubNode, List<String>> moves, List<ProcessRecord> surplus, Reason reason, boolean leaving,
-			boolean patient) {
+			boolean asksConsent) {
 
 		/**
 		 * Return whether a process stays here instead of moving without its state.
 		 */
 		boolean canWait() {
-			return this.patient || this.reason == Reason.USER;
+			return this.asksConsent || this.reason == Reason.USER;
 		}
 
 		int size() {
@@ -359,10 +359,11 @@ public final class MovePlanner {
 	 * @param ids the process ids
 	 * @param urgent whether the processes move without preparing instances on the target
 	 */
-	record Part(HubNode target, List<String> ids, boolean urgent) {
+	record PlannedBatch(HubNode target, List<String> ids, boolean urgent) {
 
-		Part without(Set<String> some) {
-			return new Part(this.target, this.ids.stream().filter((id) -> !some.contains(id)).toList(), this.urgent);
+		PlannedBatch without(Set<String> some) {
+			return new PlannedBatch(this.target, this.ids.stream().filter((id) -> !some.contains(id)).toList(),
+					this.urgent);
 		}
 
 	}

@@ -33,9 +33,9 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.Snapshot;
 import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.CapturedState;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.Suspended;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
@@ -88,7 +88,7 @@ public final class MoveRollback {
 	 * Resume processes that were suspended on this node for a reason other than a move.
 	 * @return a stage that completes when none of them is suspended here any more
 	 */
-	public CompletionStage<Void> continueHere(Map<String, Suspended> waiting) {
+	public CompletionStage<Void> resumeHere(Map<String, CapturedState> waiting) {
 		return new Suspension(this.context.node(), this.context.token(), (id) -> id).settle(waiting);
 	}
 
@@ -142,7 +142,7 @@ public final class MoveRollback {
 		/**
 		 * The tokens of the assignments under which a suspended instance may resume.
 		 */
-		private final Set<Long> ours = new HashSet<>();
+		private final Set<Long> resumableTokens = new HashSet<>();
 
 		private final Map<String, ProcessRecord> lost = new HashMap<>();
 
@@ -156,15 +156,15 @@ public final class MoveRollback {
 		Suspension(HubNode target, long token, UnaryOperator<String> recordIds) {
 			this.target = target;
 			this.recordIds = recordIds;
-			mayComeBack(token);
+			expectReturn(token);
 		}
 
 		/**
 		 * Record that a process was assigned with the given token, so that its return to
 		 * this node is recognized.
 		 */
-		void mayComeBack(long token) {
-			this.ours.add(HandoverOrder.back(token));
+		void expectReturn(long token) {
+			this.resumableTokens.add(HandoverRequest.returnToken(token));
 		}
 
 		/**
@@ -189,13 +189,13 @@ public final class MoveRollback {
 		 * resume or evict each process accordingly.
 		 * @return a stage that completes when none of them is suspended here any more
 		 */
-		CompletionStage<Void> settle(Map<String, Suspended> waiting) {
+		CompletionStage<Void> settle(Map<String, CapturedState> waiting) {
 			if (waiting.isEmpty()) {
 				return CompletableFuture.completedStage(null);
 			}
-			return takeBack(waiting).thenCompose(
+			return reassignLost(waiting).thenCompose(
 					(taken) -> MoveRollback.this.directory.read(waiting.keySet().stream().map(this.recordIds).toList()))
-				.thenCompose((answers) -> goOn(waiting, answers))
+				.thenCompose((replies) -> resumeOrReroute(waiting, replies))
 				.exceptionallyCompose((failure) -> MoveRollback.this.context.after(RETRY_DELAY, () -> settle(waiting)));
 		}
 
@@ -203,12 +203,12 @@ public final class MoveRollback {
 		 * Assign the processes of a lost target back to this node, unless another node
 		 * has already taken them over.
 		 */
-		private CompletionStage<?> takeBack(Map<String, Suspended> waiting) {
+		private CompletionStage<?> reassignLost(Map<String, CapturedState> waiting) {
 			if (this.lost.isEmpty() || !isTargetGone() || !MoveRollback.this.nodes.cluster().quorum()) {
 				return CompletableFuture.completedStage(null);
 			}
 			long token = MoveRollback.this.context.token();
-			this.ours.add(token);
+			this.resumableTokens.add(token);
 			String local = MoveRollback.this.context.node().id();
 			List<SlotOperation> assignments = new ArrayList<>();
 			this.lost.forEach((id, record) -> {
@@ -223,22 +223,23 @@ public final class MoveRollback {
 		/**
 		 * Resume the suspended processes that the directory assigns to this node, and
 		 * reroute the messages of the others.
-		 * @param answers the directory's responses by record id
+		 * @param replies the directory's responses by record id
 		 * @return a stage that completes when the processes that belong here are running
 		 */
-		CompletionStage<Void> goOn(Map<String, Suspended> waiting, Map<String, DirectoryClient.Answer> answers) {
+		CompletionStage<Void> resumeOrReroute(Map<String, CapturedState> waiting,
+				Map<String, DirectoryClient.RecordReply> replies) {
 			Map<String, Activation> here = new HashMap<>();
-			Map<String, Activation> anew = new HashMap<>();
-			List<String> homeless = new ArrayList<>();
+			Map<String, Activation> restarting = new HashMap<>();
+			List<String> elsewhere = new ArrayList<>();
 			List<RegistryChange> changes = new ArrayList<>();
 			HubContext context = MoveRollback.this.context;
 			waiting.forEach((id, process) -> {
 				String record = this.recordIds.apply(id);
-				DirectoryClient.Answer answer = answers.get(record);
-				ProcessRecord current = (answer != null) ? MoveRollback.this.synchronizer.learn(record, answer) : null;
+				DirectoryClient.RecordReply reply = replies.get(record);
+				ProcessRecord current = (reply != null) ? MoveRollback.this.synchronizer.learn(record, reply) : null;
 				ProcessType type = (current != null) ? context.types().get(current.spec().type()) : null;
-				if (answer == null || current == null || type == null || !current.node().equals(context.node().id())) {
-					homeless.add(id);
+				if (reply == null || current == null || type == null || !current.node().equals(context.node().id())) {
+					elsewhere.add(id);
 					return;
 				}
 				Assignment own = MoveRollback.this.supervisor.assignment(id);
@@ -255,22 +256,22 @@ public final class MoveRollback {
 				if (continued) {
 					stageOversized(id, process, current.token());
 				}
-				byte[] state = continued ? process.state() : answer.outcome().handover();
-				(continued ? here : anew).put(id, MoveRollback.this.replicas.activation(current, type, state));
+				byte[] state = continued ? process.state() : reply.outcome().handover();
+				(continued ? here : restarting).put(id, MoveRollback.this.replicas.activation(current, type, state));
 				if (current.epoch() != process.epoch()) {
-					changes.add(RegistryChange.of(current.stripped()));
+					changes.add(RegistryChange.of(current.withoutHandover()));
 				}
 			});
-			homeless.forEach(MoveRollback.this.router::reroute);
+			elsewhere.forEach(MoveRollback.this.router::reroute);
 			MoveRollback.this.synchronizer.publish(changes);
 			return take(here).thenCompose(this::resume)
-				.thenCompose((resumed) -> take(anew))
+				.thenCompose((resumed) -> take(restarting))
 				.thenCompose((taken) -> taken.isEmpty() ? CompletableFuture.completedStage(null)
 						: run(taken, (ready) -> MoveRollback.this.supervisor.start(ready, true))
 							.thenApply((failures) -> null));
 		}
 
-		private void stageOversized(String id, Suspended process, long token) {
+		private void stageOversized(String id, CapturedState process, long token) {
 			Snapshot oversized = process.oversized();
 			if (oversized != null) {
 				MoveRollback.this.supervisor.states().oversized().stage(id, token, oversized);
@@ -286,7 +287,7 @@ public final class MoveRollback {
 				String id = activation.spec().id();
 				// The directory may still hold the handover state for an instance that
 				// never started on the target
-				if (this.ours.contains(activation.token()) && supervisor.isUp(id, activation.epoch())) {
+				if (this.resumableTokens.contains(activation.token()) && supervisor.isUp(id, activation.epoch())) {
 					MoveRollback.this.reports.settled(id, activation.epoch());
 				}
 			}));
@@ -298,7 +299,7 @@ public final class MoveRollback {
 		 * the same assignment continues under a higher epoch.
 		 */
 		private boolean isContinued(ProcessRecord current) {
-			return this.ours.contains(current.token())
+			return this.resumableTokens.contains(current.token())
 					|| InstanceCheck.isContinued(MoveRollback.this.supervisor.assignment(current.process()), current);
 		}
 

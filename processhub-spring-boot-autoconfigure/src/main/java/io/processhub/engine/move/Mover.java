@@ -29,8 +29,8 @@ import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.move.MoveBatches.MoveBatch;
-import io.processhub.engine.move.MovePlanner.Part;
 import io.processhub.engine.move.MovePlanner.Plan;
+import io.processhub.engine.move.MovePlanner.PlannedBatch;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.observation.HubActivity;
@@ -64,9 +64,9 @@ public final class Mover {
 
 	private final AtomicInteger moving = new AtomicInteger();
 
-	private final LongAdder movedEver = new LongAdder();
+	private final LongAdder movedTotal = new LongAdder();
 
-	private final LongAdder givenUpEver = new LongAdder();
+	private final LongAdder abortedTotal = new LongAdder();
 
 	public Mover(HubContext context, MovePlanner planner, MoveBatches batches, InstanceRemoval removal,
 			Observer observer, HookEvents events, MigrationStrategy migration, int maxMoves) {
@@ -95,8 +95,8 @@ public final class Mover {
 	/**
 	 * Return whether any move is deferred because its process declined.
 	 */
-	public boolean hasPutOff() {
-		return this.planner.deferred().isAnyUnwilling();
+	public boolean hasDeferredMoves() {
+		return this.planner.deferred().hasAnyDeclined();
 	}
 
 	/**
@@ -127,14 +127,14 @@ public final class Mover {
 	 * Return how many processes have moved from this node.
 	 */
 	public long moved() {
-		return this.movedEver.sum();
+		return this.movedTotal.sum();
 	}
 
 	/**
 	 * Return how many moves of a process from this node were aborted.
 	 */
-	public long givenUp() {
-		return this.givenUpEver.sum();
+	public long aborted() {
+		return this.abortedTotal.sum();
 	}
 
 	/**
@@ -146,7 +146,8 @@ public final class Mover {
 	 */
 	public CompletionStage<Boolean> moveMisplaced(boolean rebalancing) {
 		Plan plan = this.planner.plan(rebalancing);
-		return TimeLimit.whileItAnswers(this.context, "replicas to be released", this.removal.release(plan.surplus()))
+		return TimeLimit
+			.withDirectoryTimeout(this.context, "replicas to be released", this.removal.release(plan.surplus()))
 			.thenCombine(move(plan), (released, moved) -> moved);
 	}
 
@@ -161,7 +162,7 @@ public final class Mover {
 			return CompletableFuture.completedStage(
 					Optional.of("The process store is unavailable, so the new node could not load the process"));
 		}
-		Run run = new Run(this.planner.plan(id, target));
+		MoveRound run = new MoveRound(this.planner.plan(id, target));
 		run.next();
 		return run.done.thenApply((done) -> run.reasons.values().stream().findFirst());
 	}
@@ -172,31 +173,31 @@ public final class Mover {
 		}
 		this.events.locked(true);
 		long from = this.context.now();
-		Run run = new Run(plan);
+		MoveRound run = new MoveRound(plan);
 		run.next();
 		return run.done.thenApply((done) -> {
 			if (logger.isDebugEnabled()) {
 				logger.debug("Hub '%s' moved %d of %d processes to %s in %d ms".formatted(this.context.hubId(),
 						run.moved.get(), plan.size(), plan.moves().keySet(), (this.context.now() - from) / 1_000_000));
 			}
-			return run.moved.get() + run.reasons.size() + run.putOff.get() == plan.size();
+			return run.moved.get() + run.reasons.size() + run.deferred.get() == plan.size();
 		});
 	}
 
 	/**
 	 * One round of moves.
 	 */
-	private final class Run {
+	private final class MoveRound {
 
 		private final Plan plan;
 
-		private final Queue<Part> parts;
+		private final Queue<PlannedBatch> parts;
 
 		private final CompletableFuture<Void> done = new CompletableFuture<>();
 
 		private final AtomicInteger moved = new AtomicInteger();
 
-		private final AtomicInteger putOff = new AtomicInteger();
+		private final AtomicInteger deferred = new AtomicInteger();
 
 		/**
 		 * The reasons of the aborted moves, by process id.
@@ -205,18 +206,18 @@ public final class Mover {
 
 		private int active;
 
-		Run(Plan plan) {
+		MoveRound(Plan plan) {
 			this.plan = plan;
 			this.parts = new ArrayDeque<>(Mover.this.planner.divide(plan, Mover.this.migration.batchSize()));
 		}
 
 		void next() {
-			List<Part> ready = new ArrayList<>();
+			List<PlannedBatch> ready = new ArrayList<>();
 			boolean finished;
 			synchronized (this) {
 				while (!this.parts.isEmpty() && (this.active == 0
 						|| Mover.this.moving.get() + this.parts.element().ids().size() <= Mover.this.maxMoves)) {
-					Part part = this.parts.remove();
+					PlannedBatch part = this.parts.remove();
 					this.active++;
 					Mover.this.moving.addAndGet(part.ids().size());
 					ready.add(part);
@@ -229,12 +230,12 @@ public final class Mover {
 			ready.forEach(this::move);
 		}
 
-		private void move(Part part) {
-			CompletionStage<Set<String>> asked = this.plan.patient() ? Mover.this.planner.deferred().ask(part.ids())
+		private void move(PlannedBatch part) {
+			CompletionStage<Set<String>> asked = this.plan.asksConsent() ? Mover.this.planner.deferred().ask(part.ids())
 					: CompletableFuture.completedStage(Set.of());
-			asked.thenCompose((unwilling) -> {
-				this.putOff.addAndGet(unwilling.size());
-				return moveNow(part.without(unwilling));
+			asked.thenCompose((declined) -> {
+				this.deferred.addAndGet(declined.size());
+				return moveNow(part.without(declined));
 			}).whenComplete((nothing, failure) -> {
 				Mover.this.moving.addAndGet(-part.ids().size());
 				synchronized (this) {
@@ -244,7 +245,7 @@ public final class Mover {
 			});
 		}
 
-		private CompletionStage<Void> moveNow(Part part) {
+		private CompletionStage<Void> moveNow(PlannedBatch part) {
 			long from = Mover.this.context.now();
 			Map<String, ProcessRecord> records = new LinkedHashMap<>();
 			MoveBatch batch = Mover.this.batches.new MoveBatch(part.target(), records, part.urgent(),
@@ -253,12 +254,12 @@ public final class Mover {
 			CompletionStage<Void> moved;
 			try {
 				Mover.this.planner.begin(part, this.plan.reason(), records);
-				moved = records.isEmpty() ? CompletableFuture.completedStage(null) : tellAndMove(batch, watched);
+				moved = records.isEmpty() ? CompletableFuture.completedStage(null) : notifyAndMove(batch, watched);
 			}
 			catch (RuntimeException ex) {
 				moved = CompletableFuture.failedStage(ex);
 			}
-			return watched.untilTheEnd(moved.handle((nothing, failure) -> batch.end(failure))
+			return watched.watch(moved.handle((nothing, failure) -> batch.end(failure))
 				.thenCompose((settled) -> settled)
 				.whenComplete((nothing, failure) -> {
 					Mover.this.planner.blocked().block(batch.blocked());
@@ -267,21 +268,21 @@ public final class Mover {
 				}));
 		}
 
-		private CompletionStage<Void> tellAndMove(MoveBatch batch, WatchedMove watched) {
+		private CompletionStage<Void> notifyAndMove(MoveBatch batch, WatchedMove watched) {
 			HookEvents events = Mover.this.events;
 			batch.observe(Mover.this.observer.operation(HubActivity.MIGRATION, batch::ids, batch.target()));
-			return events.then(events.moving(batch.target(), batch::ids), watched::migrate);
+			return events.afterHooks(events.moving(batch.target(), batch::ids), watched::migrate);
 		}
 
 		private void count(MoveBatch batch, long from) {
-			Map<String, String> givenUp = batch.givenUp();
-			Mover.this.events.moved(batch.target(), batch.moved(), givenUp.size(),
+			Map<String, String> aborted = batch.aborted();
+			Mover.this.events.moved(batch.target(), batch.moved(), aborted.size(),
 					Duration.ofNanos(Mover.this.context.now() - from));
 			this.moved.addAndGet(batch.moved().size());
-			this.reasons.putAll(givenUp);
-			Mover.this.movedEver.add(batch.moved().size());
-			Mover.this.givenUpEver.add(givenUp.size());
-			Mover.this.planner.deferred().giveUp(givenUp.keySet());
+			this.reasons.putAll(aborted);
+			Mover.this.movedTotal.add(batch.moved().size());
+			Mover.this.abortedTotal.add(aborted.size());
+			Mover.this.planner.deferred().recordAborted(aborted.keySet());
 		}
 
 	}

@@ -21,7 +21,7 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.logging.ErrorText;
 import io.processhub.registry.RegistryChange;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 
 /**
  * Returns processes that this node cannot run to the node that they came from.
@@ -46,35 +46,35 @@ public final class ProcessReturner {
 	 * @param failures the start failures by process id
 	 * @return the processes that the directory has reassigned
 	 */
-	CompletionStage<ReturnedProcesses> giveBack(String node, Collection<ProcessRecord> records,
+	CompletionStage<ReturnedProcesses> returnTo(String node, Collection<ProcessRecord> records,
 			Map<String, Throwable> failures) {
 		List<SlotOperation> assignments = new ArrayList<>();
 		for (ProcessRecord record : records) {
 			if (failures.containsKey(record.process())) {
 				assignments.add(new SlotOperation.Assign(record.id(), record.epoch(), node,
-						HandoverOrder.back(record.token()), null));
+						HandoverRequest.returnToken(record.token()), null));
 			}
 		}
 		if (assignments.isEmpty()) {
 			return CompletableFuture.completedStage(ReturnedProcesses.NONE);
 		}
-		return this.directory.change(assignments).thenApply((answers) -> {
+		return this.directory.change(assignments).thenApply((replies) -> {
 			Map<String, String> back = new HashMap<>();
 			List<RegistryChange> changes = new ArrayList<>();
-			answers.forEach((id, answer) -> {
-				ProcessRecord current = answer.outcome().present();
+			replies.forEach((id, reply) -> {
+				ProcessRecord current = reply.outcome().present();
 				Throwable failure = failures.get(ReplicaId.process(id));
-				if (answer.done() && current != null && failure != null) {
+				if (reply.done() && current != null && failure != null) {
 					changes.add(RegistryChange.of(current));
-					back.put(ReplicaId.process(id), (failure instanceof UnopenedStateException)
+					back.put(ReplicaId.process(id), (failure instanceof UnreadableStateException)
 							? ErrorText.message(failure) : ErrorText.of(failure));
 				}
 				else {
-					this.synchronizer.learn(id, answer);
+					this.synchronizer.learn(id, reply);
 				}
 			});
-			this.synchronizer.announce(changes);
-			return new ReturnedProcesses(back, UnopenedStateException.among(failures).keySet());
+			this.synchronizer.applyAndPublish(changes);
+			return new ReturnedProcesses(back, UnreadableStateException.filter(failures).keySet());
 		});
 	}
 

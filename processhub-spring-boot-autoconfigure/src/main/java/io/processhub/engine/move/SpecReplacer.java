@@ -21,7 +21,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.lifecycle.Activator;
-import io.processhub.engine.lifecycle.Successors;
+import io.processhub.engine.lifecycle.SuccessorActivator;
 import io.processhub.engine.persistence.MixedClusterCopies;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
@@ -31,8 +31,8 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
+import io.processhub.supervisor.CapturedState;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.Suspended;
 import io.processhub.wire.WireReader;
 
 /**
@@ -52,7 +52,7 @@ public final class SpecReplacer {
 
 	private final Nodes nodes;
 
-	private final Successors successors;
+	private final SuccessorActivator successors;
 
 	private final Registry registry;
 
@@ -72,7 +72,7 @@ public final class SpecReplacer {
 
 	public SpecReplacer(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			BusyIds busy, ProcessSupervisor supervisor, MixedClusterCopies copies, MoveRollback rollback,
-			Activator activator, Nodes nodes, Successors successors) {
+			Activator activator, Nodes nodes, SuccessorActivator successors) {
 		this.context = context;
 		this.nodes = nodes;
 		this.successors = successors;
@@ -118,24 +118,24 @@ public final class SpecReplacer {
 	}
 
 	private CompletionStage<List<String>> replace(Map<String, StoredSpec> specs, Map<String, Long> epochs,
-			Map<String, Suspended> suspended) {
+			Map<String, CapturedState> suspended) {
 		long token = this.context.token();
 		List<SlotOperation> operations = new ArrayList<>();
 		specs.forEach((id, spec) -> {
-			Suspended process = suspended.get(id);
+			CapturedState process = suspended.get(id);
 			long epoch = (process != null) ? process.epoch() : epochs.getOrDefault(id, 0L);
 			byte[] state = (process != null) ? process.state() : null;
 			if (process != null && state == null) {
 				// The process has no state now, so discard any older handover state that
 				// the directory still holds
-				operations.add(new SlotOperation.Settle(id, epoch));
+				operations.add(new SlotOperation.ClearHandover(id, epoch));
 			}
 			operations.add(new SlotOperation.Replace(spec, epoch, node(spec), token, this.copies.handover(id, state)));
 		});
-		MoveRollback.Suspension back = this.rollback.new Suspension(this.context.node(), token, (id) -> id);
+		MoveRollback.Suspension suspension = this.rollback.new Suspension(this.context.node(), token, (id) -> id);
 		return this.directory.change(operations)
-			.handle((answers, failure) -> (failure == null) ? continueHere(suspended, answers, back)
-					: back.settle(suspended).<List<String>>thenApply((settled) -> List.of()))
+			.handle((replies, failure) -> (failure == null) ? continueHere(suspended, replies, suspension)
+					: suspension.settle(suspended).<List<String>>thenApply((settled) -> List.of()))
 			.thenCompose((stage) -> stage);
 	}
 
@@ -153,20 +153,20 @@ public final class SpecReplacer {
 	 * Run the processes whose specs the directory has replaced, and roll back the
 	 * suspension of the others.
 	 */
-	private CompletionStage<List<String>> continueHere(Map<String, Suspended> suspended,
-			Map<String, DirectoryClient.Answer> answers, MoveRollback.Suspension back) {
+	private CompletionStage<List<String>> continueHere(Map<String, CapturedState> suspended,
+			Map<String, DirectoryClient.RecordReply> replies, MoveRollback.Suspension suspension) {
 		List<ProcessRecord> replaced = new ArrayList<>();
 		List<RegistryChange> dropped = new ArrayList<>();
-		Map<String, Suspended> others = new LinkedHashMap<>(suspended);
-		answers.forEach((id, answer) -> {
-			ProcessRecord current = answer.outcome().present();
-			if (answer.done() && current != null) {
-				replaced.add(current.withHandover(answer.outcome().handover()));
+		Map<String, CapturedState> others = new LinkedHashMap<>(suspended);
+		replies.forEach((id, reply) -> {
+			ProcessRecord current = reply.outcome().present();
+			if (reply.done() && current != null) {
+				replaced.add(current.withHandover(reply.outcome().handover()));
 				this.registry.replicas(id)
 					.forEach((replica) -> dropped.add(RegistryChange.removal(replica.id(), current.revision())));
 			}
 		});
-		this.synchronizer.announce(dropped);
+		this.synchronizer.applyAndPublish(dropped);
 		Map<String, List<ProcessRecord>> byNode = replaced.stream()
 			.collect(Collectors.groupingBy(ProcessRecord::node, LinkedHashMap::new, Collectors.toList()));
 		List<ProcessRecord> here = Objects.requireNonNullElse(byNode.remove(this.context.node().id()), List.of());
@@ -177,7 +177,8 @@ public final class SpecReplacer {
 			.toArray(CompletableFuture[]::new);
 		return this.activator.activateChanged(here)
 			.thenCombine(
-					back.settle(others).thenCombine(CompletableFuture.allOf(elsewhere), (settled, running) -> null),
+					suspension.settle(others)
+						.thenCombine(CompletableFuture.allOf(elsewhere), (settled, running) -> null),
 					(failures, settled) -> replaced.stream().map(ProcessRecord::id).toList());
 	}
 

@@ -41,23 +41,23 @@ final class WatchedMove implements MigrationStrategy.Move {
 	private final CompletableFuture<Void> migrated = new CompletableFuture<>();
 
 	/**
-	 * The number of steps in progress. {@link #bounded} counts those that are certain to
-	 * complete.
+	 * The number of steps in progress. {@link #boundedSteps} counts those that are
+	 * certain to complete.
 	 */
-	private int underWay;
+	private int stepsInProgress;
 
-	private int bounded;
+	private int boundedSteps;
 
-	private long since;
+	private long lastProgressAt;
 
-	private boolean givenUp;
+	private boolean aborted;
 
 	WatchedMove(HubContext context, MigrationStrategy strategy, MoveBatch batch) {
 		this.context = context;
 		this.strategy = strategy;
 		this.batch = batch;
 		this.limit = context.directoryTimeout();
-		this.since = context.now();
+		this.lastProgressAt = context.now();
 	}
 
 	/**
@@ -84,43 +84,43 @@ final class WatchedMove implements MigrationStrategy.Move {
 	 * @return a stage that completes when the move has ended, or fails if the watchdog
 	 * stops waiting for the directory
 	 */
-	CompletionStage<Void> untilTheEnd(CompletionStage<Void> ended) {
+	CompletionStage<Void> watch(CompletionStage<Void> ended) {
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		ended.whenComplete((nothing, failure) -> result.complete(null));
 		if (!result.isDone()) {
-			lookAfter(this.limit, result);
+			scheduleCheck(this.limit, result);
 		}
 		return result;
 	}
 
-	private void lookAfter(Duration time, CompletableFuture<Void> result) {
-		Cancellable timer = this.context.later(time, () -> look(result));
+	private void scheduleCheck(Duration time, CompletableFuture<Void> result) {
+		Cancellable timer = this.context.later(time, () -> check(result));
 		result.whenComplete((nothing, failure) -> timer.cancel());
 	}
 
-	private void look(CompletableFuture<Void> result) {
+	private void check(CompletableFuture<Void> result) {
 		if (result.isDone()) {
 			return;
 		}
 		Duration left;
 		boolean idle;
 		synchronized (this) {
-			long passed = this.context.now() - this.since;
-			left = (this.bounded > 0) ? this.limit : this.limit.minusNanos(passed);
-			idle = this.underWay == 0 && !this.migrated.isDone();
+			long passed = this.context.now() - this.lastProgressAt;
+			left = (this.boundedSteps > 0) ? this.limit : this.limit.minusNanos(passed);
+			idle = this.stepsInProgress == 0 && !this.migrated.isDone();
 			if (!isPositive(left) && idle) {
-				this.givenUp = true;
-				this.since += passed;
+				this.aborted = true;
+				this.lastProgressAt += passed;
 			}
 		}
 		if (isPositive(left)) {
-			lookAfter(left, result);
+			scheduleCheck(left, result);
 		}
 		else if (idle) {
 			this.migrated
 				.completeExceptionally(new IllegalStateException("the migration strategy %s took no step for %s"
 					.formatted(this.strategy.getClass().getName(), this.limit)));
-			lookAfter(this.limit, result);
+			scheduleCheck(this.limit, result);
 		}
 		else {
 			logger.warn(("Hub '%s' goes on without waiting for the move of %d processes to %s: the directory has not "
@@ -136,17 +136,17 @@ final class WatchedMove implements MigrationStrategy.Move {
 	}
 
 	private synchronized void touch() {
-		this.since = this.context.now();
+		this.lastProgressAt = this.context.now();
 	}
 
-	private CompletionStage<Void> take(boolean comesToAnEnd, Supplier<CompletionStage<Void>> step) {
+	private CompletionStage<Void> runStep(boolean bounded, Supplier<CompletionStage<Void>> step) {
 		synchronized (this) {
-			if (this.givenUp) {
+			if (this.aborted) {
 				return CompletableFuture.failedStage(new IllegalStateException(
 						"The move was aborted because its strategy took no step for " + this.limit));
 			}
-			this.underWay++;
-			this.bounded += comesToAnEnd ? 1 : 0;
+			this.stepsInProgress++;
+			this.boundedSteps += bounded ? 1 : 0;
 			touch();
 		}
 		CompletionStage<Void> taken;
@@ -158,8 +158,8 @@ final class WatchedMove implements MigrationStrategy.Move {
 		}
 		return taken.whenComplete((nothing, failure) -> {
 			synchronized (this) {
-				this.underWay--;
-				this.bounded -= comesToAnEnd ? 1 : 0;
+				this.stepsInProgress--;
+				this.boundedSteps -= bounded ? 1 : 0;
 				touch();
 			}
 		});
@@ -172,37 +172,37 @@ final class WatchedMove implements MigrationStrategy.Move {
 
 	@Override
 	public CompletionStage<Void> prepareThere(Duration timeout) {
-		return take(true, () -> this.batch.prepareThere(timeout));
+		return runStep(true, () -> this.batch.prepareThere(timeout));
 	}
 
 	@Override
 	public CompletionStage<Void> stopHere() {
-		return take(true, this.batch::stopHere);
+		return runStep(true, this.batch::stopHere);
 	}
 
 	@Override
 	public CompletionStage<Void> pauseHere(boolean withState, Duration limit) {
-		return take(true, () -> this.batch.pauseHere(withState, limit));
+		return runStep(true, () -> this.batch.pauseHere(withState, limit));
 	}
 
 	@Override
 	public CompletionStage<Void> transfer(boolean withState) {
-		return take(false, () -> this.batch.transfer(withState));
+		return runStep(false, () -> this.batch.transfer(withState));
 	}
 
 	@Override
 	public CompletionStage<Void> startThere() {
-		return take(true, this.batch::startThere);
+		return runStep(true, this.batch::startThere);
 	}
 
 	@Override
 	public CompletionStage<Void> switchThere(Duration retention, boolean confirm) {
-		return take(true, () -> this.batch.switchThere(retention, confirm));
+		return runStep(true, () -> this.batch.switchThere(retention, confirm));
 	}
 
 	@Override
 	public CompletionStage<Void> forward() {
-		return take(true, this.batch::forward);
+		return runStep(true, this.batch::forward);
 	}
 
 }

@@ -34,8 +34,8 @@
  * processes away while its beans can still use the hub. If no other node is {@code UP},
  * the node accepts processes again and does not step aside a second time. Otherwise, two
  * nodes that shut down together would keep yielding to each other. The state of processes
- * that no other node can run is saved in the directory ({@code move.Parking}). Late
- * messages are forwarded until Hazelcast shuts down.
+ * that no other node can run is saved in the directory ({@code move.ShutdownStateSaver}).
+ * Late messages are forwarded until Hazelcast shuts down.
  */
 @NullMarked
 package io.processhub.engine.move;

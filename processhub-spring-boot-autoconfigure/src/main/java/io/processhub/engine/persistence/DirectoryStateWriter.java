@@ -24,8 +24,8 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
 import io.processhub.observation.HubMonitor;
@@ -45,7 +45,7 @@ public final class DirectoryStateWriter implements StateWriter {
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-	private static final Duration DIRECTORY_LIMIT = Duration.ofSeconds(10);
+	private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * The size in bytes at which no further writes are added to a command.
@@ -60,7 +60,7 @@ public final class DirectoryStateWriter implements StateWriter {
 
 	private final Nodes nodes;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final Fence fence;
 
@@ -73,12 +73,12 @@ public final class DirectoryStateWriter implements StateWriter {
 	private final Map<Integer, List<Write>> waiting = new HashMap<>();
 
 	public DirectoryStateWriter(HubContext context, DirectoryClient directory, Synchronizer synchronizer, Nodes nodes,
-			Clearance clearance, Fence fence, HubMonitor monitor) {
+			NodeReadiness readiness, Fence fence, HubMonitor monitor) {
 		this.context = context;
 		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.fence = fence;
 		this.monitor = monitor;
 	}
@@ -128,8 +128,8 @@ public final class DirectoryStateWriter implements StateWriter {
 	 * @return completes when the directory and its backups have the state; never
 	 * completes if the write is abandoned
 	 */
-	CompletionStage<Void> saveUnrenewed(String id, Supplier<@Nullable Assignment> assignment, byte[] state) {
-		return write(id, assignment, state, Mode.UNRENEWED);
+	CompletionStage<Void> saveIfEpochUnchanged(String id, Supplier<@Nullable Assignment> assignment, byte[] state) {
+		return write(id, assignment, state, Mode.SAME_EPOCH);
 	}
 
 	/**
@@ -143,15 +143,15 @@ public final class DirectoryStateWriter implements StateWriter {
 	 */
 	@Override
 	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
-		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, Mode.BACKED_UP);
+		return write(id, assignment, (epoch) -> new SlotOperation.ClearHandover(id, epoch), 0, Mode.BACKED_UP);
 	}
 
 	/**
 	 * Confirm an assignment only if its epoch is unchanged.
-	 * @see #saveUnrenewed
+	 * @see #saveIfEpochUnchanged
 	 */
-	CompletionStage<Void> confirmUnrenewed(String id, Supplier<@Nullable Assignment> assignment) {
-		return write(id, assignment, (epoch) -> new SlotOperation.Settle(id, epoch), 0, Mode.UNRENEWED);
+	CompletionStage<Void> confirmIfEpochUnchanged(String id, Supplier<@Nullable Assignment> assignment) {
+		return write(id, assignment, (epoch) -> new SlotOperation.ClearHandover(id, epoch), 0, Mode.SAME_EPOCH);
 	}
 
 	private CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state,
@@ -215,23 +215,23 @@ public final class DirectoryStateWriter implements StateWriter {
 			writeNext(slot);
 			return;
 		}
-		CompletionStage<Map<String, DirectoryClient.Answer>> written = this.clearance.isRecovering()
+		CompletionStage<Map<String, DirectoryClient.RecordReply>> written = this.clearance.isRecovering()
 				? CompletableFuture.failedStage(new IllegalStateException("The view of this node may be stale"))
 				: this.directory.change(operations,
 						current.stream().anyMatch((write) -> write.mode() != Mode.SECONDARY));
-		TimeLimit.answered(this.context, written, this.context.now() + DIRECTORY_LIMIT.toNanos())
-			.whenComplete((answers, failure) -> {
+		TimeLimit.withDirectoryDeadline(this.context, written, this.context.now() + DIRECTORY_TIMEOUT.toNanos())
+			.whenComplete((replies, failure) -> {
 				if (failure != null) {
 					this.monitor.notSaved(current.size(), Duration.ofNanos(this.context.now() - began));
 				}
 				List<Write> again = new ArrayList<>();
 				for (Write write : current) {
-					DirectoryClient.Answer answer = (failure == null) ? answers.get(write.id()) : null;
-					if (answer != null && answer.done()) {
+					DirectoryClient.RecordReply reply = (failure == null) ? replies.get(write.id()) : null;
+					if (reply != null && reply.done()) {
 						write.done().complete(null);
 						continue;
 					}
-					Write next = (answer != null) ? refused(write, answer) : write;
+					Write next = (reply != null) ? refused(write, reply) : write;
 					if (next != null) {
 						again.add(next);
 					}
@@ -252,23 +252,23 @@ public final class DirectoryStateWriter implements StateWriter {
 	 * write.
 	 * @return the write to retry, or {@code null} to abandon it
 	 */
-	private @Nullable Write refused(Write write, DirectoryClient.Answer answer) {
-		ProcessRecord current = this.synchronizer.learn(write.id(), answer);
+	private @Nullable Write refused(Write write, DirectoryClient.RecordReply reply) {
+		ProcessRecord current = this.synchronizer.learn(write.id(), reply);
 		Assignment here = write.assignment().get();
 		if (here == null) {
 			return write;
 		}
 		if (current != null && current.node().equals(this.context.node().id())
 				&& InstanceCheck.isContinued(here, current)) {
-			return (write.mode() == Mode.UNRENEWED) ? null : write.under(current.epoch());
+			return (write.mode() == Mode.SAME_EPOCH) ? null : write.under(current.epoch());
 		}
 		InstanceCheck check = InstanceCheck.of(here, current, this.context.node().id());
 		if (current != null && check == InstanceCheck.AHEAD) {
-			this.synchronizer.bringAlong(List.of(current.withAssignment(here.epoch(), here.token())));
+			this.synchronizer.restoreAssignments(List.of(current.withAssignment(here.epoch(), here.token())));
 		}
 		else if (check != InstanceCheck.CURRENT) {
 			this.fence.stop(write.id(), here.epoch(),
-					(current != null) ? StopReason.FENCED : this.fence.supervisor().reasonWithoutEntry(write.id()));
+					(current != null) ? StopReason.FENCED : this.fence.supervisor().stopReasonWithoutEntry(write.id()));
 		}
 		return write;
 	}
@@ -304,7 +304,7 @@ public final class DirectoryStateWriter implements StateWriter {
 		 * Like {@link #BACKED_UP}, but the write is abandoned if the epoch of the
 		 * assignment changes.
 		 */
-		UNRENEWED,
+		SAME_EPOCH,
 
 		/** Only the owner of the slot must acknowledge the write. */
 		SECONDARY

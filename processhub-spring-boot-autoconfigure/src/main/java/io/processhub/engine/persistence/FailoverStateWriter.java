@@ -49,9 +49,9 @@ public final class FailoverStateWriter implements StateWriter {
 	/**
 	 * The lag at which the store is considered unavailable.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	private static final Duration FAILOVER_LAG = Duration.ofSeconds(1);
 
-	private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
 	/**
 	 * The delay before the last acknowledged state is sent to the store again after a
@@ -88,7 +88,7 @@ public final class FailoverStateWriter implements StateWriter {
 	 */
 	private final Set<Confirmation> unconfirmed = new LinkedHashSet<>();
 
-	private boolean looking;
+	private boolean checkScheduled;
 
 	public FailoverStateWriter(HubContext context, Registry registry, Nodes nodes, StoreAccess store,
 			StoreStateWriter writer, DirectoryStateWriter checkpoints) {
@@ -115,10 +115,10 @@ public final class FailoverStateWriter implements StateWriter {
 		if (first) {
 			write(process);
 		}
-		if (isAway()) {
+		if (shouldFailOver()) {
 			copy(process);
 		}
-		look();
+		scheduleCheck();
 		return save.done();
 	}
 
@@ -146,10 +146,10 @@ public final class FailoverStateWriter implements StateWriter {
 			}
 		});
 		this.writer.confirm(confirmation);
-		if (isAway()) {
+		if (shouldFailOver()) {
 			confirmInDirectory();
 		}
-		look();
+		scheduleCheck();
 		return confirmation.done();
 	}
 
@@ -160,7 +160,7 @@ public final class FailoverStateWriter implements StateWriter {
 			this.unconfirmed.clear();
 		}
 		for (Confirmation each : waiting) {
-			this.checkpoints.confirmUnrenewed(each.id(), () -> unrenewed(each.id(), each.assignment()))
+			this.checkpoints.confirmIfEpochUnchanged(each.id(), () -> confirmedAssignment(each.id(), each.assignment()))
 				.thenRun(() -> each.done().complete(null));
 		}
 	}
@@ -169,7 +169,7 @@ public final class FailoverStateWriter implements StateWriter {
 	 * Return whether the newest state of a running process is in the directory but not in
 	 * the store yet. Such a process should not move until the store has caught up.
 	 */
-	public synchronized boolean isBehind(String id) {
+	public synchronized boolean isStoreBehind(String id) {
 		Pending process = this.pending.get(id);
 		return process != null && process.lastCopied != null && !process.hasEnded();
 	}
@@ -189,9 +189,9 @@ public final class FailoverStateWriter implements StateWriter {
 	 * @param next the activation of the next instance
 	 * @return the state, or {@code null} if there is none
 	 */
-	public synchronized @Nullable StateSave left(Activation next) {
+	public synchronized @Nullable StateSave unsavedState(Activation next) {
 		Pending process = this.pending.get(next.spec().id());
-		Save last = (process != null) ? process.lastAnswered : null;
+		Save last = (process != null) ? process.lastAcknowledged : null;
 		return (process != null && last != null && process.token == next.token())
 				? new StateSave(process.id, process.epoch, last.revision(), SnapshotFormat.toColumns(last.state()))
 				: null;
@@ -205,11 +205,11 @@ public final class FailoverStateWriter implements StateWriter {
 	@Override
 	public @Nullable StateTransaction transaction() {
 		StateTransaction transaction = this.writer.transaction();
-		return (transaction != null) ? new Cautious(transaction) : null;
+		return (transaction != null) ? new GuardedTransaction(transaction) : null;
 	}
 
-	private boolean isAway() {
-		return this.store.lag().compareTo(PATIENCE) >= 0 && this.checkpoints.isAvailable()
+	private boolean shouldFailOver() {
+		return this.store.lag().compareTo(FAILOVER_LAG) >= 0 && this.checkpoints.isAvailable()
 				&& !this.nodes.cluster().others().isEmpty();
 	}
 
@@ -217,27 +217,27 @@ public final class FailoverStateWriter implements StateWriter {
 	 * Schedule a periodic check for as long as writes or confirmations are pending, and
 	 * fail them over to the directory if the store has become unavailable.
 	 */
-	private void look() {
+	private void scheduleCheck() {
 		synchronized (this) {
-			if (this.looking || (this.pending.isEmpty() && this.unconfirmed.isEmpty())) {
+			if (this.checkScheduled || (this.pending.isEmpty() && this.unconfirmed.isEmpty())) {
 				return;
 			}
-			this.looking = true;
+			this.checkScheduled = true;
 		}
-		this.context.later(LOOK_INTERVAL, () -> {
+		this.context.later(CHECK_INTERVAL, () -> {
 			List<Pending> waiting;
 			synchronized (this) {
-				this.looking = false;
+				this.checkScheduled = false;
 				this.pending.values().removeIf((process) -> process.hasEnded() && !isAssignedHere(process));
 				this.renewed.keySet().removeIf((id) -> this.registry.on(this.context.node().id(), id) == null);
 				this.unconfirmed.removeIf((each) -> each.assignment().get() == null);
 				waiting = new ArrayList<>(this.pending.values());
 			}
-			if (isAway()) {
+			if (shouldFailOver()) {
 				waiting.forEach(this::copy);
 				confirmInDirectory();
 			}
-			look();
+			scheduleCheck();
 		});
 	}
 
@@ -266,9 +266,9 @@ public final class FailoverStateWriter implements StateWriter {
 			epoch = process.epoch;
 		}
 		this.checkpoints
-			.saveUnrenewed(process.id, () -> unrenewed(process.id, process.assignment),
+			.saveIfEpochUnchanged(process.id, () -> confirmedAssignment(process.id, process.assignment),
 					SnapshotFormat.writeOutageCopy(save.state(), epoch, save.revision()))
-			.thenRun(() -> answer(process, save));
+			.thenRun(() -> acknowledge(process, save));
 	}
 
 	/**
@@ -276,7 +276,8 @@ public final class FailoverStateWriter implements StateWriter {
 	 * the row was taken, or a later epoch of it that the store has confirmed. If the
 	 * directory accepts that epoch, no other node can have taken the process.
 	 */
-	private synchronized @Nullable Assignment unrenewed(String id, Supplier<@Nullable Assignment> assignment) {
+	private synchronized @Nullable Assignment confirmedAssignment(String id,
+			Supplier<@Nullable Assignment> assignment) {
 		Assignment taken = assignment.get();
 		Assignment known = this.renewed.get(id);
 		return (taken != null && known != null && known.token() == taken.token() && known.epoch() > taken.epoch())
@@ -291,7 +292,7 @@ public final class FailoverStateWriter implements StateWriter {
 		Assignment taken = assignment.get();
 		ProcessRecord record = this.registry.on(this.context.node().id(), id);
 		return (taken != null && record != null && record.token() == taken.token() && record.epoch() != taken.epoch())
-				? new Assignment(record.epoch(), record.token(), record.number()) : null;
+				? new Assignment(record.epoch(), record.token(), record.replicaNumber()) : null;
 	}
 
 	/**
@@ -327,16 +328,16 @@ public final class FailoverStateWriter implements StateWriter {
 	 */
 	private void refuse(Pending process, Save save, Throwable refusal) {
 		List<Save> lost;
-		Save answered;
+		Save acknowledged;
 		synchronized (this) {
 			lost = process.takeUntil(save);
-			answered = process.unstoredAnswer();
-			if (answered != null && process.newest == save) {
-				process.newest = answered;
+			acknowledged = process.acknowledgedButUnstored();
+			if (acknowledged != null && process.newest == save) {
+				process.newest = acknowledged;
 			}
 		}
 		lost.forEach((each) -> each.done().completeExceptionally(refusal));
-		if (answered == null) {
+		if (acknowledged == null) {
 			written(process, save);
 			return;
 		}
@@ -362,7 +363,7 @@ public final class FailoverStateWriter implements StateWriter {
 				this.pending.remove(process.id, process);
 			}
 		}
-		answer(process, save);
+		acknowledge(process, save);
 		if (outdated) {
 			// Writes to the directory are ordered, so this removal cannot overwrite a
 			// later copy
@@ -377,11 +378,11 @@ public final class FailoverStateWriter implements StateWriter {
 	 * Complete the writes up to the given state, which releases the replies that depend
 	 * on them.
 	 */
-	private void answer(Pending process, Save save) {
+	private void acknowledge(Pending process, Save save) {
 		List<Save> safe;
 		synchronized (this) {
 			safe = process.takeUntil(save);
-			process.lastAnswered = safe.isEmpty() ? process.lastAnswered : save;
+			process.lastAcknowledged = safe.isEmpty() ? process.lastAcknowledged : save;
 		}
 		safe.forEach((each) -> each.done().complete(null));
 	}
@@ -389,11 +390,11 @@ public final class FailoverStateWriter implements StateWriter {
 	/**
 	 * Rejects writes while the directory has a newer snapshot than the store.
 	 */
-	private final class Cautious implements StateTransaction {
+	private final class GuardedTransaction implements StateTransaction {
 
 		private final StateTransaction transaction;
 
-		Cautious(StateTransaction transaction) {
+		GuardedTransaction(StateTransaction transaction) {
 			this.transaction = transaction;
 		}
 
@@ -404,7 +405,7 @@ public final class FailoverStateWriter implements StateWriter {
 
 		@Override
 		public void write(String id, @Nullable Assignment assignment, Snapshot state) {
-			if (isBehind(id)) {
+			if (isStoreBehind(id)) {
 				String hub = FailoverStateWriter.this.context.hubId();
 				throw new ProcessUnavailableException(hub, id,
 						"The store has just been unavailable and does not have the last state of process '%s' of hub '%s' yet"
@@ -442,7 +443,7 @@ public final class FailoverStateWriter implements StateWriter {
 		 */
 		private @Nullable Save lastCopied;
 
-		private @Nullable Save lastAnswered;
+		private @Nullable Save lastAcknowledged;
 
 		/**
 		 * The revision of the last state that the store has accepted.
@@ -477,8 +478,8 @@ public final class FailoverStateWriter implements StateWriter {
 		/**
 		 * Return the last acknowledged state, if the store does not have it yet.
 		 */
-		@Nullable Save unstoredAnswer() {
-			Save last = this.lastAnswered;
+		@Nullable Save acknowledgedButUnstored() {
+			Save last = this.lastAcknowledged;
 			return (last != null && last.revision() > this.lastStored) ? last : null;
 		}
 

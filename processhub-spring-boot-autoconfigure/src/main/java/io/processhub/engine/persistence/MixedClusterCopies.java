@@ -101,7 +101,7 @@ public final class MixedClusterCopies {
 	 * find stale copies.
 	 */
 	public void clusterChanged(Cluster before, Cluster after) {
-		if (before.agreement().equals(after.agreement())) {
+		if (before.sharedSettings().equals(after.sharedSettings())) {
 			return;
 		}
 		List<String> missing = new ArrayList<>();
@@ -112,7 +112,7 @@ public final class MixedClusterCopies {
 				(after.isPartlyStored(type) ? missing : outdated).add(record.id());
 			}
 		}
-		this.supervisor.states().copyAgain(missing);
+		this.supervisor.states().requestSnapshots(missing);
 		remove(outdated);
 	}
 
@@ -124,7 +124,7 @@ public final class MixedClusterCopies {
 	 */
 	public void registryChanged(@Nullable ProcessRecord before, RegistryChange change) {
 		ProcessType type = (before != null) ? this.types.get(before.spec().type()) : null;
-		if (before == null || type == null || change.record() != null || before.number() > 0
+		if (before == null || type == null || change.record() != null || before.replicaNumber() > 0
 				|| change.incarnation() != before.incarnation() || !this.nodes.cluster().isPartlyStored(type)) {
 			return;
 		}

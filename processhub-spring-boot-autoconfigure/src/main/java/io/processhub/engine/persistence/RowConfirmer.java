@@ -91,7 +91,7 @@ final class RowConfirmer {
 		Map<String, StoreRefusedException> refusals = new HashMap<>();
 		Map<String, Long> epochs = new HashMap<>();
 		try {
-			this.store.<String, Map.Entry<String, Long>>ask(RequestKind.READ, ids,
+			this.store.<String, Map.Entry<String, Long>>execute(RequestKind.READ, ids,
 					(store, some) -> store.runningEpochs(this.context.hubId(), some).entrySet(), (id, refusal) -> {
 						refusals.put(id, refusal);
 						return List.of();

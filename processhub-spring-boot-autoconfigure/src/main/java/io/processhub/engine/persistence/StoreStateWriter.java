@@ -66,7 +66,7 @@ public final class StoreStateWriter implements StateWriter {
 	 * The maximum backoff while the store is failing, as a multiple of
 	 * {@link #RETRY_DELAY}.
 	 */
-	private static final int MAX_DELAYS = 10;
+	private static final int MAX_BACKOFF_FACTOR = 10;
 
 	private final HubContext context;
 
@@ -95,7 +95,7 @@ public final class StoreStateWriter implements StateWriter {
 	private int batch;
 
 	/**
-	 * The number of consecutive failures, up to {@link #MAX_DELAYS}.
+	 * The number of consecutive failures, up to {@link #MAX_BACKOFF_FACTOR}.
 	 */
 	private int failures;
 
@@ -191,7 +191,7 @@ public final class StoreStateWriter implements StateWriter {
 		int delays;
 		synchronized (this) {
 			this.writers--;
-			this.failures = (failure != null) ? Math.min(this.failures + 1, MAX_DELAYS) : 0;
+			this.failures = (failure != null) ? Math.min(this.failures + 1, MAX_BACKOFF_FACTOR) : 0;
 			delays = this.failures;
 			more = !this.waiting.isEmpty();
 			this.batch = (failure != null) ? Math.max(1, saves.size() / 2) : Math.min(this.maxBatch, 2 * this.batch);
@@ -213,7 +213,7 @@ public final class StoreStateWriter implements StateWriter {
 		long began = this.context.now();
 		Map<StateCommit, StoreRefusedException> refused = new IdentityHashMap<>();
 		try {
-			List<Boolean> saved = this.store.ask(RequestKind.WRITE, states, this::commit, (state, refusal) -> {
+			List<Boolean> saved = this.store.execute(RequestKind.WRITE, states, this::commit, (state, refusal) -> {
 				refused.put(state, refusal);
 				return List.of(false);
 			});
@@ -240,7 +240,7 @@ public final class StoreStateWriter implements StateWriter {
 
 	private static List<StateCommit.Change> changes(Snapshot state, long revision) {
 		return state.messages().isEmpty() ? List.of()
-				: state.messages().stream().map((message) -> message.with(revision)).toList();
+				: state.messages().stream().map((message) -> message.toChange(revision)).toList();
 	}
 
 	private void finish(List<Save> saves, List<Boolean> saved, List<@Nullable StoreRefusedException> refused) {
@@ -270,13 +270,13 @@ public final class StoreStateWriter implements StateWriter {
 	@Override
 	public @Nullable StateTransaction transaction() {
 		StoreTransaction open = this.store.transaction();
-		return (open != null) ? new Joined(open) : null;
+		return (open != null) ? new JoinedTransaction(open) : null;
 	}
 
 	/**
 	 * Saves state in a transaction of the application.
 	 */
-	private final class Joined implements StateTransaction {
+	private final class JoinedTransaction implements StateTransaction {
 
 		private final StoreTransaction transaction;
 
@@ -284,7 +284,7 @@ public final class StoreStateWriter implements StateWriter {
 
 		private @Nullable StateSave written;
 
-		Joined(StoreTransaction transaction) {
+		JoinedTransaction(StoreTransaction transaction) {
 			this.transaction = transaction;
 		}
 

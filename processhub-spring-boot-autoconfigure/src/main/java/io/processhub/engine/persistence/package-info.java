@@ -13,9 +13,9 @@
  * </pre>
  *
  * A writer retries until the write has succeeded or its instance has ended. The periodic
- * checkpoints of {@code AUTO} take another path: {@code StateSaver} copies them in
- * batches of limited size, and takes new copies if the directory does not reply, because
- * many processes may have changed and no reply waits for them.
+ * checkpoints of {@code AUTO} take another path: {@code PeriodicCheckpointer} copies them
+ * in batches of limited size, and takes new copies if the directory does not reply,
+ * because many processes may have changed and no reply waits for them.
  */
 @NullMarked
 package io.processhub.engine.persistence;

@@ -27,28 +27,28 @@ final class LoadTransfer {
 	 * @param shares how many processes each node should have
 	 * @param loads the current load of each node, by node id
 	 */
-	static Map<HubNode, Integer> of(HubNode giver, Map<HubNode, Integer> shares, Map<String, NodeLoad> loads) {
+	static Map<HubNode, Integer> of(HubNode source, Map<HubNode, Integer> shares, Map<String, NodeLoad> loads) {
 		int begin = 0;
 		int end = 0;
 		for (Map.Entry<HubNode, Integer> share : shares.entrySet()) {
 			int surplus = excess(share, loads);
-			if (share.getKey().equals(giver)) {
+			if (share.getKey().equals(source)) {
 				end = begin + Math.max(0, surplus);
 				break;
 			}
 			begin += Math.max(0, surplus);
 		}
-		Map<HubNode, Integer> gifts = new LinkedHashMap<>();
+		Map<HubNode, Integer> transfers = new LinkedHashMap<>();
 		int missing = 0;
 		for (Map.Entry<HubNode, Integer> share : shares.entrySet()) {
 			int gap = Math.max(0, -excess(share, loads));
 			int part = Math.min(end, missing + gap) - Math.max(begin, missing);
 			if (part > 0) {
-				gifts.put(share.getKey(), part);
+				transfers.put(share.getKey(), part);
 			}
 			missing += gap;
 		}
-		return gifts;
+		return transfers;
 	}
 
 	private static int excess(Map.Entry<HubNode, Integer> share, Map<String, NodeLoad> loads) {

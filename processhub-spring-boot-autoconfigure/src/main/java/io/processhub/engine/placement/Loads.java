@@ -23,8 +23,8 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
@@ -53,12 +53,12 @@ public final class Loads {
 	/**
 	 * The delay between a view change and this node's report to the possibly new leader.
 	 */
-	private static final Duration SOON = Duration.ofMillis(500);
+	private static final Duration REPORT_DELAY = Duration.ofMillis(500);
 
 	/**
 	 * How long the leader waits for further reports before it publishes the loads.
 	 */
-	private static final Duration GATHERING = Duration.ofMillis(100);
+	private static final Duration PUBLISH_DELAY = Duration.ofMillis(100);
 
 	private final HubContext context;
 
@@ -72,7 +72,7 @@ public final class Loads {
 
 	private final Requests requests;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final LoadSource load;
 
@@ -80,24 +80,24 @@ public final class Loads {
 
 	private final LoadHistory history;
 
-	private final AtomicBoolean gathering = new AtomicBoolean();
+	private final AtomicBoolean reportScheduled = new AtomicBoolean();
 
-	private final AtomicBoolean telling = new AtomicBoolean();
+	private final AtomicBoolean publishScheduled = new AtomicBoolean();
 
 	/**
 	 * The latest loads from the leader, by node id.
 	 */
-	private volatile Map<String, NodeLoad> told = Map.of();
+	private volatile Map<String, NodeLoad> leaderLoads = Map.of();
 
 	public Loads(HubContext context, Registry registry, Nodes nodes, ProcessSupervisor supervisor, Replicas replicas,
-			Requests requests, Clearance clearance, LoadSource load, DistributionStrategy distribution) {
+			Requests requests, NodeReadiness readiness, LoadSource load, DistributionStrategy distribution) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
 		this.supervisor = supervisor;
 		this.replicas = replicas;
 		this.requests = requests;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.load = load;
 		this.strategy = (distribution instanceof LoadAwareStrategy aware) ? aware : null;
 		this.history = new LoadHistory((this.strategy != null) ? this.strategy.maxHistorySize() : 1);
@@ -132,7 +132,7 @@ public final class Loads {
 	 * Return whether the node that was recently chosen for a new process is still a valid
 	 * target.
 	 */
-	public boolean isStillRight(Cluster cluster, StoredSpec spec, HubNode node) {
+	public boolean isStillValidTarget(Cluster cluster, StoredSpec spec, HubNode node) {
 		return (this.strategy != null) ? cluster.view().targets().contains(node) && cluster.mayRun(node, spec)
 				: node.equals(cluster.target(spec));
 	}
@@ -141,9 +141,9 @@ public final class Loads {
 	 * Return whether the node that was recently chosen for a migration is still a valid
 	 * target.
 	 */
-	public boolean isStillRight(Cluster cluster, ProcessRecord here, HubNode node, boolean rebalancing) {
+	public boolean isStillValidTarget(Cluster cluster, ProcessRecord here, HubNode node, boolean rebalancing) {
 		if (this.strategy == null) {
-			return node.equals(this.replicas.fate(cluster, here, rebalancing).destination());
+			return node.equals(this.replicas.decide(cluster, here, rebalancing).destination());
 		}
 		boolean free = !rebalancing || this.registry.on(node.id(), here.process()) == null;
 		return free && cluster.view().targets().contains(node) && cluster.mayRun(node, here.spec());
@@ -171,7 +171,7 @@ public final class Loads {
 	private Map<String, NodeLoad> present(Cluster cluster) {
 		Map<String, NodeLoad> loads = new HashMap<>();
 		for (HubNode node : cluster.view().targets()) {
-			NodeLoad load = this.told.get(node.id());
+			NodeLoad load = this.leaderLoads.get(node.id());
 			loads.put(node.id(), load(node, (load != null) ? load.capacity() : 1));
 		}
 		return loads;
@@ -190,7 +190,7 @@ public final class Loads {
 				loads.put(node, new NodeLoad(1, this.registry.countOnNode(node)));
 			}
 		}
-		this.told.forEach((node, load) -> {
+		this.leaderLoads.forEach((node, load) -> {
 			if (loads.containsKey(node)) {
 				loads.put(node, load);
 			}
@@ -201,10 +201,10 @@ public final class Loads {
 	/**
 	 * Report the load of this node to the leader.
 	 */
-	public void tell() {
+	public void report() {
 		Cluster cluster = this.nodes.cluster();
 		HubNode leader = leader(cluster);
-		boolean counts = this.clearance.isRunning() && cluster.takesHere();
+		boolean counts = this.readiness.isRunning() && cluster.acceptsProcessesHere();
 		if (this.strategy == null || leader == null || !counts) {
 			return;
 		}
@@ -213,10 +213,10 @@ public final class Loads {
 		String member = cluster.member(leader.id());
 		if (cluster.isHere(leader)) {
 			this.history.add(leader.id(), sample);
-			tellAllSoon();
+			schedulePublish();
 		}
 		else if (member != null) {
-			this.requests.tell(member, MessageKind.LOAD, 32, (writer) -> LoadMessages.write(sample, writer));
+			this.requests.sendOneWay(member, MessageKind.LOAD, 32, (writer) -> LoadMessages.write(sample, writer));
 		}
 	}
 
@@ -225,11 +225,11 @@ public final class Loads {
 		return targets.isEmpty() ? null : targets.get(0);
 	}
 
-	private void tellAllSoon() {
-		if (this.telling.compareAndSet(false, true)) {
-			this.context.later(GATHERING, () -> {
-				this.telling.set(false);
-				tellAll();
+	private void schedulePublish() {
+		if (this.publishScheduled.compareAndSet(false, true)) {
+			this.context.later(PUBLISH_DELAY, () -> {
+				this.publishScheduled.set(false);
+				publish();
 			});
 		}
 	}
@@ -237,13 +237,13 @@ public final class Loads {
 	/**
 	 * As the leader, send the loads of all nodes to all nodes.
 	 */
-	private void tellAll() {
+	private void publish() {
 		Cluster cluster = this.nodes.cluster();
 		HubNode leader = leader(cluster);
-		if (this.strategy == null || leader == null || !cluster.isHere(leader) || !this.clearance.isRunning()) {
+		if (this.strategy == null || leader == null || !cluster.isHere(leader) || !this.readiness.isRunning()) {
 			return;
 		}
-		Map<String, NodeLoad> before = this.told;
+		Map<String, NodeLoad> before = this.leaderLoads;
 		this.history.retain(cluster.view().targets());
 		Map<String, NodeLoad> loads = new HashMap<>();
 		for (HubNode node : cluster.view().targets()) {
@@ -261,11 +261,11 @@ public final class Loads {
 				loads.put(node.id(), load(node, known.capacity()));
 			}
 		}
-		this.told = Collections.unmodifiableMap(new TreeMap<>(loads));
+		this.leaderLoads = Collections.unmodifiableMap(new TreeMap<>(loads));
 		for (HubNode node : cluster.others()) {
 			String member = cluster.member(node.id());
 			if (member != null) {
-				this.requests.tell(member, MessageKind.LOADS, 16 + loads.size() * 24,
+				this.requests.sendOneWay(member, MessageKind.LOADS, 16 + loads.size() * 24,
 						(writer) -> LoadMessages.write(loads, writer));
 			}
 		}
@@ -278,14 +278,14 @@ public final class Loads {
 	/**
 	 * As the leader, record a load sample that a node has sent.
 	 */
-	public void sampled(String member, WireReader message) {
+	public void onSample(String member, WireReader message) {
 		LoadSample sample = LoadMessages.readSample(message);
 		Cluster cluster = this.nodes.cluster();
 		for (HubNode node : cluster.view().targets()) {
 			if (member.equals(cluster.member(node.id()))) {
 				this.history.add(node.id(), sample);
-				if (!this.told.containsKey(node.id())) {
-					tellAllSoon();
+				if (!this.leaderLoads.containsKey(node.id())) {
+					schedulePublish();
 				}
 			}
 		}
@@ -294,19 +294,19 @@ public final class Loads {
 	/**
 	 * Return the latest loads from the leader.
 	 */
-	public Map<String, NodeLoad> told() {
-		return this.told;
+	public Map<String, NodeLoad> leaderLoads() {
+		return this.leaderLoads;
 	}
 
 	/**
 	 * Apply the loads that a member has sent, if that member is the leader.
 	 */
-	public void told(String member, WireReader message) {
+	public void onLeaderLoads(String member, WireReader message) {
 		Map<String, NodeLoad> loads = LoadMessages.readLoads(message);
 		Cluster cluster = this.nodes.cluster();
 		HubNode leader = leader(cluster);
 		if (leader != null && !cluster.isHere(leader) && member.equals(cluster.member(leader.id()))) {
-			this.told = loads;
+			this.leaderLoads = loads;
 		}
 	}
 
@@ -314,10 +314,10 @@ public final class Loads {
 	 * Report the load soon after a change of the view, because there may be a new leader.
 	 */
 	public void clusterChanged(Cluster before, Cluster after) {
-		if (this.strategy != null && before.view() != after.view() && this.gathering.compareAndSet(false, true)) {
-			this.context.later(SOON, () -> {
-				this.gathering.set(false);
-				tell();
+		if (this.strategy != null && before.view() != after.view() && this.reportScheduled.compareAndSet(false, true)) {
+			this.context.later(REPORT_DELAY, () -> {
+				this.reportScheduled.set(false);
+				report();
 			});
 		}
 	}

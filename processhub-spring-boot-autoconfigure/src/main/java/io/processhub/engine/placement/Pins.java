@@ -24,7 +24,7 @@ public final class Pins {
 	/**
 	 * How long a pin is kept for a process that has not arrived on this node.
 	 */
-	private static final Duration ARRIVAL = Duration.ofMinutes(1);
+	private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(1);
 
 	private final HubContext context;
 
@@ -49,12 +49,12 @@ public final class Pins {
 	 * Remove the pins of processes that are not assigned to this node, unless they may
 	 * still arrive.
 	 */
-	public void forgetGone() {
+	public void removeStale() {
 		long now = this.context.now();
 		String local = this.context.node().id();
 		this.pinned.entrySet()
-			.removeIf(
-					(pin) -> this.registry.on(local, pin.getKey()) == null && now - pin.getValue() > ARRIVAL.toNanos());
+			.removeIf((pin) -> this.registry.on(local, pin.getKey()) == null
+					&& now - pin.getValue() > ARRIVAL_TIMEOUT.toNanos());
 	}
 
 	public void clear() {

@@ -109,7 +109,8 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 		HubNode node = this.lookup.nodes().node(replica.node());
 		Cluster cluster = this.lookup.nodes().cluster();
 		boolean waiting = replica.state() == ProcessState.RUNNING && cluster.isWaiting(replica);
-		return new ProcessInstance(waiting ? new HubNode(node.id(), cluster.placeOf(replica.spec())) : node,
+		return new ProcessInstance(
+				waiting ? new HubNode(node.id(), cluster.describeRequiredNode(replica.spec())) : node,
 				this.lookup.replicas().role(replica), replica.epoch(), this.lookup.state(cluster, replica),
 				replica.restarts());
 	}

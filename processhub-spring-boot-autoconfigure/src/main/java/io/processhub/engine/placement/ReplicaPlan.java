@@ -50,15 +50,15 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	 * Calculate the plan for a process.
 	 * @param targets the nodes where the process belongs, in order of preference
 	 * @param records the records of its instances, beginning with the first instance
-	 * @param isThere tests by node id whether a node is present
+	 * @param isPresent tests by node id whether a node is present
 	 * @param rebalancing whether to migrate the first instance to the preferred node
 	 */
-	static ReplicaPlan of(List<HubNode> targets, List<ProcessRecord> records, Predicate<String> isThere,
+	static ReplicaPlan of(List<HubNode> targets, List<ProcessRecord> records, Predicate<String> isPresent,
 			boolean rebalancing) {
 		Map<String, ProcessRecord> current = new HashMap<>();
 		for (ProcessRecord record : records) {
-			if (isThere.test(record.node())) {
-				current.merge(record.node(), record, ReplicaPlan::real);
+			if (isPresent.test(record.node())) {
+				current.merge(record.node(), record, ReplicaPlan::effectiveRecord);
 			}
 		}
 		ReplicaPlan plan = new ReplicaPlan(null, new HashMap<>(), new HashSet<>(), new HashMap<>(), new HashSet<>(),
@@ -85,9 +85,9 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	 * Return the record that is valid when two instances of a process are recorded on the
 	 * same node. The first instance wins, and otherwise the one with the higher epoch.
 	 */
-	public static ProcessRecord real(ProcessRecord one, ProcessRecord other) {
-		if (one.number() == 0 || other.number() == 0) {
-			return (one.number() == 0) ? one : other;
+	public static ProcessRecord effectiveRecord(ProcessRecord one, ProcessRecord other) {
+		if (one.replicaNumber() == 0 || other.replicaNumber() == 0) {
+			return (one.replicaNumber() == 0) ? one : other;
 		}
 		return (one.epoch() > other.epoch()) ? one : other;
 	}
@@ -113,7 +113,7 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 				misplaced.add(record);
 			}
 		}
-		misplaced.sort(Comparator.comparingInt(ProcessRecord::number));
+		misplaced.sort(Comparator.comparingInt(ProcessRecord::replicaNumber));
 		return misplaced;
 	}
 
@@ -154,9 +154,9 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	 * instance has permanently failed.
 	 */
 	private static HubNode newPlace(List<HubNode> targets, Collection<ProcessRecord> current, Queue<HubNode> missing) {
-		HubNode heir = heir(targets, current);
-		if (heir != null) {
-			return heir;
+		HubNode standby = standbyToPromote(targets, current);
+		if (standby != null) {
+			return standby;
 		}
 		HubNode free = missing.poll();
 		return (free != null) ? free : targets.get(0);
@@ -166,7 +166,7 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	 * Return the node of the standby instance to promote to the first instance, or
 	 * {@code null} if there is none.
 	 */
-	private static @Nullable HubNode heir(List<HubNode> targets, Collection<ProcessRecord> current) {
+	private static @Nullable HubNode standbyToPromote(List<HubNode> targets, Collection<ProcessRecord> current) {
 		Set<String> standingBy = new HashSet<>();
 		current.stream()
 			.filter((record) -> record.state() != ProcessState.FAILED)
@@ -177,7 +177,7 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 	private void complete(List<ProcessRecord> records, Map<String, ProcessRecord> current, Queue<HubNode> missing) {
 		Set<Integer> numbers = new HashSet<>();
 		for (ProcessRecord record : records) {
-			numbers.add(record.number());
+			numbers.add(record.replicaNumber());
 			if (current.get(record.node()) == record) {
 				continue;
 			}

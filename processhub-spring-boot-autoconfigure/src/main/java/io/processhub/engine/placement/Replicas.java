@@ -47,7 +47,7 @@ public final class Replicas {
 
 	private final ProcessSupervisor supervisor;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
 	private final DistributionStrategy distribution;
 
@@ -56,12 +56,12 @@ public final class Replicas {
 	private final Pins pins;
 
 	public Replicas(HubContext context, Registry registry, Nodes nodes, ProcessSupervisor supervisor,
-			UnopenedStates unopened, DistributionStrategy distribution, RedundancyStrategy redundancy, Pins pins) {
+			UnreadableStates unreadable, DistributionStrategy distribution, RedundancyStrategy redundancy, Pins pins) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
 		this.supervisor = supervisor;
-		this.unopened = unopened;
+		this.unreadable = unreadable;
 		this.distribution = distribution;
 		this.redundancy = redundancy;
 		this.pins = pins;
@@ -71,7 +71,7 @@ public final class Replicas {
 	 * Return whether redundancy is not in use, which means that no process has or should
 	 * have more than one instance.
 	 */
-	public boolean areNone(Cluster cluster) {
+	public boolean isSingleInstance(Cluster cluster) {
 		return cluster.replicas() == 1 && !this.registry.hasReplicas();
 	}
 
@@ -80,7 +80,7 @@ public final class Replicas {
 	 * type.
 	 */
 	public boolean areUnbound() {
-		return !this.distribution.isGuided() && this.unopened.areNone()
+		return !this.distribution.isGuided() && this.unreadable.hasNoRefusals()
 				&& this.nodes.cluster().topology().of(this.context.node()).labels().isEmpty();
 	}
 
@@ -92,7 +92,7 @@ public final class Replicas {
 	}
 
 	public ProcessRole role(ProcessRecord record) {
-		return (record.number() == 0 || areAllActive()) ? ProcessRole.ACTIVE : ProcessRole.PASSIVE;
+		return (record.replicaNumber() == 0 || areAllActive()) ? ProcessRole.ACTIVE : ProcessRole.PASSIVE;
 	}
 
 	/**
@@ -101,9 +101,9 @@ public final class Replicas {
 	 */
 	public Activation activation(ProcessRecord record, ProcessType type, byte @Nullable [] state) {
 		ProcessRole role = role(record);
-		Replica replica = new Replica(record.number(), role, this.redundancy.signal().tells(role));
-		return new Activation((record.number() == 0) ? record.spec() : record.spec().withId(record.process()), type,
-				record.epoch(), record.token(), state, replica, record.restarts());
+		Replica replica = new Replica(record.replicaNumber(), role, this.redundancy.signal().tells(role));
+		return new Activation((record.replicaNumber() == 0) ? record.spec() : record.spec().withId(record.process()),
+				type, record.epoch(), record.token(), state, replica, record.restarts());
 	}
 
 	/**
@@ -113,7 +113,7 @@ public final class Replicas {
 	 * @return the id of the node, or {@code null} if no node can run the process
 	 */
 	public @Nullable String successor(Cluster cluster, ProcessRecord first) {
-		if (areNone(cluster)) {
+		if (isSingleInstance(cluster)) {
 			HubNode target = cluster.target(first.spec());
 			return (target != null) ? target.id() : null;
 		}
@@ -126,20 +126,20 @@ public final class Replicas {
 	 * @param rebalancing whether to also migrate instances that a sticky strategy would
 	 * otherwise leave in place
 	 */
-	public Fate fate(Cluster cluster, ProcessRecord here, boolean rebalancing) {
-		if (areNone(cluster)) {
-			HubNode target = able(cluster, here, cluster.target(here.spec()));
+	public PlacementDecision decide(Cluster cluster, ProcessRecord here, boolean rebalancing) {
+		if (isSingleInstance(cluster)) {
+			HubNode target = targetThatCanRead(cluster, here, cluster.target(here.spec()));
 			boolean kept = (mayStay(cluster) && !rebalancing) || isPinned(cluster, here);
 			boolean stays = target == null || cluster.isHere(target) || (kept && cluster.fitsHere(here.spec()));
-			return stays ? Fate.STAYS : new Fate(target, false);
+			return stays ? PlacementDecision.STAYS : new PlacementDecision(target, false);
 		}
 		ProcessRecord first = this.registry.get(here.process());
-		return (first != null) ? fate(cluster, plan(cluster, first, rebalancing), here) : Fate.STAYS;
+		return (first != null) ? decide(cluster, plan(cluster, first, rebalancing), here) : PlacementDecision.STAYS;
 	}
 
-	private Fate fate(Cluster cluster, ReplicaPlan plan, ProcessRecord here) {
-		return new Fate(able(cluster, here, plan.moves().get(here.id())),
-				here.number() > 0 && plan.surplus().contains(here.id()));
+	private PlacementDecision decide(Cluster cluster, ReplicaPlan plan, ProcessRecord here) {
+		return new PlacementDecision(targetThatCanRead(cluster, here, plan.moves().get(here.id())),
+				here.replicaNumber() > 0 && plan.surplus().contains(here.id()));
 	}
 
 	/**
@@ -147,12 +147,12 @@ public final class Replicas {
 	 * it has, return an alternative if this node is leaving, and otherwise {@code null}
 	 * so that the instance stays.
 	 */
-	private @Nullable HubNode able(Cluster cluster, ProcessRecord here, @Nullable HubNode target) {
-		if (target == null || !this.unopened.isRefusedBy(target, here.process())) {
+	private @Nullable HubNode targetThatCanRead(Cluster cluster, ProcessRecord here, @Nullable HubNode target) {
+		if (target == null || !this.unreadable.isRefusedBy(target, here.process())) {
 			return target;
 		}
-		boolean leaves = !cluster.takesHere();
-		return leaves ? this.unopened.alternative(cluster, here) : null;
+		boolean leaves = !cluster.acceptsProcessesHere();
+		return leaves ? this.unreadable.alternative(cluster, here) : null;
 	}
 
 	/**
@@ -162,14 +162,14 @@ public final class Replicas {
 	 * @param here the record of the instance
 	 */
 	public boolean isUnsettled(Cluster cluster, ProcessRecord here) {
-		ProcessRecord first = areNone(cluster) ? null : this.registry.get(here.process());
+		ProcessRecord first = isSingleInstance(cluster) ? null : this.registry.get(here.process());
 		if (first == null) {
 			return false;
 		}
 		ReplicaPlan plan = plan(cluster, first, false);
-		boolean lacking = here.number() == 0 && !plan.isComplete();
-		boolean succeeds = here.number() > 0 && first.state() == ProcessState.FAILED;
-		return lacking || succeeds || !fate(cluster, plan, here).equals(Fate.STAYS);
+		boolean lacking = here.replicaNumber() == 0 && !plan.isComplete();
+		boolean succeeds = here.replicaNumber() > 0 && first.state() == ProcessState.FAILED;
+		return lacking || succeeds || !decide(cluster, plan, here).equals(PlacementDecision.STAYS);
 	}
 
 	/**
@@ -177,15 +177,15 @@ public final class Replicas {
 	 * them on another node.
 	 */
 	public boolean mayStay(Cluster cluster) {
-		return this.distribution.isSticky() && cluster.takesHere();
+		return this.distribution.isSticky() && cluster.acceptsProcessesHere();
 	}
 
 	/**
 	 * Return whether an instance was manually placed on this node and may stay.
 	 */
 	private boolean isPinned(Cluster cluster, ProcessRecord here) {
-		return here.number() == 0 && this.pins.contains(here.id()) && here.node().equals(this.context.node().id())
-				&& cluster.takesHere();
+		return here.replicaNumber() == 0 && this.pins.contains(here.id())
+				&& here.node().equals(this.context.node().id()) && cluster.acceptsProcessesHere();
 	}
 
 	/**
@@ -194,16 +194,17 @@ public final class Replicas {
 	 * migrate to the same node.
 	 * @param here the record of the instance on this node
 	 */
-	public boolean mayGo(Cluster cluster, ProcessRecord here, HubNode node) {
+	public boolean mayMoveTo(Cluster cluster, ProcessRecord here, HubNode node) {
 		String id = here.process();
 		if (this.pins.contains(id) || !cluster.mayRun(node, here.spec())
-				|| cluster.topology().lacksStore(node, here.spec().type()) || this.unopened.isRefusedBy(node, id)) {
+				|| cluster.topology().lacksStore(node, here.spec().type()) || this.unreadable.isRefusedBy(node, id)) {
 			return false;
 		}
 		List<ProcessRecord> replicas = this.registry.replicas(id);
 		int turn = Math.floorMod(id.hashCode(), replicas.size() + 1);
-		int number = (turn == 0) ? 0 : replicas.get(turn - 1).number();
-		return here.number() == number && this.registry.on(node.id(), id) == null && keepsZones(cluster, here, node);
+		int number = (turn == 0) ? 0 : replicas.get(turn - 1).replicaNumber();
+		return here.replicaNumber() == number && this.registry.on(node.id(), id) == null
+				&& keepsZones(cluster, here, node);
 	}
 
 	/**
@@ -215,7 +216,7 @@ public final class Replicas {
 		Set<String> others = Stream
 			.concat(Stream.ofNullable(this.registry.get(here.process())),
 					this.registry.replicas(here.process()).stream())
-			.filter((other) -> other.number() != here.number())
+			.filter((other) -> other.replicaNumber() != here.replicaNumber())
 			.map((other) -> topology.zone(other.node()))
 			.collect(Collectors.toSet());
 		return !others.contains(topology.zone(node.id())) || others.contains(topology.zone(here.node()));
@@ -286,9 +287,9 @@ public final class Replicas {
 	 * migrate
 	 * @param surplus whether the instance stops because it is not needed
 	 */
-	public record Fate(@Nullable HubNode destination, boolean surplus) {
+	public record PlacementDecision(@Nullable HubNode destination, boolean surplus) {
 
-		public static final Fate STAYS = new Fate(null, false);
+		public static final PlacementDecision STAYS = new PlacementDecision(null, false);
 
 	}
 

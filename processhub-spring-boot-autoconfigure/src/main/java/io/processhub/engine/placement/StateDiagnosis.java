@@ -25,18 +25,18 @@ public final class StateDiagnosis {
 
 	private final ProcessSupervisor supervisor;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
-	public StateDiagnosis(Nodes nodes, ProcessSupervisor supervisor, UnopenedStates unopened) {
+	public StateDiagnosis(Nodes nodes, ProcessSupervisor supervisor, UnreadableStates unreadable) {
 		this.nodes = nodes;
 		this.supervisor = supervisor;
-		this.unopened = unopened;
+		this.unreadable = unreadable;
 	}
 
 	public StateProblems problems() {
 		Map<String, String> unserializable = this.supervisor.states().unserializable();
 		Map<String, String> unreadable = unreadableElsewhere();
-		unreadable.putAll(this.unopened.waiting());
+		unreadable.putAll(this.unreadable.waiting());
 		unreadable.putAll(this.supervisor.states().unreadable());
 		unreadable.keySet().removeIf(unserializable::containsKey);
 		Map<String, String> reasons = new HashMap<>();
@@ -53,7 +53,7 @@ public final class StateDiagnosis {
 	 * state.
 	 */
 	public Set<String> waiting() {
-		return Set.copyOf(this.unopened.waiting().keySet());
+		return Set.copyOf(this.unreadable.waiting().keySet());
 	}
 
 	/**
@@ -63,10 +63,10 @@ public final class StateDiagnosis {
 	 */
 	public Map<String, String> unreadableElsewhere() {
 		Map<String, String> reasons = new HashMap<>();
-		if (!this.unopened.areNone()) {
+		if (!this.unreadable.hasNoRefusals()) {
 			this.nodes.cluster()
 				.others()
-				.forEach((node) -> this.unopened.refusedBy(node)
+				.forEach((node) -> this.unreadable.refusedBy(node)
 					.forEach((id, reason) -> reasons.put(id, "Node %s: %s".formatted(node.name(), reason))));
 			reasons.keySet().removeIf((id) -> !this.supervisor.contains(id));
 		}

@@ -146,7 +146,8 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 			for (Field field : fields(thrown.getClass())) {
 				if (values.get(field.getName()) instanceof byte[] value) {
 					try {
-						field.set(thrown, DeclaredCollections.fit(codec.decode(value), ResolvableType.forField(field)));
+						field.set(thrown,
+								DeclaredCollections.convert(codec.decode(value), ResolvableType.forField(field)));
 					}
 					catch (IllegalAccessException | RuntimeException ex) {
 						// Skip the field rather than lose the whole exception

@@ -27,7 +27,7 @@ public record Frame(MessageKind kind, long correlation, WireReader body) {
 	 */
 	public static final int VERSION = 1;
 
-	private static final long MAX_PATIENCE = Duration.ofHours(1).toMillis();
+	private static final long MAX_TIMEOUT_MILLIS = Duration.ofHours(1).toMillis();
 
 	public static WireWriter begin(MessageKind kind, long correlation, int expectedSize) {
 		return new WireWriter(12 + expectedSize).writeByte(VERSION).writeByte(kind.ordinal()).writeLong(correlation);
@@ -37,16 +37,16 @@ public record Frame(MessageKind kind, long correlation, WireReader body) {
 	 * Read how long the sender will still wait for a reply, clamped to between one
 	 * millisecond and one hour.
 	 */
-	public static Duration readPatience(WireReader reader) {
-		return Duration.ofMillis(Math.max(1, Math.min(reader.readLong(), MAX_PATIENCE)));
+	public static Duration readTimeout(WireReader reader) {
+		return Duration.ofMillis(Math.max(1, Math.min(reader.readLong(), MAX_TIMEOUT_MILLIS)));
 	}
 
 	/**
-	 * Return whether a result of {@link #readPatience} is the sender's actual timeout,
+	 * Return whether a result of {@link #readTimeout} is the sender's actual timeout,
 	 * rather than the upper limit to which it was clamped.
 	 */
-	public static boolean isExact(Duration patience) {
-		return patience.toMillis() < MAX_PATIENCE;
+	public static boolean isExact(Duration timeout) {
+		return timeout.toMillis() < MAX_TIMEOUT_MILLIS;
 	}
 
 	public static Frame read(byte[] message) {

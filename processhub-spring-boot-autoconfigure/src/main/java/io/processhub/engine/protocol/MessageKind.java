@@ -162,7 +162,7 @@ public enum MessageKind {
 	 * Return whether this kind of message makes the receiver start, migrate or stop
 	 * processes.
 	 */
-	public boolean isOrder() {
+	public boolean isLifecycleRequest() {
 		return switch (this) {
 			case START, STOP, RUN, ADOPT, REBALANCE, PREPARE, HANDOVER, REPLACE, MOVE, DRAIN -> true;
 			default -> false;

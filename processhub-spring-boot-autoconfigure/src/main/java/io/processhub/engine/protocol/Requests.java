@@ -70,11 +70,11 @@ public final class Requests {
 	public CompletableFuture<WireReader> ask(String member, MessageKind kind, int expectedSize, Duration timeout,
 			Consumer<WireWriter> body) {
 		long correlation = this.correlations.incrementAndGet();
-		Pending asked = new Pending(member, kind, new CompletableFuture<>());
-		this.pending.put(correlation, asked);
+		Pending request = new Pending(member, kind, new CompletableFuture<>());
+		this.pending.put(correlation, request);
 		Cancellable timer = this.scheduler.schedule(timeout,
 				() -> fail(correlation, "did not answer within " + timeout.toMillis() + " ms"));
-		asked.answer().whenComplete((answer, failure) -> timer.cancel());
+		request.reply().whenComplete((reply, failure) -> timer.cancel());
 		WireWriter writer = Frame.begin(kind, correlation, expectedSize);
 		body.accept(writer);
 		if (!send(member, 0, writer.toByteArray())) {
@@ -83,19 +83,19 @@ public final class Requests {
 		else if (!this.membership.members().contains(member)) {
 			fail(correlation, "has left");
 		}
-		return asked.answer();
+		return request.reply();
 	}
 
-	public void tell(String member, MessageKind kind, int expectedSize, Consumer<WireWriter> body) {
-		tell(member, write(kind, expectedSize, body));
+	public void sendOneWay(String member, MessageKind kind, int expectedSize, Consumer<WireWriter> body) {
+		sendOneWay(member, write(kind, expectedSize, body));
 	}
 
 	/**
 	 * Send a one-way message that is already serialized, so that a message for several
 	 * members is serialized only once.
 	 */
-	public void tell(String member, byte[] message) {
-		tell(member, 0, message);
+	public void sendOneWay(String member, byte[] message) {
+		sendOneWay(member, 0, message);
 	}
 
 	/**
@@ -103,7 +103,7 @@ public final class Requests {
 	 * @param key the ordering key; the message does not queue behind messages with other
 	 * keys
 	 */
-	public void tell(String member, int key, byte[] message) {
+	public void sendOneWay(String member, int key, byte[] message) {
 		send(member, key, message);
 	}
 
@@ -112,7 +112,7 @@ public final class Requests {
 	 */
 	public void broadcast(byte[] message) {
 		try {
-			this.broadcast.tell(message);
+			this.broadcast.publish(message);
 		}
 		catch (ProcessUnavailableException ex) {
 			this.warnings
@@ -127,7 +127,7 @@ public final class Requests {
 		return writer.toByteArray();
 	}
 
-	public void answer(String member, long correlation, Consumer<WireWriter> body) {
+	public void reply(String member, long correlation, Consumer<WireWriter> body) {
 		WireWriter writer = Frame.begin(MessageKind.ANSWER, correlation, 256);
 		body.accept(writer);
 		send(member, 1, writer.toByteArray());
@@ -145,32 +145,32 @@ public final class Requests {
 		}
 	}
 
-	public void answered(String member, Frame frame) {
-		Pending asked = this.pending.get(frame.correlation());
-		if (asked != null && asked.member().equals(member) && this.pending.remove(frame.correlation(), asked)) {
-			asked.answer().complete(frame.body());
+	public void onReply(String member, Frame frame) {
+		Pending request = this.pending.get(frame.correlation());
+		if (request != null && request.member().equals(member) && this.pending.remove(frame.correlation(), request)) {
+			request.reply().complete(frame.body());
 		}
 	}
 
 	public void membersChanged(Collection<String> current) {
-		this.pending.forEach((correlation, asked) -> {
-			if (!current.contains(asked.member())) {
+		this.pending.forEach((correlation, request) -> {
+			if (!current.contains(request.member())) {
 				fail(correlation, "has left");
 			}
 		});
 	}
 
 	private void fail(long correlation, String why) {
-		Pending asked = this.pending.remove(correlation);
-		if (asked != null) {
-			asked.answer()
+		Pending request = this.pending.remove(correlation);
+		if (request != null) {
+			request.reply()
 				.completeExceptionally(
 						new ProcessUnavailableException(this.hub, null, "Node at %s %s (request %s of hub '%s')"
-							.formatted(this.membership.address(asked.member()), why, asked.kind(), this.hub)));
+							.formatted(this.membership.address(request.member()), why, request.kind(), this.hub)));
 		}
 	}
 
-	private record Pending(String member, MessageKind kind, CompletableFuture<WireReader> answer) {
+	private record Pending(String member, MessageKind kind, CompletableFuture<WireReader> reply) {
 
 	}
 

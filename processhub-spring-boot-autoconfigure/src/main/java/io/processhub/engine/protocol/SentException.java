@@ -57,11 +57,11 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 			ExceptionFields fields = ExceptionFields.of(known, codec, false);
 			byte[] exception;
 			try {
-				exception = accepting.encode(bare(known, fields));
+				exception = accepting.encode(strippedCopy(known, fields));
 			}
 			catch (IOException | RuntimeException ex) {
 				fields = ExceptionFields.of(known, codec, true);
-				exception = accepting.encode(bare(known, fields));
+				exception = accepting.encode(strippedCopy(known, fields));
 			}
 			byte[] others = codec.encode(fields.serialized());
 			Throwable cause = thrown.getCause();
@@ -77,9 +77,10 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	 * Return a copy of an exception without its stack trace, cause, suppressed exceptions
 	 * and separately sent fields.
 	 */
-	private static Object bare(Throwable thrown, ExceptionFields fields) throws IOException, ClassNotFoundException {
+	private static Object strippedCopy(Throwable thrown, ExceptionFields fields)
+			throws IOException, ClassNotFoundException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try (BareStream stream = new BareStream(bytes, thrown, fields)) {
+		try (StrippingStream stream = new StrippingStream(bytes, thrown, fields)) {
 			stream.writeObject(thrown);
 		}
 		Object copy = new ConfigurableObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()),
@@ -151,13 +152,13 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	 * Writes an exception without its stack trace, cause, suppressed exceptions and
 	 * values that are not serializable.
 	 */
-	private static final class BareStream extends ObjectOutputStream {
+	private static final class StrippingStream extends ObjectOutputStream {
 
 		private final Throwable thrown;
 
 		private final ExceptionFields fields;
 
-		BareStream(OutputStream out, Throwable thrown, ExceptionFields fields) throws IOException {
+		StrippingStream(OutputStream out, Throwable thrown, ExceptionFields fields) throws IOException {
 			super(out);
 			this.fields = fields;
 			this.thrown = thrown;

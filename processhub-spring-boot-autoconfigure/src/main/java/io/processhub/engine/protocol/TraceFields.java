@@ -32,7 +32,7 @@ public final class TraceFields {
 	 * omitted, because tracing must not make a message fail.
 	 */
 	public static void write(WireWriter writer, Map<String, String> trace) {
-		writer.writeStrings(trace.isEmpty() || isSmall(trace) ? trace : cut(trace));
+		writer.writeStrings(trace.isEmpty() || isSmall(trace) ? trace : truncate(trace));
 	}
 
 	private static boolean isSmall(Map<String, String> trace) {
@@ -43,7 +43,7 @@ public final class TraceFields {
 		return field.getKey().length() <= MAX_LENGTH && field.getValue().length() <= MAX_LENGTH;
 	}
 
-	private static Map<String, String> cut(Map<String, String> trace) {
+	private static Map<String, String> truncate(Map<String, String> trace) {
 		Map<String, String> small = new HashMap<>();
 		trace.entrySet()
 			.stream()

@@ -25,14 +25,14 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.lifecycle.Activator;
 import io.processhub.engine.placement.ReplicaPlan;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.support.BusyIds;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
@@ -63,11 +63,11 @@ public final class InstanceReview {
 
 	private final ProcessSupervisor supervisor;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final ReconcileTrigger trigger;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
 	private final UnreachableStates unreachable;
 
@@ -79,17 +79,17 @@ public final class InstanceReview {
 	private final Set<String> postponed = new HashSet<>();
 
 	public InstanceReview(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			BusyIds busy, ProcessSupervisor supervisor, Clearance clearance, ReconcileTrigger trigger,
-			UnopenedStates unopened, UnreachableStates unreachable, Activator activator) {
+			BusyIds busy, ProcessSupervisor supervisor, NodeReadiness readiness, ReconcileTrigger trigger,
+			UnreadableStates unreadable, UnreachableStates unreachable, Activator activator) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.busy = busy;
 		this.supervisor = supervisor;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.trigger = trigger;
-		this.unopened = unopened;
+		this.unreadable = unreadable;
 		this.unreachable = unreachable;
 		this.activator = activator;
 	}
@@ -100,16 +100,16 @@ public final class InstanceReview {
 	 * does not.
 	 */
 	public void registryChanged(RegistryChange change) {
-		if (!this.clearance.isRunning()) {
+		if (!this.readiness.isRunning()) {
 			return;
 		}
 		String process = ReplicaId.process(change.id());
 		Assignment here = this.supervisor.assignment(process);
 		ProcessRecord record = this.registry.on(this.context.node().id(), process);
 		if (record != null) {
-			boolean givenUp = record.state() == ProcessState.FAILED && here != null;
+			boolean failed = record.state() == ProcessState.FAILED && here != null;
 			boolean behind = InstanceCheck.of(here, record, this.context.node().id()).isBehind();
-			if (givenUp || (behind && !this.busy.contains(process))) {
+			if (failed || (behind && !this.busy.contains(process))) {
 				// The request to run the process was lost, or was retried after the
 				// process had permanently failed, or the assignment continues under a new
 				// epoch after a network partition
@@ -118,7 +118,7 @@ public final class InstanceReview {
 			return;
 		}
 		ProcessRecord elsewhere = change.record();
-		if (here != null && ReplicaId.isFurther(change.id()) && this.registry.get(process) != null) {
+		if (here != null && ReplicaId.isAdditionalReplica(change.id()) && this.registry.get(process) != null) {
 			// The replica may have been promoted to the first instance by a change that
 			// has not arrived here yet
 			this.trigger.sweep();
@@ -126,7 +126,8 @@ public final class InstanceReview {
 		}
 		long since = (elsewhere != null) ? elsewhere.epoch() : change.revision();
 		if (here != null && here.epoch() < since && !this.busy.contains(process)) {
-			StopReason reason = (elsewhere != null) ? StopReason.FENCED : this.supervisor.reasonWithoutEntry(process);
+			StopReason reason = (elsewhere != null) ? StopReason.FENCED
+					: this.supervisor.stopReasonWithoutEntry(process);
 			this.context.background().execute(() -> this.supervisor.stop(Map.of(process, here.epoch()), reason));
 		}
 	}
@@ -137,24 +138,24 @@ public final class InstanceReview {
 	 */
 	CompletionStage<Void> review() {
 		String local = this.context.node().id();
-		Map<String, @Nullable Assignment> doubtful = new HashMap<>();
+		Map<String, @Nullable Assignment> mismatched = new HashMap<>();
 		for (String id : this.supervisor.ids()) {
-			doubt(id, this.registry.on(local, id), doubtful);
+			collectIfMismatched(id, this.registry.on(local, id), mismatched);
 		}
-		this.registry.onNode(local).forEach((record) -> doubt(record.process(), record, doubtful));
-		doubtful.keySet().removeIf(this::postponeIfBusy);
+		this.registry.onNode(local).forEach((record) -> collectIfMismatched(record.process(), record, mismatched));
+		mismatched.keySet().removeIf(this::postponeIfBusy);
 		// Read the assignments again, because an operation may still have been in
 		// progress at the first read
-		doubtful.replaceAll((process, here) -> this.supervisor.assignment(process));
-		if (doubtful.isEmpty()) {
+		mismatched.replaceAll((process, here) -> this.supervisor.assignment(process));
+		if (mismatched.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		Set<String> records = new HashSet<>(doubtful.keySet());
-		doubtful.keySet()
+		Set<String> records = new HashSet<>(mismatched.keySet());
+		mismatched.keySet()
 			.forEach((process) -> this.registry.replicas(process).forEach((replica) -> records.add(replica.id())));
-		Set<String> starting = new HashSet<>(doubtful.keySet());
-		starting.removeIf((process) -> isContinued(process, doubtful.get(process)));
-		return this.directory.read(records, starting).thenAccept((answers) -> clear(doubtful, answers));
+		Set<String> starting = new HashSet<>(mismatched.keySet());
+		starting.removeIf((process) -> isContinued(process, mismatched.get(process)));
+		return this.directory.read(records, starting).thenAccept((replies) -> correct(mismatched, replies));
 	}
 
 	/**
@@ -182,22 +183,22 @@ public final class InstanceReview {
 			processes = List.copyOf(this.postponed);
 			this.postponed.clear();
 		}
-		if (!this.clearance.isRunning()) {
+		if (!this.readiness.isRunning()) {
 			return;
 		}
-		Map<String, @Nullable Assignment> doubtful = new HashMap<>();
+		Map<String, @Nullable Assignment> mismatched = new HashMap<>();
 		for (String process : processes) {
 			if (!postponeIfBusy(process) && !isWaiting(process)) {
-				doubt(process, this.registry.on(this.context.node().id(), process), doubtful);
+				collectIfMismatched(process, this.registry.on(this.context.node().id(), process), mismatched);
 			}
 		}
-		if (!doubtful.isEmpty()) {
+		if (!mismatched.isEmpty()) {
 			this.trigger.sweep();
 		}
 	}
 
 	private boolean isWaiting(String process) {
-		return this.unopened.whyWaiting(process) != null || this.unreachable.whyWaiting(process) != null;
+		return this.unreadable.whyWaiting(process) != null || this.unreachable.whyWaiting(process) != null;
 	}
 
 	/**
@@ -211,41 +212,43 @@ public final class InstanceReview {
 		return check == InstanceCheck.RENEWED || check == InstanceCheck.AHEAD;
 	}
 
-	private void doubt(String process, @Nullable ProcessRecord record, Map<String, @Nullable Assignment> doubtful) {
+	private void collectIfMismatched(String process, @Nullable ProcessRecord record,
+			Map<String, @Nullable Assignment> mismatched) {
 		Assignment here = this.supervisor.assignment(process);
 		InstanceCheck check = InstanceCheck.of(here, record, this.context.node().id());
 		if (check != InstanceCheck.CURRENT && check != InstanceCheck.ABSENT) {
-			doubtful.put(process, here);
+			mismatched.put(process, here);
 		}
 	}
 
 	/**
 	 * Start or stop instances, or restore their records, according to the replies of the
 	 * directory.
-	 * @param doubtful the assignments of the instances at the time of the request, by
+	 * @param mismatched the assignments of the instances at the time of the request, by
 	 * process id
 	 */
-	private void clear(Map<String, @Nullable Assignment> doubtful, Map<String, DirectoryClient.Answer> answers) {
-		if (!this.clearance.isRunning()) {
+	private void correct(Map<String, @Nullable Assignment> mismatched,
+			Map<String, DirectoryClient.RecordReply> replies) {
+		if (!this.readiness.isRunning()) {
 			// The hub has stopped in the meantime, so no instance must be started
 			return;
 		}
 		String local = this.context.node().id();
 		Map<String, ProcessRecord> records = new HashMap<>();
-		answers.forEach((id, answer) -> {
-			ProcessRecord record = answer.outcome().present();
+		replies.forEach((id, reply) -> {
+			ProcessRecord record = reply.outcome().present();
 			if (!this.busy.contains(id)) {
-				this.synchronizer.learn(id, answer);
+				this.synchronizer.learn(id, reply);
 			}
 			if (record != null && record.node().equals(local)) {
-				records.merge(record.process(), record, ReplicaPlan::real);
+				records.merge(record.process(), record, ReplicaPlan::effectiveRecord);
 			}
 		});
 		Map<String, Long> strays = new HashMap<>();
 		List<ProcessRecord> missing = new ArrayList<>();
 		List<ProcessRecord> ahead = new ArrayList<>();
-		doubtful.forEach((process, here) -> {
-			if (!answers.containsKey(process) || postponeIfBusy(process)) {
+		mismatched.forEach((process, here) -> {
+			if (!replies.containsKey(process) || postponeIfBusy(process)) {
 				return;
 			}
 			ProcessRecord record = records.get(process);
@@ -264,7 +267,7 @@ public final class InstanceReview {
 		});
 		stop(strays);
 		if (!ahead.isEmpty()) {
-			this.synchronizer.bringAlong(ahead);
+			this.synchronizer.restoreAssignments(ahead);
 		}
 		start(missing);
 	}

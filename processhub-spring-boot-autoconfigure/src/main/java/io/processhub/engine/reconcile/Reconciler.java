@@ -18,10 +18,10 @@ import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.lifecycle.Replicator;
 import io.processhub.engine.move.Mover;
 import io.processhub.engine.placement.Pins;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
@@ -38,13 +38,13 @@ public final class Reconciler {
 
 	private static final Log logger = LogFactory.getLog(Reconciler.class);
 
-	private static final Duration SOON = Duration.ofMillis(500);
+	private static final Duration SHORT_DELAY = Duration.ofMillis(500);
 
 	/**
 	 * The delay before processes that postponed their migration during a rebalance are
 	 * asked again.
 	 */
-	private static final Duration PUT_OFF = Duration.ofSeconds(9);
+	private static final Duration POSTPONED_RETRY_DELAY = Duration.ofSeconds(9);
 
 	private final HubContext context;
 
@@ -54,11 +54,11 @@ public final class Reconciler {
 
 	private final HookEvents events;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final ReconcileTrigger trigger;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
 	private final Replicator replicator;
 
@@ -78,16 +78,16 @@ public final class Reconciler {
 	private volatile boolean running;
 
 	public Reconciler(HubContext context, Synchronizer synchronizer, Nodes nodes, HookEvents events,
-			Clearance clearance, ReconcileTrigger trigger, UnopenedStates unopened, Replicator replicator, Mover mover,
-			Takeover takeover, Pins pins) {
+			NodeReadiness readiness, ReconcileTrigger trigger, UnreadableStates unreadable, Replicator replicator,
+			Mover mover, Takeover takeover, Pins pins) {
 		this.pins = pins;
 		this.context = context;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.events = events;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.trigger = trigger;
-		this.unopened = unopened;
+		this.unreadable = unreadable;
 		this.replicator = replicator;
 		this.mover = mover;
 		this.takeover = takeover;
@@ -117,16 +117,16 @@ public final class Reconciler {
 	public CompletableFuture<Void> rebalance() {
 		this.pins.clear();
 		this.rebalancing.set(true);
-		this.unopened.forget();
-		return this.trigger.wake().thenCompose((ended) -> whenRebalanced());
+		this.unreadable.clearRefusals();
+		return this.trigger.reconcileNow().thenCompose((ended) -> whenRebalanced());
 	}
 
 	/**
 	 * Retry the processes that postponed their migration during a rebalance.
 	 */
-	private void moveRest() {
+	private void movePostponed() {
 		this.rebalancing.set(true);
-		this.trigger.wake();
+		this.trigger.reconcileNow();
 	}
 
 	/**
@@ -136,7 +136,7 @@ public final class Reconciler {
 		if (!this.rebalancing.get() || !mayAct()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return this.context.after(SOON, this.trigger::wake).thenCompose((ended) -> whenRebalanced());
+		return this.context.after(SHORT_DELAY, this.trigger::reconcileNow).thenCompose((ended) -> whenRebalanced());
 	}
 
 	public void clusterChanged(Cluster before, Cluster after) {
@@ -149,8 +149,8 @@ public final class Reconciler {
 						this.context.hubId(), this.context.node(), after.view().nodes().size(),
 						after.view().targets().size(), after.view().nodes()));
 			}
-			this.trigger.wake();
-			lookSoon();
+			this.trigger.reconcileNow();
+			scheduleSyncAndSweep();
 		}
 	}
 
@@ -158,19 +158,19 @@ public final class Reconciler {
 	 * Schedule a digest comparison and a sweep for orphans. All view changes until then
 	 * are coalesced into one run.
 	 */
-	private void lookSoon() {
+	private void scheduleSyncAndSweep() {
 		if (this.changes.getAndIncrement() == 0) {
-			this.context.later(SOON, this::lookNow);
+			this.context.later(SHORT_DELAY, this::syncAndSweep);
 		}
 	}
 
-	private void lookNow() {
+	private void syncAndSweep() {
 		boolean again = this.changes.getAndSet(0) > 1;
-		this.synchronizer.tellDigests();
+		this.synchronizer.publishDigests();
 		this.trigger.sweep();
 		if (again) {
 			// The last view change may have been too recent for this run to cover it
-			lookSoon();
+			scheduleSyncAndSweep();
 		}
 	}
 
@@ -180,17 +180,18 @@ public final class Reconciler {
 	 */
 	public CompletionStage<Void> reconcile() {
 		boolean all = this.rebalancing.getAndSet(false);
-		this.pins.forgetGone();
+		this.pins.removeStale();
 		HookEvents.Redistribution redistribution = this.events.pending();
 		if (!mayAct()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return TimeLimit.whileItAnswers(this.context, "processes to be taken over", this.takeover.takeOverFromGone())
+		return TimeLimit
+			.withDirectoryTimeout(this.context, "processes to be taken over", this.takeover.takeOverFromDeparted())
 			.thenCompose((taken) -> this.mover.moveMisplaced(all))
-			.thenCompose((moved) -> this.replicator.completeAll().thenApply((completed) -> {
+			.thenCompose((moved) -> this.replicator.addAllMissing().thenApply((completed) -> {
 				this.rebalancing.compareAndSet(false, all && !moved);
-				if (all && this.mover.hasPutOff()) {
-					this.context.later(PUT_OFF, this::moveRest);
+				if (all && this.mover.hasDeferredMoves()) {
+					this.context.later(POSTPONED_RETRY_DELAY, this::movePostponed);
 				}
 				return completed && (moved || !all);
 			}))
@@ -199,7 +200,7 @@ public final class Reconciler {
 					this.rebalancing.compareAndSet(false, all);
 				}
 				if (failure != null || !done) {
-					this.trigger.later();
+					this.trigger.reconcileLater();
 				}
 				else {
 					this.events.redistributed(redistribution);
@@ -213,7 +214,7 @@ public final class Reconciler {
 	 * Return whether the hub is running, has a quorum, and has a current view.
 	 */
 	public boolean mayAct() {
-		return this.running && this.nodes.cluster().quorum() && !this.clearance.isRecovering();
+		return this.running && this.nodes.cluster().quorum() && !this.readiness.isRecovering();
 	}
 
 }

@@ -23,7 +23,7 @@ import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.lifecycle.ProcessRedirector;
 import io.processhub.engine.placement.Loads;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
@@ -50,19 +50,19 @@ public final class StoreFailover {
 
 	private final Loads loads;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
 	private final ProcessRedirector redirector;
 
 	private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
 	public StoreFailover(HubContext context, Registry registry, ProcessSupervisor supervisor, Loads loads,
-			UnopenedStates unopened, ProcessRedirector redirector) {
+			UnreadableStates unreadable, ProcessRedirector redirector) {
 		this.context = context;
 		this.registry = registry;
 		this.supervisor = supervisor;
 		this.loads = loads;
-		this.unopened = unopened;
+		this.unreadable = unreadable;
 		this.redirector = redirector;
 	}
 
@@ -93,14 +93,14 @@ public final class StoreFailover {
 
 	private @Nullable HubNode target(Cluster cluster, ProcessRecord record) {
 		Predicate<HubNode> able = (node) -> !cluster.topology().lacksStore(node, record.spec().type())
-				&& !this.unopened.isRefusedBy(node, record.id());
+				&& !this.unreadable.isRefusedBy(node, record.id());
 		HubNode preferred = cluster.target(record.spec());
 		return (preferred == null || able.test(preferred)) ? preferred : cluster.target(record.spec(), able);
 	}
 
 	private void handOver(Cluster cluster, HubNode target, List<ProcessRecord> records) {
 		CompletionStage<Void> reassigned = this.redirector.reassign(cluster, target, records);
-		TimeLimit.whileItAnswers(this.context, "processes to be handed over", reassigned)
+		TimeLimit.withDirectoryTimeout(this.context, "processes to be handed over", reassigned)
 			.whenComplete((done, failure) -> {
 				records.forEach((record) -> this.inFlight.remove(record.id()));
 				stopReassigned(records);

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletionStage;
 
 import io.processhub.directory.SlotCommand;
 import io.processhub.engine.placement.Loads;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.store.LostProcesses;
-import io.processhub.engine.support.Clearance;
+import io.processhub.engine.store.DirectoryRestorer;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
@@ -38,35 +38,36 @@ public final class Sweep {
 
 	private final Loads loads;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final ReconcileTrigger trigger;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
-	private final Gathering gathering;
+	private final StartupBarrier startupBarrier;
 
-	private final LostProcesses lost;
+	private final DirectoryRestorer lost;
 
-	private final Adoption adoption;
+	private final OrphanAssigner orphanAssigner;
 
 	private final InstanceReview instances;
 
 	private final Runnable whenSwept;
 
 	public Sweep(HubContext context, DirectoryClient directory, Synchronizer synchronizer, Loads loads,
-			Clearance clearance, ReconcileTrigger trigger, UnopenedStates unopened, Gathering gathering,
-			LostProcesses lost, Adoption adoption, InstanceReview instances, Runnable whenSwept) {
+			NodeReadiness readiness, ReconcileTrigger trigger, UnreadableStates unreadable,
+			StartupBarrier startupBarrier, DirectoryRestorer lost, OrphanAssigner orphanAssigner,
+			InstanceReview instances, Runnable whenSwept) {
 		this.context = context;
 		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.loads = loads;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.trigger = trigger;
-		this.unopened = unopened;
-		this.gathering = gathering;
+		this.unreadable = unreadable;
+		this.startupBarrier = startupBarrier;
 		this.lost = lost;
-		this.adoption = adoption;
+		this.orphanAssigner = orphanAssigner;
 		this.instances = instances;
 		this.whenSwept = whenSwept;
 	}
@@ -77,26 +78,27 @@ public final class Sweep {
 	 * does not respond in time
 	 */
 	public CompletionStage<Void> sweep() {
-		this.unopened.forgetGone();
-		if (!this.clearance.mayAct()) {
+		this.unreadable.removeStale();
+		if (!this.readiness.mayAct()) {
 			return CompletableFuture.completedStage(null);
 		}
 		return TimeLimit
-			.whileItAnswers(this.context, "orphans", sweepOrphans().thenCompose((swept) -> this.instances.review()))
+			.withDirectoryTimeout(this.context, "orphans",
+					sweepOrphans().thenCompose((swept) -> this.instances.review()))
 			.thenAccept((swept) -> {
 				this.whenSwept.run();
-				this.trigger.wake();
+				this.trigger.reconcileNow();
 			});
 	}
 
 	private CompletionStage<Void> sweepOrphans() {
 		Cluster cluster = this.loads.takeover();
-		if (!this.gathering.isOver(cluster)) {
+		if (!this.startupBarrier.isOpen(cluster)) {
 			return CompletableFuture.completedStage(null);
 		}
 		Set<String> nodes = new HashSet<>(cluster.members().keySet());
 		Set<Integer> slots = this.trigger.takeRequestedSlots();
-		slots.addAll(this.synchronizer.slotsToLookAfter(cluster));
+		slots.addAll(this.synchronizer.responsibleSlots(cluster));
 		return this.directory.ask(slots, new SlotCommand.ReadOrphans(nodes)).thenAccept((replies) -> {
 			// Do not wait for the result, because the store may be slow or unavailable
 			this.lost.restoreLost(replies).thenAccept((restored) -> {
@@ -104,7 +106,7 @@ public final class Sweep {
 					this.trigger.sweep();
 				}
 			});
-			this.adoption.adopt(cluster, replies);
+			this.orphanAssigner.adopt(cluster, replies);
 		});
 	}
 

@@ -38,7 +38,7 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservation;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
 
@@ -103,7 +103,7 @@ public final class Takeover {
 	 * @return completes when the directory has processed the claims; fails if the
 	 * directory did not respond
 	 */
-	CompletionStage<Void> takeOverFromGone() {
+	CompletionStage<Void> takeOverFromDeparted() {
 		Cluster cluster = this.loads.takeover();
 		List<ProcessRecord> mine = new ArrayList<>();
 		for (String node : this.registry.nodes()) {
@@ -122,7 +122,7 @@ public final class Takeover {
 	}
 
 	private boolean belongsHere(Cluster cluster, ProcessRecord record) {
-		return record.number() == 0 && this.context.node().id().equals(this.replicas.successor(cluster, record));
+		return record.replicaNumber() == 0 && this.context.node().id().equals(this.replicas.successor(cluster, record));
 	}
 
 	/**
@@ -171,13 +171,13 @@ public final class Takeover {
 		long token = this.context.token();
 		List<SlotOperation> assignments = new ArrayList<>(orphans.size());
 		orphans.values().forEach((record) -> assignments.add(assignment(record, token)));
-		HubObservation taking = this.observer.operation(HubActivity.TAKEOVER, orphans::keySet, null);
+		HubObservation observation = this.observer.operation(HubActivity.TAKEOVER, orphans::keySet, null);
 		return this.directory.change(assignments)
-			.thenAccept((answers) -> run(orphans, answers, from, taking))
+			.thenAccept((replies) -> run(orphans, replies, from, observation))
 			.whenComplete((nothing, failure) -> {
 				this.busy.unmark(orphans.keySet());
 				if (failure != null) {
-					taking.end(failure);
+					observation.end(failure);
 				}
 			});
 	}
@@ -190,7 +190,7 @@ public final class Takeover {
 		String local = this.context.node().id();
 		ProcessRecord here = this.registry.on(local, orphan.id());
 		Assignment running = this.supervisor.assignment(orphan.id());
-		if (here == null || here.number() == 0) {
+		if (here == null || here.replicaNumber() == 0) {
 			return new SlotOperation.Assign(orphan.id(), orphan.epoch(), local, token, null);
 		}
 		long continued = (running != null && InstanceCheck.of(running, here, local) == InstanceCheck.CURRENT)
@@ -198,39 +198,39 @@ public final class Takeover {
 		return new SlotOperation.Assign(orphan.id(), orphan.epoch(), local, continued, null, here.id());
 	}
 
-	private void run(Map<String, ProcessRecord> orphans, Map<String, DirectoryClient.Answer> answers, long from,
-			HubObservation taking) {
+	private void run(Map<String, ProcessRecord> orphans, Map<String, DirectoryClient.RecordReply> replies, long from,
+			HubObservation observation) {
 		List<ProcessRecord> taken = new ArrayList<>(orphans.size());
 		List<RegistryChange> dropped = new ArrayList<>();
 		orphans.forEach((id, orphan) -> {
-			DirectoryClient.Answer answer = answers.get(id);
-			if (answer == null) {
+			DirectoryClient.RecordReply reply = replies.get(id);
+			if (reply == null) {
 				return;
 			}
-			ProcessRecord current = answer.outcome().present();
-			if (answer.done() && current != null) {
-				taken.add(current.withHandover(answer.outcome().handover()));
+			ProcessRecord current = reply.outcome().present();
+			if (reply.done() && current != null) {
+				taken.add(current.withHandover(reply.outcome().handover()));
 				dropped.addAll(this.synchronizer.replacedBy(current));
 			}
 			else {
-				this.synchronizer.learn(id, answer);
+				this.synchronizer.learn(id, reply);
 			}
 		});
 		if (!taken.isEmpty()) {
 			this.events.assigned(from);
 		}
 		CompletionStage<Map<String, Throwable>> activated = this.activator.activate(taken);
-		this.synchronizer.announce(dropped);
+		this.synchronizer.applyAndPublish(dropped);
 		activated.thenAccept((failures) -> {
-			count(taken.size() - failures.size(), orphans.values());
-			Observer.end(taking, taken.size(), failures, null);
+			recordDowntime(taken.size() - failures.size(), orphans.values());
+			Observer.end(observation, taken.size(), failures, null);
 			if (!taken.isEmpty() && logger.isDebugEnabled()) {
 				logger.debug("Hub '%s' took over %d processes in %d ms".formatted(this.context.hubId(),
 						taken.size() - failures.size(), (this.context.now() - from) / 1_000_000));
 			}
 			Map<String, Throwable> others = new LinkedHashMap<>(failures);
 			// Processes with unreadable state are logged by the code that redirects them
-			others.keySet().removeAll(UnopenedStateException.among(failures).keySet());
+			others.keySet().removeAll(UnreadableStateException.filter(failures).keySet());
 			if (!others.isEmpty()) {
 				Map.Entry<String, Throwable> first = others.entrySet().iterator().next();
 				logger.warn("Hub '%s' could not take over %d processes, the first is '%s': %s"
@@ -243,7 +243,7 @@ public final class Takeover {
 	 * Record the downtime of the processes, measured from the departure of their nodes.
 	 * Nothing is recorded if those nodes are still present.
 	 */
-	private void count(int running, Collection<ProcessRecord> orphans) {
+	private void recordDowntime(int running, Collection<ProcessRecord> orphans) {
 		if (running == 0) {
 			return;
 		}

@@ -23,9 +23,9 @@ import io.processhub.directory.WireFields;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
-import io.processhub.engine.support.Clearance;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.engine.support.Repeater;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -67,16 +67,16 @@ public final class AbsenceCheck {
 
 	private final Requests requests;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final Function<List<String>, CompletionStage<List<String>>> runningInStore;
 
-	private final Repeater rounds;
+	private final CoalescingTask rounds;
 
 	private final Map<String, CompletableFuture<Boolean>> pending = new LinkedHashMap<>();
 
 	public AbsenceCheck(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			Nodes nodes, Requests requests, Clearance clearance,
+			Nodes nodes, Requests requests, NodeReadiness readiness,
 			Function<List<String>, CompletionStage<List<String>>> runningInStore) {
 		this.context = context;
 		this.registry = registry;
@@ -84,9 +84,9 @@ public final class AbsenceCheck {
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.runningInStore = runningInStore;
-		this.rounds = new Repeater(context.background(), "Absence check of hub '" + context.hubId() + "'",
+		this.rounds = new CoalescingTask(context.background(), "Absence check of hub '" + context.hubId() + "'",
 				this::runRound);
 	}
 
@@ -101,7 +101,7 @@ public final class AbsenceCheck {
 		synchronized (this.pending) {
 			result = this.pending.computeIfAbsent(id, (key) -> new CompletableFuture<>());
 		}
-		this.rounds.wake();
+		this.rounds.trigger();
 		return result;
 	}
 
@@ -113,15 +113,15 @@ public final class AbsenceCheck {
 	 * {@link ProcessUnavailableException} at the deadline
 	 */
 	public CompletionStage<Set<String>> awaitAbsent(Collection<String> ids, long deadline) {
-		return TimeLimit.bound(this.context, repeat(ids, new HashSet<>(), deadline),
-				TimeLimit.left(this.context, deadline), () -> {
+		return TimeLimit.withTimeout(this.context, repeat(ids, new HashSet<>(), deadline),
+				TimeLimit.remaining(this.context, deadline), () -> {
 					throw undecided();
 				});
 	}
 
 	private CompletionStage<Set<String>> repeat(Collection<String> ids, Set<String> absent, long deadline) {
 		if (!this.nodes.cluster().quorum()) {
-			return CompletableFuture.failedStage(this.context.refusal(null));
+			return CompletableFuture.failedStage(this.context.noQuorumException(null));
 		}
 		if (this.context.now() - deadline > 0) {
 			return CompletableFuture.failedStage(undecided());
@@ -161,13 +161,13 @@ public final class AbsenceCheck {
 			more = !this.pending.isEmpty();
 		}
 		if (more) {
-			this.rounds.wake();
+			this.rounds.trigger();
 		}
 		CompletionStage<List<String>> absent = CompletableFuture.completedStage(List.copyOf(round.keySet()))
 			.thenCompose(this::missingInDirectory)
 			.thenCompose(this::unknownToOtherNodes)
 			.thenCompose(this::missingInStore);
-		return TimeLimit.bound(this.context, absent, ROUND_TIMEOUT, List::of).whenComplete((ids, failure) -> {
+		return TimeLimit.withTimeout(this.context, absent, ROUND_TIMEOUT, List::of).whenComplete((ids, failure) -> {
 			Set<String> confirmed = (failure == null && hasValidView()) ? Set.copyOf(ids) : Set.of();
 			round.forEach((id, result) -> result.complete(confirmed.contains(id) && !isRegistered(id)));
 		});
@@ -177,14 +177,15 @@ public final class AbsenceCheck {
 		if (ids.isEmpty() || !hasValidView()) {
 			return CompletableFuture.completedStage(List.of());
 		}
-		return restoreRegistered(ids).thenCompose((registered) -> this.directory.read(ids)).thenApply((answers) -> {
-			answers.forEach((id, answer) -> {
-				if (answer.done()) {
-					this.synchronizer.learn(id, answer);
-				}
+		return restoreRegistered(ids).thenCompose((registered) -> this.directory.read(ids))
+			.thenApply((directoryReplies) -> {
+				directoryReplies.forEach((id, reply) -> {
+					if (reply.done()) {
+						this.synchronizer.learn(id, reply);
+					}
+				});
+				return ids.stream().filter((id) -> !isRegistered(id)).toList();
 			});
-			return ids.stream().filter((id) -> !isRegistered(id)).toList();
-		});
 	}
 
 	private CompletionStage<List<String>> unknownToOtherNodes(List<String> ids) {
@@ -234,7 +235,7 @@ public final class AbsenceCheck {
 			return CompletableFuture.completedStage(registered);
 		}
 		return this.synchronizer.resolve(registered)
-			.handle((answers, failure) -> registered.stream().filter(this::isRegistered).toList());
+			.handle((directoryReplies, failure) -> registered.stream().filter(this::isRegistered).toList());
 	}
 
 	private boolean isRegistered(String id) {
@@ -242,7 +243,7 @@ public final class AbsenceCheck {
 	}
 
 	private boolean hasValidView() {
-		return this.nodes.cluster().quorum() && !this.clearance.isRecovering();
+		return this.nodes.cluster().quorum() && !this.readiness.isRecovering();
 	}
 
 	private static List<String> without(List<String> ids, List<String> found) {

@@ -47,24 +47,24 @@ public final class DirectoryClient {
 	 * then until the registry is reloaded, the registry does not reflect the directory,
 	 * so this node must not change the directory.
 	 */
-	private volatile String witness;
+	private volatile String memberIdAtLastLoad;
 
-	private volatile int lineage;
+	private volatile int generation;
 
 	public DirectoryClient(Directory directory, Registry registry, Membership membership) {
 		this.directory = directory;
 		this.registry = registry;
 		this.membership = membership;
-		this.witness = membership.local();
+		this.memberIdAtLastLoad = membership.local();
 	}
 
 	/**
 	 * Record that the registry has been reloaded.
 	 * @param member the member id that this node had during the reload
 	 */
-	public void witness(String member) {
-		this.lineage++;
-		this.witness = member;
+	public void markLoaded(String member) {
+		this.generation++;
+		this.memberIdAtLastLoad = member;
 	}
 
 	/**
@@ -72,24 +72,24 @@ public final class DirectoryClient {
 	 * Pass it to {@link #isCurrent} later to check whether replies of the directory are
 	 * still valid.
 	 */
-	public int lineage() {
-		return this.lineage;
+	public int generation() {
+		return this.generation;
 	}
 
 	/**
 	 * Return whether earlier replies of the directory are still valid. They become
 	 * invalid when this node joins another side of a network partition.
-	 * @param lineage the value that {@link #lineage} returned before those replies
+	 * @param generation the value that {@link #generation} returned before those replies
 	 */
-	public boolean isCurrent(int lineage) {
-		return this.lineage == lineage && this.witness.equals(this.membership.local());
+	public boolean isCurrent(int generation) {
+		return this.generation == generation && this.memberIdAtLastLoad.equals(this.membership.local());
 	}
 
 	/**
 	 * Apply changes to the directory. All changes of one id are applied atomically.
 	 * @return the reply to the last change of each id
 	 */
-	public CompletionStage<Map<String, Answer>> change(Collection<? extends SlotOperation> operations) {
+	public CompletionStage<Map<String, RecordReply>> change(Collection<? extends SlotOperation> operations) {
 		return change(operations, false);
 	}
 
@@ -98,19 +98,19 @@ public final class DirectoryClient {
 	 * @param backedUp whether to fail unless all backups are known to have the changes
 	 * @return the reply to the last change of each id
 	 */
-	public CompletionStage<Map<String, Answer>> change(Collection<? extends SlotOperation> operations,
+	public CompletionStage<Map<String, RecordReply>> change(Collection<? extends SlotOperation> operations,
 			boolean backedUp) {
 		Map<Integer, List<SlotOperation>> bySlot = group(operations, SlotOperation::id);
 		Map<Integer, SlotCommand> commands = new HashMap<>();
-		String known = this.witness;
+		String known = this.memberIdAtLastLoad;
 		bySlot.forEach((slot, changes) -> commands.put(slot,
 				new SlotCommand.Change(this.registry.revision(slot), known, changes)));
 		return checked(backedUp ? this.directory.executeBackedUp(commands) : this.directory.execute(commands))
 			.thenApply((replies) -> {
-				Map<String, Answer> answers = new HashMap<>(operations.size() * 2);
-				bySlot.forEach((slot, changes) -> putAll(answers, changes.stream().map(SlotOperation::id).toList(),
+				Map<String, RecordReply> repliesById = new HashMap<>(operations.size() * 2);
+				bySlot.forEach((slot, changes) -> putAll(repliesById, changes.stream().map(SlotOperation::id).toList(),
 						reply(replies, slot)));
-				return answers;
+				return repliesById;
 			});
 	}
 
@@ -120,7 +120,7 @@ public final class DirectoryClient {
 	 * @param member the current member id of this node
 	 * @return the replies by process id
 	 */
-	public CompletionStage<Map<String, Answer>> rejoin(Collection<ProcessRecord> records, String member) {
+	public CompletionStage<Map<String, RecordReply>> rejoin(Collection<ProcessRecord> records, String member) {
 		return rejoin(group(records, ProcessRecord::id), Map.of(), member);
 	}
 
@@ -132,22 +132,23 @@ public final class DirectoryClient {
 	 * @param member the current member id of this node
 	 * @return the replies by process id
 	 */
-	public CompletionStage<Map<String, Answer>> rejoin(Map<Integer, List<ProcessRecord>> bySlot,
+	public CompletionStage<Map<String, RecordReply>> rejoin(Map<Integer, List<ProcessRecord>> bySlot,
 			Map<Integer, Map<String, Long>> removed, String member) {
 		Map<Integer, SlotCommand> commands = new HashMap<>();
 		bySlot.forEach((slot, records) -> commands.put(slot, new SlotCommand.Rejoin(this.registry.revision(slot),
 				member, records, removed.getOrDefault(slot, Map.of()))));
 		return this.directory.execute(commands).thenApply((replies) -> {
-			Map<String, Answer> answers = new HashMap<>();
-			bySlot.forEach((slot, records) -> putAll(answers, records.stream().map(ProcessRecord::id).toList(),
+			Map<String, RecordReply> repliesById = new HashMap<>();
+			bySlot.forEach((slot, records) -> putAll(repliesById, records.stream().map(ProcessRecord::id).toList(),
 					reply(replies, slot)));
-			return answers;
+			return repliesById;
 		});
 	}
 
-	private static void putAll(Map<String, Answer> answers, List<String> ids, SlotReply reply) {
+	private static void putAll(Map<String, RecordReply> repliesById, List<String> ids, SlotReply reply) {
 		for (int i = 0; i < ids.size(); i++) {
-			answers.put(ids.get(i), new Answer(reply.outcomes().get(i), reply.revision(), reply.unsure()));
+			repliesById.put(ids.get(i),
+					new RecordReply(reply.outcomes().get(i), reply.revision(), reply.incompleteUpToRevision()));
 		}
 	}
 
@@ -155,7 +156,7 @@ public final class DirectoryClient {
 	 * Read the records of processes.
 	 * @return the replies by process id
 	 */
-	public CompletionStage<Map<String, Answer>> read(Collection<String> ids) {
+	public CompletionStage<Map<String, RecordReply>> read(Collection<String> ids) {
 		return read(ids, Set.of());
 	}
 
@@ -166,7 +167,7 @@ public final class DirectoryClient {
 	 * state, unless they already have a handover state
 	 * @return the replies by process id
 	 */
-	public CompletionStage<Map<String, Answer>> read(Collection<String> ids, Set<String> starting) {
+	public CompletionStage<Map<String, RecordReply>> read(Collection<String> ids, Set<String> starting) {
 		Map<Integer, List<String>> bySlot = group(ids, Function.identity());
 		Map<Integer, SlotCommand> commands = new HashMap<>();
 		bySlot.forEach((slot, members) -> {
@@ -175,17 +176,18 @@ public final class DirectoryClient {
 					: new SlotCommand.ReadWithCheckpoints(members, withState));
 		});
 		return execute(commands).thenApply((replies) -> {
-			Map<String, Answer> answers = new HashMap<>(ids.size() * 2);
+			Map<String, RecordReply> repliesById = new HashMap<>(ids.size() * 2);
 			bySlot.forEach((slot, members) -> {
 				SlotReply reply = reply(replies, slot);
-				members.forEach((id) -> answers.put(id,
-						new Answer(new Outcome(false, 0, 0, null, null), reply.revision(), reply.unsure())));
+				members.forEach((id) -> repliesById.put(id, new RecordReply(new Outcome(false, 0, 0, null, null),
+						reply.revision(), reply.incompleteUpToRevision())));
 				reply.records()
-					.forEach((record) -> answers.put(record.id(),
-							new Answer(new Outcome(true, record.epoch(), record.revision(), record.handover(), record),
-									reply.revision(), reply.unsure())));
+					.forEach((record) -> repliesById.put(record.id(),
+							new RecordReply(
+									new Outcome(true, record.epoch(), record.revision(), record.handover(), record),
+									reply.revision(), reply.incompleteUpToRevision())));
 			});
-			return answers;
+			return repliesById;
 		});
 	}
 
@@ -208,8 +210,8 @@ public final class DirectoryClient {
 	 * Send the same query to several slots.
 	 * @return the replies by slot
 	 */
-	public CompletionStage<Map<Integer, SlotReply>> ask(Collection<Integer> slots, SlotCommand question) {
-		return execute(toAll(slots, question));
+	public CompletionStage<Map<Integer, SlotReply>> ask(Collection<Integer> slots, SlotCommand query) {
+		return execute(toAll(slots, query));
 	}
 
 	/**
@@ -232,13 +234,13 @@ public final class DirectoryClient {
 	 * the registry has been reloaded.
 	 * @return the replies by slot
 	 */
-	public CompletionStage<Map<Integer, SlotReply>> readAnew() {
+	public CompletionStage<Map<Integer, SlotReply>> readAllUnchecked() {
 		return this.directory.execute(toAll(Slots.all(), new SlotCommand.ReadAll()));
 	}
 
-	private static Map<Integer, SlotCommand> toAll(Collection<Integer> slots, SlotCommand question) {
+	private static Map<Integer, SlotCommand> toAll(Collection<Integer> slots, SlotCommand query) {
 		Map<Integer, SlotCommand> commands = new HashMap<>();
-		slots.forEach((slot) -> commands.put(slot, question));
+		slots.forEach((slot) -> commands.put(slot, query));
 		return commands;
 	}
 
@@ -250,7 +252,7 @@ public final class DirectoryClient {
 		return execution.thenApply((replies) -> {
 			// After a merge, the directory does not know the processes of this node yet,
 			// so its replies must not be acted on
-			Assert.state(this.witness.equals(this.membership.local()),
+			Assert.state(this.memberIdAtLastLoad.equals(this.membership.local()),
 					"This node has just rejoined the cluster after a network partition and has not caught up yet");
 			return replies;
 		});
@@ -278,10 +280,10 @@ public final class DirectoryClient {
 	 * @param outcome the outcome of the change, or the record that was read
 	 * @param slotRevision the revision of the slot. A record that is missing from the
 	 * slot had been removed by this revision, unless the slot may have lost it
-	 * @param unsure the revision up to which the slot may lack records, because its data
-	 * was once lost
+	 * @param incompleteUpToRevision the revision up to which the slot may lack records,
+	 * because its data was once lost
 	 */
-	public record Answer(Outcome outcome, long slotRevision, long unsure) {
+	public record RecordReply(Outcome outcome, long slotRevision, long incompleteUpToRevision) {
 
 		public boolean done() {
 			return this.outcome.done();
@@ -299,9 +301,9 @@ public final class DirectoryClient {
 			if (present != null) {
 				// Do not compare with the slot's revision here, because the registry may
 				// already have a change that was made after this reply
-				return present.revision() < known.revision() && known.revision() <= this.unsure;
+				return present.revision() < known.revision() && known.revision() <= this.incompleteUpToRevision;
 			}
-			return known.revision() > this.slotRevision || known.revision() <= this.unsure;
+			return known.revision() > this.slotRevision || known.revision() <= this.incompleteUpToRevision;
 		}
 
 	}

@@ -73,7 +73,7 @@ public enum InstanceCheck {
 		if (here == null) {
 			return wanted ? MISSING : ABSENT;
 		}
-		boolean same = here.replica() == record.number();
+		boolean same = here.replica() == record.replicaNumber();
 		if (here.epoch() > record.epoch()) {
 			return same ? AHEAD : STRAY;
 		}

@@ -34,8 +34,8 @@ import io.processhub.directory.WireFields;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.observation.HubMonitor;
@@ -59,7 +59,7 @@ public final class Synchronizer {
 
 	private static final int BATCH = 8192;
 
-	private static final Duration SECOND_LOOK = Duration.ofMillis(500);
+	private static final Duration RECHECK_DELAY = Duration.ofMillis(500);
 
 	private final HubContext context;
 
@@ -75,7 +75,7 @@ public final class Synchronizer {
 
 	private final Requests requests;
 
-	private final Clearance clearance;
+	private final NodeReadiness readiness;
 
 	private final SynchronizationStrategy synchronization;
 
@@ -92,7 +92,7 @@ public final class Synchronizer {
 	private final Map<Integer, Long> behind = new ConcurrentHashMap<>();
 
 	public Synchronizer(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
-			Membership membership, HubMonitor monitor, Requests requests, Clearance clearance,
+			Membership membership, HubMonitor monitor, Requests requests, NodeReadiness readiness,
 			SynchronizationStrategy synchronization, Consumer<Collection<String>> withoutState,
 			ProcessSupervisor supervisor) {
 		this.context = context;
@@ -102,7 +102,7 @@ public final class Synchronizer {
 		this.membership = membership;
 		this.monitor = monitor;
 		this.requests = requests;
-		this.clearance = clearance;
+		this.readiness = readiness;
 		this.synchronization = synchronization;
 		this.withoutState = withoutState;
 		this.supervisor = supervisor;
@@ -120,7 +120,7 @@ public final class Synchronizer {
 	 * Apply directory changes that this node has made to its own registry, and publish
 	 * them to the other nodes.
 	 */
-	public void announce(List<RegistryChange> changes) {
+	public void applyAndPublish(List<RegistryChange> changes) {
 		changes.forEach(this.registry::apply);
 		publish(changes);
 	}
@@ -139,17 +139,20 @@ public final class Synchronizer {
 	 */
 	public void publish(List<RegistryChange> changes, Set<String> withoutState) {
 		this.withoutState.accept(withoutState);
-		if (changes.isEmpty() || this.clearance.isRecovering()) {
+		if (changes.isEmpty() || this.readiness.isRecovering()) {
 			return;
 		}
 		List<HubNode> others = this.nodes.cluster().others();
 		for (int from = 0; from < changes.size() && !others.isEmpty(); from += BATCH) {
 			List<RegistryChange> batch = changes.subList(from, Math.min(from + BATCH, changes.size()));
-			List<String> anew = batch.stream().map(RegistryChange::id).filter(withoutState::contains).toList();
+			List<String> startedWithoutState = batch.stream()
+				.map(RegistryChange::id)
+				.filter(withoutState::contains)
+				.toList();
 			byte[] frame = Requests.write(MessageKind.CHANGES, batch.size() * 64, (writer) -> {
 				writer.writeAll(batch, (to, change) -> change.writeTo(to));
-				if (!anew.isEmpty()) {
-					writer.writeAll(anew, WireWriter::writeString);
+				if (!startedWithoutState.isEmpty()) {
+					writer.writeAll(startedWithoutState, WireWriter::writeString);
 				}
 			});
 			switch (this.synchronization.channel()) {
@@ -175,10 +178,10 @@ public final class Synchronizer {
 			}
 			this.monitor.synchronizing(frame.length);
 			if (relay.others().isEmpty()) {
-				this.requests.tell(member, frame);
+				this.requests.sendOneWay(member, frame);
 			}
 			else {
-				this.requests.tell(member, MessageKind.RELAY, frame.length + 24 * relay.others().size(),
+				this.requests.sendOneWay(member, MessageKind.RELAY, frame.length + 24 * relay.others().size(),
 						(writer) -> writer.writeAll(relay.others(), (to, node) -> to.writeString(node.id()))
 							.writeBytes(frame));
 			}
@@ -223,7 +226,7 @@ public final class Synchronizer {
 	 * and send its digests to the other nodes so that they check their registries too.
 	 */
 	public CompletionStage<Void> loadMerged() {
-		return fetch(Slots.all()).thenAccept((replies) -> tellDigests(this.nodes.cluster(), replies));
+		return fetch(Slots.all()).thenAccept((replies) -> publishDigests(this.nodes.cluster(), replies));
 	}
 
 	/**
@@ -241,19 +244,19 @@ public final class Synchronizer {
 	 * slots that this node is responsible for to the other nodes.
 	 * @return completes when the digests have been sent
 	 */
-	public CompletionStage<Void> tellDigests() {
+	public CompletionStage<Void> publishDigests() {
 		Cluster cluster = this.nodes.cluster();
-		List<Integer> own = slotsToLookAfter(cluster);
+		List<Integer> own = responsibleSlots(cluster);
 		boolean all = this.synchronization.comparesOnEveryNode();
 		return this.directory.ask(all ? Slots.all() : own, new SlotCommand.Digest()).thenAccept((replies) -> {
 			compare(replies);
-			Map<Integer, SlotReply> told = new HashMap<>(replies);
-			told.keySet().retainAll(own);
-			tellDigests(cluster, told);
+			Map<Integer, SlotReply> published = new HashMap<>(replies);
+			published.keySet().retainAll(own);
+			publishDigests(cluster, published);
 		});
 	}
 
-	private void tellDigests(Cluster cluster, Map<Integer, SlotReply> replies) {
+	private void publishDigests(Cluster cluster, Map<Integer, SlotReply> replies) {
 		if (replies.isEmpty()) {
 			return;
 		}
@@ -269,7 +272,7 @@ public final class Synchronizer {
 	 * responsible node. If every member of the cluster runs the hub, this is the owner of
 	 * the slot. Otherwise, the slots are divided evenly among the nodes.
 	 */
-	public List<Integer> slotsToLookAfter(Cluster cluster) {
+	public List<Integer> responsibleSlots(Cluster cluster) {
 		List<HubNode> nodes = cluster.view().nodes();
 		if (nodes.size() == this.membership.members().size()) {
 			return this.directory.ownedSlots();
@@ -312,7 +315,7 @@ public final class Synchronizer {
 			first &= !this.suspects.isEmpty();
 		}
 		if (first) {
-			this.context.later(SECOND_LOOK, this::lookAgain);
+			this.context.later(RECHECK_DELAY, this::recheck);
 		}
 	}
 
@@ -331,7 +334,7 @@ public final class Synchronizer {
 		return differs;
 	}
 
-	private void lookAgain() {
+	private void recheck() {
 		Set<Integer> slots;
 		synchronized (this.suspects) {
 			slots = new TreeSet<>(this.suspects);
@@ -362,7 +365,7 @@ public final class Synchronizer {
 			this.registry.apply(RegistryChange.of(record));
 		}
 		List<SlotOperation> lost = new ArrayList<>();
-		if (reply.unsure() > 0) {
+		if (reply.incompleteUpToRevision() > 0) {
 			this.registry.removed(slot)
 				.forEach((id, incarnation) -> lost.add(new SlotOperation.MarkRemoved(id, incarnation)));
 			lost.addAll(removedBefore(slot));
@@ -370,13 +373,14 @@ public final class Synchronizer {
 		for (RegistryChange known : this.registry.snapshot(slot)) {
 			ProcessRecord current = there.get(known.id());
 			ProcessRecord record = known.record();
-			if (known.revision() <= reply.revision() && known.revision() > reply.unsure()) {
+			if (known.revision() <= reply.revision() && known.revision() > reply.incompleteUpToRevision()) {
 				correct(known.id(), current, reply.revision());
 			}
 			else if (record != null && (current == null || current.revision() < record.revision())) {
 				lost.add(restoration(record, current));
 			}
-			else if (record == null && current != null && current.number() == 0 && this.registry.isBuried(current)) {
+			else if (record == null && current != null && current.replicaNumber() == 0
+					&& this.registry.hasTombstone(current)) {
 				// The directory has lost the removal together with the only copy of the
 				// slot that contained it
 				lost.add(new SlotOperation.MarkRemoved(current.id(), current.incarnation()));
@@ -412,7 +416,7 @@ public final class Synchronizer {
 	private boolean prevails(ProcessRecord lost, ProcessRecord current) {
 		Assignment here = this.supervisor.assignment(lost.process());
 		boolean runsCurrent = InstanceCheck.isContinued(here, current)
-				&& !this.supervisor.isSuspended(current.process(), current.number());
+				&& !this.supervisor.isSuspended(current.process(), current.replicaNumber());
 		return InstanceCheck.isContinued(here, lost)
 				|| (current.node().equals(this.context.node().id()) && !runsCurrent);
 	}
@@ -428,12 +432,12 @@ public final class Synchronizer {
 		if (known.isEmpty()) {
 			return CompletableFuture.completedStage(List.of());
 		}
-		return this.directory.read(known).thenApply((answers) -> {
+		return this.directory.read(known).thenApply((replies) -> {
 			List<SlotOperation> restorations = new ArrayList<>();
-			answers.forEach((id, answer) -> {
+			replies.forEach((id, reply) -> {
 				ProcessRecord record = this.registry.get(id);
 				if (record != null) {
-					restorations.add(restoration(record, answer.outcome().present()));
+					restorations.add(restoration(record, reply.outcome().present()));
 				}
 			});
 			return restorations;
@@ -456,12 +460,12 @@ public final class Synchronizer {
 	}
 
 	private CompletionStage<Void> restore(List<SlotOperation> lost) {
-		return this.directory.change(lost).thenAccept((answers) -> {
+		return this.directory.change(lost).thenAccept((replies) -> {
 			for (SlotOperation operation : lost) {
-				DirectoryClient.Answer answer = answers.get(operation.id());
-				if (answer != null && !answer.done()) {
+				DirectoryClient.RecordReply reply = replies.get(operation.id());
+				if (reply != null && !reply.done()) {
 					// The directory has removed the process or has a newer record
-					correct(operation.id(), answer.outcome().present(), answer.slotRevision());
+					correct(operation.id(), reply.outcome().present(), reply.slotRevision());
 				}
 			}
 		});
@@ -472,19 +476,19 @@ public final class Synchronizer {
 	 * Records that the directory has lost are restored first.
 	 * @return the replies by process id
 	 */
-	public CompletionStage<Map<String, DirectoryClient.Answer>> resolve(Collection<String> ids) {
-		return this.directory.read(ids).thenCompose((answers) -> {
+	public CompletionStage<Map<String, DirectoryClient.RecordReply>> resolve(Collection<String> ids) {
+		return this.directory.read(ids).thenCompose((replies) -> {
 			List<SlotOperation> lost = new ArrayList<>();
-			answers.forEach((id, answer) -> {
+			replies.forEach((id, reply) -> {
 				ProcessRecord known = this.registry.get(id);
-				if (known != null && answer.hasLost(known)) {
-					lost.add(restoration(known, answer.outcome().present()));
+				if (known != null && reply.hasLost(known)) {
+					lost.add(restoration(known, reply.outcome().present()));
 				}
 				else {
-					learn(id, answer);
+					learn(id, reply);
 				}
 			});
-			return lost.isEmpty() ? CompletableFuture.completedStage(answers)
+			return lost.isEmpty() ? CompletableFuture.completedStage(replies)
 					: restore(lost).thenCompose((restored) -> this.directory.read(ids));
 		});
 	}
@@ -495,10 +499,10 @@ public final class Synchronizer {
 	 * @return completes with the records of the processes that exist
 	 */
 	public CompletionStage<List<ProcessRecord>> learn(Collection<String> ids) {
-		return this.directory.read(ids).thenApply((answers) -> {
+		return this.directory.read(ids).thenApply((replies) -> {
 			List<ProcessRecord> current = new ArrayList<>();
-			answers.forEach((id, answer) -> {
-				ProcessRecord record = learn(id, answer);
+			replies.forEach((id, reply) -> {
+				ProcessRecord record = learn(id, reply);
 				if (record != null) {
 					current.add(record);
 				}
@@ -513,14 +517,14 @@ public final class Synchronizer {
 	 * restored, even if the directory still has an older one.
 	 * @return the current record, or {@code null} if the process was removed
 	 */
-	public @Nullable ProcessRecord learn(String id, DirectoryClient.Answer answer) {
+	public @Nullable ProcessRecord learn(String id, DirectoryClient.RecordReply reply) {
 		ProcessRecord known = this.registry.get(id);
-		if (known != null && answer.hasLost(known)) {
-			restore(List.of(restoration(known, answer.outcome().present())));
+		if (known != null && reply.hasLost(known)) {
+			restore(List.of(restoration(known, reply.outcome().present())));
 			return known;
 		}
-		ProcessRecord current = answer.outcome().present();
-		correct(id, current, answer.slotRevision());
+		ProcessRecord current = reply.outcome().present();
+		correct(id, current, reply.slotRevision());
 		return current;
 	}
 
@@ -549,10 +553,10 @@ public final class Synchronizer {
 	 * Restore the records of processes whose assignments the directory has lost.
 	 * @return completes when the reply of the directory has been applied to the registry
 	 */
-	public CompletionStage<Void> bringAlong(Collection<ProcessRecord> records) {
-		return this.directory.rejoin(records, this.membership.local()).thenAccept((answers) -> {
-			bury(records, answers);
-			answers.forEach(this::learn);
+	public CompletionStage<Void> restoreAssignments(Collection<ProcessRecord> records) {
+		return this.directory.rejoin(records, this.membership.local()).thenAccept((replies) -> {
+			addTombstones(records, replies);
+			replies.forEach(this::learn);
 		});
 	}
 
@@ -561,11 +565,11 @@ public final class Synchronizer {
 	 * restore because they had been removed. This keeps them from being restored if the
 	 * directory later loses its own tombstones.
 	 */
-	public void bury(Collection<ProcessRecord> records, Map<String, DirectoryClient.Answer> answers) {
+	public void addTombstones(Collection<ProcessRecord> records, Map<String, DirectoryClient.RecordReply> replies) {
 		for (ProcessRecord record : records) {
-			DirectoryClient.Answer answer = answers.get(record.id());
-			if (record.number() == 0 && answer != null && !answer.done()) {
-				this.registry.bury(record);
+			DirectoryClient.RecordReply reply = replies.get(record.id());
+			if (record.replicaNumber() == 0 && reply != null && !reply.done()) {
+				this.registry.addTombstone(record);
 			}
 		}
 	}

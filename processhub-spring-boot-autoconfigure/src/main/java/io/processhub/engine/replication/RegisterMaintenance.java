@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.engine.support.Repeater;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -63,7 +63,7 @@ final class RegisterMaintenance {
 
 	private final BusyIds busy;
 
-	private final Repeater rounds;
+	private final CoalescingTask rounds;
 
 	private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -83,7 +83,8 @@ final class RegisterMaintenance {
 		this.acquirer = acquirer;
 		this.selector = selector;
 		this.leases = leases;
-		this.rounds = new Repeater(context.background(), "Replication of hub '" + context.hubId() + "'", this::round);
+		this.rounds = new CoalescingTask(context.background(), "Replication of hub '" + context.hubId() + "'",
+				this::round);
 	}
 
 	void viewChanged() {
@@ -92,7 +93,7 @@ final class RegisterMaintenance {
 	}
 
 	void wake() {
-		this.rounds.wake();
+		this.rounds.trigger();
 	}
 
 	void close() {
@@ -182,7 +183,8 @@ final class RegisterMaintenance {
 			.map((id) -> repair(id).exceptionally((failure) -> null).toCompletableFuture())
 			.toArray(CompletableFuture[]::new);
 		// A renewal never completes if its lease is superseded
-		return TimeLimit.bound(this.context, CompletableFuture.allOf(repairs), RegisterChannels.TIMEOUT, () -> null)
+		return TimeLimit
+			.withTimeout(this.context, CompletableFuture.allOf(repairs), RegisterChannels.TIMEOUT, () -> null)
 			.thenComposeAsync((repaired) -> repair(ids, to), this.context.background());
 	}
 
@@ -196,7 +198,7 @@ final class RegisterMaintenance {
 			return lease.isRenewing() ? CompletableFuture.completedStage(null)
 					: lease.renew(() -> this.leases.active(id) == lease);
 		}
-		boolean leaving = !this.nodes.cluster().takesHere();
+		boolean leaving = !this.nodes.cluster().acceptsProcessesHere();
 		return (leaving || hasElapsed(FAILOVER_GRACE)) ? copyToNewHolders(id) : CompletableFuture.completedStage(null);
 	}
 

@@ -34,15 +34,16 @@ record RemovedIncarnations(HubContext context, Registry registry, DirectoryClien
 	CompletionStage<Set<Long>> among(String id, Collection<Long> incarnations) {
 		Set<Long> removed = new HashSet<>();
 		List<Long> unknown = new ArrayList<>();
-		incarnations.forEach((each) -> (this.registry.isBuried(id, each) ? removed : unknown).add(each));
+		incarnations.forEach((each) -> (this.registry.hasTombstone(id, each) ? removed : unknown).add(each));
 		if (unknown.isEmpty()) {
 			return CompletableFuture.completedStage(removed);
 		}
 		long deadline = this.context.now() + RegisterChannels.TIMEOUT.toNanos();
-		return TimeLimit.answered(this.context, this.directory.removed(id, unknown), deadline).thenApply((found) -> {
-			removed.addAll(found);
-			return removed;
-		});
+		return TimeLimit.withDirectoryDeadline(this.context, this.directory.removed(id, unknown), deadline)
+			.thenApply((found) -> {
+				removed.addAll(found);
+				return removed;
+			});
 	}
 
 }

@@ -153,7 +153,7 @@ public final class ReplicatedStates {
 	private List<Acquisition> acquire(List<Activation> batch) {
 		return batch.stream()
 			.map((activation) -> new Acquisition(activation,
-					isRunning(activation) ? CompletableFuture.completedFuture(activation.continuing())
+					isRunning(activation) ? CompletableFuture.completedFuture(activation.forRunningInstance())
 							: this.leases.acquire(activation).toCompletableFuture()))
 			.toList();
 	}
@@ -165,7 +165,7 @@ public final class ReplicatedStates {
 	private CompletionStage<List<Acquisition>> awaitBriefly(List<Acquisition> acquisitions) {
 		CompletableFuture<Void> all = CompletableFuture
 			.allOf(acquisitions.stream().map(Acquisition::result).toArray(CompletableFuture[]::new));
-		return TimeLimit.bound(this.context, all, BATCH_TIMEOUT, () -> null)
+		return TimeLimit.withTimeout(this.context, all, BATCH_TIMEOUT, () -> null)
 			.handleAsync((done, failure) -> acquisitions, this.context.background());
 	}
 
@@ -287,7 +287,7 @@ public final class ReplicatedStates {
 			this.cleaner.deleteUnreplicated();
 			this.fence.supervisor()
 				.states()
-				.copyAgain(this.registry.onNode(this.context.node().id())
+				.requestSnapshots(this.registry.onNode(this.context.node().id())
 					.stream()
 					.filter((record) -> isReplicated(before, record.spec().type()) != isReplicated(after,
 							record.spec().type()))

@@ -117,7 +117,7 @@ final class StateLeases {
 			entry.acquired.completeExceptionally(unavailable(id, "it was stopped or moved"));
 		}
 		else if (!this.nodes.cluster().quorum()) {
-			entry.acquired.completeExceptionally(this.context.refusal(id));
+			entry.acquired.completeExceptionally(this.context.noQuorumException(id));
 		}
 		else if (!this.nodes.cluster().replication().allows(entry.lease.type())) {
 			this.entries.remove(id, entry);
@@ -131,7 +131,7 @@ final class StateLeases {
 					// valid only if no other instance has run since
 					boolean continued = previousSession != 0 && copy.session() == previousSession;
 					entry.acquired.complete((continued || copy.session() == 0) ? activation.withHandover(copy.state())
-							: activation.taken(copy.state()));
+							: activation.withLoadedState(copy.state()));
 				}
 				else if (RegisterException.reasonOf(failure) == RegisterException.Reason.TRANSIENT) {
 					if (number == ATTEMPTS_BEFORE_WARNING) {
@@ -246,7 +246,7 @@ final class StateLeases {
 
 	private void stop(String id, long epoch) {
 		StopReason reason = (this.registry.get(id) != null) ? StopReason.FENCED
-				: this.fence.supervisor().reasonWithoutEntry(id);
+				: this.fence.supervisor().stopReasonWithoutEntry(id);
 		this.fence.stop(id, epoch, reason);
 	}
 

@@ -15,9 +15,10 @@ import io.processhub.supervisor.ProcessSupervisor;
  * @param hubId the hub id
  * @param continuations runs the callbacks that user code attaches to a future
  * @param supervisor tracks which processes on this node are waiting for each other
- * @param probes detects deadlocks between processes on different nodes
+ * @param deadlockDetector detects deadlocks between processes on different nodes
  * @since 0.1.0
  */
-public record CallContext(String hubId, Executor continuations, ProcessSupervisor supervisor, WaitProbes probes) {
+public record CallContext(String hubId, Executor continuations, ProcessSupervisor supervisor,
+		DeadlockDetector deadlockDetector) {
 
 }

@@ -17,7 +17,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.work.AnswerFuture;
+import io.processhub.work.ReplyFuture;
 
 /**
  * The future result of a call or another hub operation. The observation of the operation
@@ -26,7 +26,7 @@ import io.processhub.work.AnswerFuture;
  * @param <T> the type of the result
  * @since 0.1.0
  */
-public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
+public class CallFuture<T extends @Nullable Object> extends ReplyFuture<T> {
 
 	private final CallContext calls;
 
@@ -42,15 +42,15 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	}
 
 	@Override
-	public void awaited() {
-		if (isAnswered()) {
+	public void onWaitBegin() {
+		if (hasReply()) {
 			return;
 		}
 		if (beginToWait(this.calls.supervisor())) {
-			this.calls.probes().watch();
+			this.calls.deadlockDetector().watch();
 		}
 		else {
-			refuseToWait();
+			failAsDeadlocked();
 		}
 	}
 
@@ -68,20 +68,20 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	 * Fail this future because a process that blocks on it is deadlocked: the result
 	 * depends on that same process.
 	 */
-	public final void refuseToWait() {
-		waitsForItself(new CallTimeoutException(this.calls.hubId(), null,
+	public final void failAsDeadlocked() {
+		onDeadlock(new CallTimeoutException(this.calls.hubId(), null,
 				("A process in hub '%s' waits for a reply that needs the process itself, directly or through other "
 						+ "processes. Do not wait for it in the handler, or use 'send' instead")
 					.formatted(this.calls.hubId())));
 	}
 
-	void waitsForItself(ProcessHubException failure) {
+	void onDeadlock(ProcessHubException failure) {
 		end(failure);
 	}
 
 	@Override
-	protected void awaitedNoMore() {
-		this.calls.supervisor().callers().endToWait();
+	protected void onWaitEnd() {
+		this.calls.supervisor().callers().endWait();
 	}
 
 	/**
@@ -101,7 +101,7 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	 */
 	public final void succeed(@Nullable T value) {
 		this.observation.end(null);
-		answer(value);
+		deliverReply(value);
 	}
 
 	/**
@@ -109,7 +109,7 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 	 */
 	public final void end(Throwable error) {
 		this.observation.end(error);
-		refuse(error);
+		deliverFailure(error);
 	}
 
 	/**
@@ -125,7 +125,7 @@ public class CallFuture<T extends @Nullable Object> extends AnswerFuture<T> {
 				end(FailureCode.unwrap(failure));
 			}
 		});
-		return made();
+		return submitted();
 	}
 
 	@Override

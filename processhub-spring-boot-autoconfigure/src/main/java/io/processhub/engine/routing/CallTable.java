@@ -23,7 +23,7 @@ import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.support.HubContext;
 import io.processhub.observation.HubMonitor;
 import io.processhub.supervisor.handler.MethodInvocation;
-import io.processhub.work.Lookout;
+import io.processhub.work.AdaptiveSpinWait;
 
 /**
  * Tracks the in-flight calls of this node, which are waiting for a reply from another
@@ -39,19 +39,19 @@ public final class CallTable {
 	 * The number of in-flight calls above which callers do not spin for remote replies.
 	 * Under such load, replies arrive in batches and too late for spinning to help.
 	 */
-	private static final int MANY = Runtime.getRuntime().availableProcessors();
+	private static final int MAX_CALLS_FOR_SPINNING = Runtime.getRuntime().availableProcessors();
 
-	private static final int LOCAL_LOOKS = 50;
+	private static final int LOCAL_SPINS = 50;
 
 	/**
 	 * The number of spins for a remote reply, enough for a round trip of about 100
 	 * microseconds.
 	 */
-	private static final int REMOTE_LOOKS = 200;
+	private static final int REMOTE_SPINS = 200;
 
-	private final Lookout forLocalAnswers = new Lookout(LOCAL_LOOKS);
+	private final AdaptiveSpinWait localSpinWait = new AdaptiveSpinWait(LOCAL_SPINS);
 
-	private final Lookout forRemoteAnswers = new Lookout(REMOTE_LOOKS);
+	private final AdaptiveSpinWait remoteSpinWait = new AdaptiveSpinWait(REMOTE_SPINS);
 
 	private final HubContext context;
 
@@ -72,7 +72,7 @@ public final class CallTable {
 	 */
 	private volatile long settledBelow = Long.MIN_VALUE;
 
-	private volatile long lastSeen = Long.MIN_VALUE;
+	private volatile long correlationAtLastSweep = Long.MIN_VALUE;
 
 	public CallTable(HubContext context, PayloadSerializer payloads, HubMonitor monitor, DeliveryErrors errors) {
 		this.context = context;
@@ -102,15 +102,15 @@ public final class CallTable {
 	/**
 	 * Spin briefly for the reply to a call before the waiting thread parks.
 	 */
-	void lookOut(PendingCall call) {
-		if (call.isAnswered()) {
+	void spinForReply(PendingCall call) {
+		if (call.hasReply()) {
 			return;
 		}
 		if (call.member() == null) {
-			this.forLocalAnswers.await(call::isAnswered);
+			this.localSpinWait.await(call::hasReply);
 		}
-		else if (size() <= MANY) {
-			this.forRemoteAnswers.await(call::isAnswered);
+		else if (size() <= MAX_CALLS_FOR_SPINNING) {
+			this.remoteSpinWait.await(call::hasReply);
 		}
 	}
 
@@ -120,21 +120,21 @@ public final class CallTable {
 			return;
 		}
 		if (frame.body().readBoolean()) {
-			replied(call, new SentAnswer(frame.body().readBytes(), null));
+			replied(call, new SerializedReply(frame.body().readBytes(), null));
 			return;
 		}
 		ProcessHubException failure = FailureCode.read(this.context.hubId(), call.processId(), frame.body());
 		if (failure instanceof ProcessCallException thrown && frame.body().remaining() > 0) {
-			replied(call, new SentAnswer(frame.body().readBytes(), thrown));
+			replied(call, new SerializedReply(frame.body().readBytes(), thrown));
 		}
 		else {
 			call.fail(failure);
 		}
 	}
 
-	private void replied(PendingCall call, SentAnswer answer) {
+	private void replied(PendingCall call, SerializedReply reply) {
 		if (this.pending.remove(call.correlation(), call)) {
-			call.replied(answer);
+			call.replied(reply);
 		}
 	}
 
@@ -159,9 +159,9 @@ public final class CallTable {
 	 * @throws ProcessHubException if the reply cannot be deserialized or is not of the
 	 * type that the caller expects
 	 */
-	@Nullable Object read(PendingCall call, byte[] answer) {
+	@Nullable Object read(PendingCall call, byte[] reply) {
 		try {
-			Object value = call.check(this.payloads.decode(call.processId(), "answer", answer));
+			Object value = call.check(this.payloads.decode(call.processId(), "answer", reply));
 			report(call, null);
 			return value;
 		}
@@ -195,7 +195,7 @@ public final class CallTable {
 				this.pending.put(call.correlation(), call);
 			}
 		}
-		if (call.isAnswered()) {
+		if (call.hasReply()) {
 			this.pending.remove(call.correlation());
 		}
 		if (this.sweeping.compareAndSet(false, true)) {
@@ -214,11 +214,11 @@ public final class CallTable {
 		long now = this.context.scheduler().nanoTime();
 		// A call that got its correlation id since the previous sweep may not be in the
 		// table yet, so the watermark must not pass the highest id of that sweep
-		long[] oldest = { this.lastSeen };
-		this.lastSeen = this.correlations.get();
+		long[] oldest = { this.correlationAtLastSweep };
+		this.correlationAtLastSweep = this.correlations.get();
 		this.pending.forEach((correlation, call) -> {
 			oldest[0] = Math.min(oldest[0], correlation);
-			if (call.isAnswered()) {
+			if (call.hasReply()) {
 				this.pending.remove(correlation);
 			}
 			else if (now - call.deadline() > 0) {

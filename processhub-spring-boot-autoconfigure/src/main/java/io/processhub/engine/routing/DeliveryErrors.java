@@ -17,7 +17,7 @@ import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
-import io.processhub.engine.placement.UnopenedStates;
+import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
@@ -37,16 +37,16 @@ public final class DeliveryErrors {
 
 	private final Nodes nodes;
 
-	private final UnopenedStates unopened;
+	private final UnreadableStates unreadable;
 
 	private final UnreachableStates unreachable;
 
-	public DeliveryErrors(HubContext context, Registry registry, Nodes nodes, UnopenedStates unopened,
+	public DeliveryErrors(HubContext context, Registry registry, Nodes nodes, UnreadableStates unreadable,
 			UnreachableStates unreachable) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
-		this.unopened = unopened;
+		this.unreadable = unreadable;
 		this.unreachable = unreachable;
 	}
 
@@ -75,7 +75,7 @@ public final class DeliveryErrors {
 		if (record != null && waiting) {
 			return new ProcessUnavailableException(this.context.hubId(), id,
 					"Process '%s' in hub '%s' waits for node %s, which is not in the cluster. Start that node"
-						.formatted(id, this.context.hubId(), cluster.placeOf(record.spec())));
+						.formatted(id, this.context.hubId(), cluster.describeRequiredNode(record.spec())));
 		}
 		String unreachable = this.unreachable.whyWaiting(id);
 		if (unreachable != null) {
@@ -86,14 +86,14 @@ public final class DeliveryErrors {
 				"Process '%s' in hub '%s' did not answer in time".formatted(id, this.context.hubId()));
 	}
 
-	public ProcessHubException notUnderstood(String id, String nodeId) {
+	public ProcessHubException incompatibleProtocol(String id, String nodeId) {
 		return new ProcessUnavailableException(this.context.hubId(), id,
 				("Process '%s' in hub '%s' is on node %s, which uses another version of the message protocol. Run the "
 						+ "same version of ProcessHub on all nodes")
 					.formatted(id, this.context.hubId(), this.nodes.node(nodeId)));
 	}
 
-	ProcessHubException givenUp(ProcessRecord record) {
+	ProcessHubException permanentlyFailed(ProcessRecord record) {
 		return new ProcessUnavailableException(this.context.hubId(), record.process(),
 				"Process '%s' in hub '%s' permanently failed after %d restarts. Start it again"
 					.formatted(record.process(), this.context.hubId(), record.restarts()));
@@ -104,35 +104,35 @@ public final class DeliveryErrors {
 	 * running.
 	 * @return the exception, or {@code null} if the process is expected to run soon
 	 */
-	@Nullable ProcessHubException whyStuck(ProcessRecord record) {
+	@Nullable ProcessHubException notRunningError(ProcessRecord record) {
 		if (record.state() == ProcessState.FAILED) {
-			return givenUp(record);
+			return permanentlyFailed(record);
 		}
-		String reason = this.unopened.whyWaiting(record.process());
+		String reason = this.unreadable.whyWaiting(record.process());
 		return (reason != null) ? new ProcessUnavailableException(this.context.hubId(), record.process(),
 				"Process '%s' in hub '%s' waits for a node that can read its state: %s".formatted(record.process(),
 						this.context.hubId(), reason))
 				: null;
 	}
 
-	ProcessHubException mailboxFull(Parcel parcel) {
-		return rejection(parcel,
+	ProcessHubException mailboxFull(RoutedMessage message) {
+		return rejection(message,
 				"The mailbox of process '%s' in hub '%s' is full: it gets messages faster than it handles them"
-					.formatted(parcel.processId(), this.context.hubId()));
+					.formatted(message.processId(), this.context.hubId()));
 	}
 
-	ProcessHubException noMemory(Parcel parcel) {
-		return rejection(parcel,
+	ProcessHubException noMemory(RoutedMessage message) {
+		return rejection(message,
 				("Node %s has no memory left for messages to process '%s' in hub '%s'. Send fewer or smaller messages, "
 						+ "or raise 'processhub.messages.memory-limit'")
-					.formatted(this.context.node().name(), parcel.processId(), this.context.hubId()));
+					.formatted(this.context.node().name(), message.processId(), this.context.hubId()));
 	}
 
-	private ProcessHubException rejection(Parcel parcel, String text) {
+	private ProcessHubException rejection(RoutedMessage message, String text) {
 		// A MailboxFullException guarantees that no instance has handled the call, which
 		// is not certain for a redelivered call
-		return parcel.isRepeated() ? new ProcessUnavailableException(this.context.hubId(), parcel.processId(), text)
-				: new MailboxFullException(this.context.hubId(), parcel.processId(), text);
+		return message.isRetried() ? new ProcessUnavailableException(this.context.hubId(), message.processId(), text)
+				: new MailboxFullException(this.context.hubId(), message.processId(), text);
 	}
 
 }

@@ -46,7 +46,7 @@ public final class MessageSender {
 
 	private final Router router;
 
-	private final Courier courier;
+	private final RemoteMessageSender remoteSender;
 
 	private final Observer observer;
 
@@ -61,15 +61,16 @@ public final class MessageSender {
 	private final DurableMessageSink durable;
 
 	public MessageSender(CallContext calls, Registry registry, ProcessSupervisor supervisor, Router router,
-			Courier courier, Observer observer, Propagation propagation, Duration callTimeout, boolean copiesLocalCalls,
-			BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions, DurableMessageSink durable) {
+			RemoteMessageSender remoteSender, Observer observer, Propagation propagation, Duration callTimeout,
+			boolean copiesLocalCalls, BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions,
+			DurableMessageSink durable) {
 		this.durable = durable;
 		this.subscriptions = subscriptions;
 		this.calls = calls;
 		this.registry = registry;
 		this.supervisor = supervisor;
 		this.router = router;
-		this.courier = courier;
+		this.remoteSender = remoteSender;
 		this.observer = observer;
 		this.propagation = propagation;
 		this.callTimeout = callTimeout;
@@ -81,7 +82,7 @@ public final class MessageSender {
 	}
 
 	public ProcessReference reference(String id) {
-		return reference(id, Parcel.ANY_REPLICA);
+		return reference(id, RoutedMessage.ANY_REPLICA);
 	}
 
 	@Nullable ProcessType type(String id, @Nullable ProcessSpec creation) {
@@ -98,10 +99,11 @@ public final class MessageSender {
 
 	/**
 	 * Return a reference to an instance of a process.
-	 * @param replica the number of the instance, or {@link Parcel#ANY_REPLICA}
+	 * @param replica the number of the instance, or {@link RoutedMessage#ANY_REPLICA}
 	 */
 	public ProcessReference reference(String id, int replica) {
-		ProcessAddress address = new ProcessAddress(id, (replica != Parcel.ANY_REPLICA) ? replica : null, null, null);
+		ProcessAddress address = new ProcessAddress(id, (replica != RoutedMessage.ANY_REPLICA) ? replica : null, null,
+				null);
 		return new DefaultProcessReference(new RoutedTarget(this, address));
 	}
 
@@ -111,20 +113,20 @@ public final class MessageSender {
 	 * does not exist
 	 */
 	public List<ProcessReference> references(String id) {
-		if (this.router.isOnly(id)) {
+		if (this.router.hasSingleInstance(id)) {
 			return List.of(reference(id));
 		}
 		List<ProcessReference> references = new ArrayList<>();
 		if (this.registry.get(id) != null) {
 			references.add(reference(id, 0));
-			this.registry.replicas(id).forEach((replica) -> references.add(reference(id, replica.number())));
+			this.registry.replicas(id).forEach((replica) -> references.add(reference(id, replica.replicaNumber())));
 		}
 		return List.copyOf(references);
 	}
 
 	public CompletableFuture<@Nullable Object> call(String id, int replica, Object message,
-			@Nullable Class<?> answerType, Duration timeout) {
-		return call(id, replica, null, message, answerType, timeout);
+			@Nullable Class<?> replyType, Duration timeout) {
+		return call(id, replica, null, message, replyType, timeout);
 	}
 
 	/**
@@ -133,10 +135,10 @@ public final class MessageSender {
 	 * {@code null} if only an on-demand type can start it
 	 */
 	public CompletableFuture<@Nullable Object> call(String id, int replica, @Nullable ProcessSpec creation,
-			Object message, @Nullable Class<?> answerType, Duration timeout) {
+			Object message, @Nullable Class<?> replyType, Duration timeout) {
 
 		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, message, context(),
-				answerType, timeout, this.supervisor.callers().beginCall());
+				replyType, timeout, this.supervisor.callers().beginCall());
 		return route(this.copiesLocalCalls ? call.copying() : call.probed(), message);
 	}
 
@@ -146,12 +148,10 @@ public final class MessageSender {
 	 */
 	public CompletableFuture<@Nullable Object> call(StreamRequest request, StreamCall message, boolean starting) {
 
-		return route(
-				new PendingCall(this.calls, this.router, request.processId(), request.replica(),
-						starting ? request.creation() : null, message, SenderContext.of(request.context()),
-						byte[].class, request.timeout(), this.supervisor.callers().beginCall())
-					.demanding(starting),
-				message);
+		return route(new PendingCall(this.calls, this.router, request.processId(), request.replica(),
+				starting ? request.creation() : null, message, SenderContext.of(request.context()), byte[].class,
+				request.timeout(), this.supervisor.callers().beginCall())
+			.startingOnDemand(starting), message);
 	}
 
 	Flow.Publisher<Object> stream(String id, int replica, @Nullable ProcessSpec creation, MethodInvocation invocation,
@@ -164,10 +164,10 @@ public final class MessageSender {
 	private CompletableFuture<@Nullable Object> route(PendingCall call, Object message) {
 		call.observe(this.observer.message(HubActivity.CALL, call.processId(), message));
 		call.route();
-		if (!call.isAnswered() && call.correlation() == 0) {
+		if (!call.hasReply() && call.correlation() == 0) {
 			this.router.table().track(call);
 		}
-		call.made();
+		call.submitted();
 		return call;
 	}
 
@@ -180,11 +180,11 @@ public final class MessageSender {
 	 * exist.
 	 */
 	public void send(ProcessSpec spec, Object message) {
-		send(spec.id(), Parcel.ANY_REPLICA, spec, message);
+		send(spec.id(), RoutedMessage.ANY_REPLICA, spec, message);
 	}
 
 	void send(String id, int replica, @Nullable ProcessSpec creation, Object message) {
-		byte[] payload = this.courier.payloads().encode(id, "message", message);
+		byte[] payload = this.remoteSender.payloads().encode(id, "message", message);
 		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);
 		send(id, replica, creation, payload, sending.trace(), context());
 		sending.end(null);
@@ -193,11 +193,11 @@ public final class MessageSender {
 	private void send(String id, int replica, @Nullable ProcessSpec creation, byte[] payload, Map<String, String> trace,
 			SenderContext context) {
 		this.supervisor.callers()
-			.sendWhenSafe(MemoryBudget.MESSAGE_OVERHEAD + payload.length,
-					() -> this.router.route(new RemoteParcel(this.courier, id, replica, payload, trace, 0, "",
-							this.courier.deadline(this.callTimeout), 0)
+			.sendWhenPersisted(MemoryBudget.MESSAGE_OVERHEAD + payload.length,
+					() -> this.router.route(new SerializedMessage(this.remoteSender, id, replica, payload, trace, 0, "",
+							this.remoteSender.deadline(this.callTimeout), 0)
 						.creating(creation)
-						.in(context), false));
+						.withContext(context), false));
 	}
 
 	/**
@@ -211,12 +211,12 @@ public final class MessageSender {
 	 * Send a message to all instances of a process.
 	 */
 	public void broadcast(String id, Object message) {
-		byte[] payload = this.courier.payloads().encode(id, "message", message);
+		byte[] payload = this.remoteSender.payloads().encode(id, "message", message);
 		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);
 		SenderContext context = context();
 		send(id, 0, null, payload, sending.trace(), context);
 		this.registry.replicas(id)
-			.forEach((replica) -> send(id, replica.number(), null, payload, sending.trace(), context));
+			.forEach((replica) -> send(id, replica.replicaNumber(), null, payload, sending.trace(), context));
 		sending.end(null);
 	}
 

@@ -37,7 +37,7 @@ import io.processhub.wire.WireWriter;
  * A call that originates from this node. The same object is both the routed message and
  * the future of its reply.
  */
-final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
+final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMessage {
 
 	private final Router router;
 
@@ -47,7 +47,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
 	private final Object message;
 
-	private final @Nullable Class<?> answerType;
+	private final @Nullable Class<?> replyType;
 
 	private final long deadline;
 
@@ -106,7 +106,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private volatile boolean repeated;
 
 	PendingCall(CallContext calls, Router router, String processId, int replica, @Nullable ProcessSpec creation,
-			Object message, SenderContext context, @Nullable Class<?> answerType, Duration timeout, CallOrigin origin) {
+			Object message, SenderContext context, @Nullable Class<?> replyType, Duration timeout, CallOrigin origin) {
 		super(calls, origin.propagateTo(calls.continuations()));
 		this.context = context;
 		this.router = router;
@@ -114,10 +114,10 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		this.replica = replica;
 		this.creation = creation;
 		this.message = message;
-		this.answerType = answerType;
-		this.deadline = router.courier().deadline(timeout);
+		this.replyType = replyType;
+		this.deadline = router.remoteSender().deadline(timeout);
 		this.timeout = Math.max(1, Durations.bounded(timeout).toNanos());
-		this.callers = origin.calling(this);
+		this.callers = origin.recordCall(this);
 	}
 
 	@Override
@@ -168,7 +168,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		return this.message;
 	}
 
-	PendingCall demanding(boolean demand) {
+	PendingCall startingOnDemand(boolean demand) {
 		this.demand = demand;
 		return this;
 	}
@@ -177,7 +177,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	 * Check on the caller's thread that the message could be sent to another node.
 	 */
 	PendingCall probed() {
-		this.sampled = this.router.courier().probe().checkMessage(this.processId, this.message);
+		this.sampled = this.router.remoteSender().probe().checkMessage(this.processId, this.message);
 		return this;
 	}
 
@@ -190,17 +190,17 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	@Override
-	public boolean isDemand() {
+	public boolean startsOnDemand() {
 		return this.demand;
 	}
 
 	@Override
-	public boolean isOver() {
-		return isAnswered();
+	public boolean isObsolete() {
+		return hasReply();
 	}
 
 	@Override
-	public boolean isOwn() {
+	public boolean isFromThisNode() {
 		return true;
 	}
 
@@ -214,7 +214,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		if (!this.copying) {
 			return this.message;
 		}
-		return Objects.requireNonNull(this.router.courier().payloads().decode(this.processId, "message", payload()));
+		return Objects
+			.requireNonNull(this.router.remoteSender().payloads().decode(this.processId, "message", payload()));
 	}
 
 	@Override
@@ -224,12 +225,12 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
 	@Override
 	public Map<String, Object> context() {
-		return this.context.values(this.router.courier().payloads(), this.processId);
+		return this.context.values(this.router.remoteSender().payloads(), this.processId);
 	}
 
 	@Override
-	public byte[] sentContext() {
-		return this.context.toBytes(this.router.courier().payloads(), this.processId);
+	public byte[] serializedContext() {
+		return this.context.toBytes(this.router.remoteSender().payloads(), this.processId);
 	}
 
 	@Override
@@ -248,12 +249,12 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	@Override
-	public boolean isRepeated() {
+	public boolean isRetried() {
 		return this.repeated;
 	}
 
 	@Override
-	public void repeat() {
+	public void markRetried() {
 		this.repeated = true;
 	}
 
@@ -287,8 +288,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	 * Detach the call from the member that it was sent to, and mark it as a redelivery.
 	 * @return {@code false} if the call has completed or was not in flight to that member
 	 */
-	synchronized boolean leave(String member) {
-		boolean left = member.equals(this.member) && !isAnswered();
+	synchronized boolean detachFrom(String member) {
+		boolean left = member.equals(this.member) && !hasReply();
 		if (left) {
 			this.repeated = true;
 			this.member = null;
@@ -323,7 +324,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	 * message once the call has returned.
 	 */
 	@Override
-	public void beforeWaiting() {
+	public void beforeQueueing() {
 		if (this.caller != Thread.currentThread()) {
 			return;
 		}
@@ -347,7 +348,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		reserve(size() + MemoryBudget.withCopies(size()));
 		long retained = 0;
 		try {
-			byte[] bytes = this.router.courier().payloads().encode(this.processId, "message", this.message);
+			byte[] bytes = this.router.remoteSender().payloads().encode(this.processId, "message", this.message);
 			retained = (long) size() + bytes.length;
 			this.payload = bytes;
 			return bytes;
@@ -376,7 +377,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 				this.router.serializedCalls().change(this.processId, bytes - this.reserved);
 				this.reserved = bytes;
 			}
-			if (bytes != 0 && isAnswered()) {
+			if (bytes != 0 && hasReply()) {
 				retain(0);
 			}
 		}
@@ -384,23 +385,23 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 
 	@Override
 	public boolean beginToWait(ProcessSupervisor supervisor) {
-		return !this.router.isOnly(this.processId)
-				|| supervisor.callers().beginToWait(List.of(this.processId), false, this::refuseToWait);
+		return !this.router.hasSingleInstance(this.processId)
+				|| supervisor.callers().beginWait(List.of(this.processId), false, this::failAsDeadlocked);
 	}
 
 	@Override
-	void waitsForItself(ProcessHubException failure) {
+	void onDeadlock(ProcessHubException failure) {
 		this.withdrawn = true;
 		fail(failure);
 	}
 
 	@Override
-	protected void look() {
-		this.router.table().lookOut(this);
+	protected void spinForReply() {
+		this.router.table().spinForReply(this);
 	}
 
 	@Override
-	public boolean isVoid() {
+	public boolean shouldDrop() {
 		return this.withdrawn;
 	}
 
@@ -410,12 +411,12 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	}
 
 	@Override
-	public void giveBack(ProcessHubException why) {
+	public void returnToSender(ProcessHubException why) {
 		fail(why);
 	}
 
 	@Override
-	public boolean refuse(ProcessHubException why) {
+	public boolean rejectWithoutQuorum(ProcessHubException why) {
 		fail(why);
 		return true;
 	}
@@ -424,12 +425,12 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	public CompletableFuture<Void> cancellation() {
 		this.watched = true;
 		this.router.table().track(this);
-		return this.router.courier().cancellations().watch(this.correlation, this.deadline);
+		return this.router.remoteSender().cancellations().watch(this.correlation, this.deadline);
 	}
 
 	@Override
 	public boolean cancel(boolean mayInterrupt) {
-		boolean answered = isAnswered();
+		boolean answered = hasReply();
 		boolean cancelled = super.cancel(mayInterrupt);
 		retain(0);
 		if (cancelled && !answered) {
@@ -441,24 +442,24 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 	private void ended(@Nullable ProcessHubException failure) {
 		this.router.table().ended(this, failure);
 		if (this.watched) {
-			this.router.courier().cancellations().ended(this.correlation);
+			this.router.remoteSender().cancellations().ended(this.correlation);
 		}
 	}
 
 	@Override
 	public @Nullable PreparedReply prepareReply(@Nullable Object value, @Nullable Throwable error) {
 		if (error != null) {
-			this.router.courier().probe().checkException(this.processId, error);
+			this.router.remoteSender().probe().checkException(this.processId, error);
 		}
 		if (this.copying) {
 			return (error != null) ? copyFailure(error) : copyReply(value);
 		}
-		this.router.courier().probe().checkReply(this.processId, this.message, value, this.sampled);
+		this.router.remoteSender().probe().checkReply(this.processId, this.message, value, this.sampled);
 		return null;
 	}
 
 	private PreparedReply copyReply(@Nullable Object value) {
-		PayloadSerializer payloads = this.router.courier().payloads();
+		PayloadSerializer payloads = this.router.remoteSender().payloads();
 		try {
 			byte[] bytes = payloads.encode(this.processId, "answer", value);
 			Object copy = payloads.decode(this.processId, "answer", bytes);
@@ -473,60 +474,62 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 		if (FailureCode.unwrap(error) instanceof ProcessHubException) {
 			return null;
 		}
-		Courier courier = this.router.courier();
+		RemoteMessageSender remoteSender = this.router.remoteSender();
 		WireWriter writer = new WireWriter(256);
-		FailureCode.write(FailureCode.typed(courier.hub(), this.processId, error), courier::sent, writer);
+		FailureCode.write(FailureCode.typed(remoteSender.hub(), this.processId, error), remoteSender::toSentException,
+				writer);
 		WireReader reader = new WireReader(writer.toByteArray());
-		ProcessHubException known = FailureCode.read(courier.hub(), this.processId, reader);
+		ProcessHubException known = FailureCode.read(remoteSender.hub(), this.processId, reader);
 		ProcessHubException copy = (known instanceof ProcessCallException call && reader.remaining() > 0)
-				? FailureCode.withCause(call, this.processId, reader.readBytes(), courier.payloads().codec()) : known;
+				? FailureCode.withCause(call, this.processId, reader.readBytes(), remoteSender.payloads().codec())
+				: known;
 		return new PreparedReply(null, () -> fail(copy));
 	}
 
 	@Override
-	public void reply(@Nullable Object answer) {
+	public void reply(@Nullable Object reply) {
 		try {
-			check(answer);
+			check(reply);
 		}
 		catch (MessageHandlerException ex) {
 			fail(ex);
 			return;
 		}
 		ended(null);
-		succeed(answer);
+		succeed(reply);
 		retain(0);
 	}
 
 	/**
 	 * Check that an answer is of the type that the caller expects.
 	 */
-	@Nullable Object check(@Nullable Object answer) {
-		Class<?> type = this.answerType;
-		if (type != null && answer != null && type != void.class && !ClassUtils.isAssignableValue(type, answer)) {
+	@Nullable Object check(@Nullable Object reply) {
+		Class<?> type = this.replyType;
+		if (type != null && reply != null && type != void.class && !ClassUtils.isAssignableValue(type, reply)) {
 			throw new MessageHandlerException(this.router.hub(), this.processId,
 					"Process '%s' in hub '%s' answered %s with %s, not with %s".formatted(this.processId,
-							this.router.hub(), this.message.getClass().getName(), answer.getClass().getName(),
+							this.router.hub(), this.message.getClass().getName(), reply.getClass().getName(),
 							type.getName()));
 		}
-		return answer;
+		return reply;
 	}
 
 	/**
 	 * Accept the serialized reply from another node. The thread that completes this
 	 * future deserializes it.
 	 */
-	void replied(SentAnswer answer) {
-		answer(answer);
-		answer.arrived();
+	void replied(SerializedReply reply) {
+		deliverReply(reply);
+		reply.handedOver();
 		retain(0);
 	}
 
 	@Override
 	public boolean complete(@Nullable Object value) {
-		if (!(value instanceof SentAnswer sent)) {
+		if (!(value instanceof SerializedReply sent)) {
 			return released(super.complete(value));
 		}
-		byte[] bytes = sent.isLeftTo(defaultExecutor(), () -> complete(sent)) ? null : sent.take();
+		byte[] bytes = sent.delegateTo(defaultExecutor(), () -> complete(sent)) ? null : sent.take();
 		if (bytes == null) {
 			return false;
 		}
@@ -571,7 +574,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements Parcel {
 			return;
 		}
 		ProcessHubException failure = FailureCode.typed(this.router.hub(), this.processId, error);
-		if (!isAnswered()) {
+		if (!hasReply()) {
 			this.router.failed(this, failure);
 		}
 		ended(failure);

@@ -40,8 +40,8 @@ record RoutedTarget(MessageSender sender, ProcessAddress address) implements Ref
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> answerType) {
-		return this.sender.call(id(), replica(), this.address.creation(), message, answerType, timeout());
+	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> replyType) {
+		return this.sender.call(id(), replica(), this.address.creation(), message, replyType, timeout());
 	}
 
 	@Override
@@ -60,7 +60,7 @@ record RoutedTarget(MessageSender sender, ProcessAddress address) implements Ref
 	}
 
 	private int replica() {
-		return Objects.requireNonNullElse(this.address.replica(), Parcel.ANY_REPLICA);
+		return Objects.requireNonNullElse(this.address.replica(), RoutedMessage.ANY_REPLICA);
 	}
 
 	private Duration timeout() {

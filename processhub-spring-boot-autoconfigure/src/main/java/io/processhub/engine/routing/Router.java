@@ -25,7 +25,7 @@ import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.records.AbsenceCheck;
 import io.processhub.engine.records.DirectoryClient;
-import io.processhub.engine.store.LostProcesses;
+import io.processhub.engine.store.DirectoryRestorer;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -55,7 +55,7 @@ public final class Router {
 
 	private final HubMonitor monitor;
 
-	private final Courier courier;
+	private final RemoteMessageSender remoteSender;
 
 	private final CallTable table;
 
@@ -65,15 +65,15 @@ public final class Router {
 
 	private final ProcessSupervisor supervisor;
 
-	private final WaitingRoom waiting;
+	private final MessageBuffer waiting;
 
 	/**
 	 * The messages that wait for a flush, so that they do not overtake earlier messages
 	 * that are in flight through the previous node of their process.
 	 */
-	private final WaitingRoom held;
+	private final MessageBuffer awaitingFlush;
 
-	private final MessageSequence sequence;
+	private final RouteFlushes sequence;
 
 	/**
 	 * The memory that the serialized in-flight calls of this node hold, by process id.
@@ -81,9 +81,9 @@ public final class Router {
 	private final KeyedQueues serializedCalls;
 
 	public Router(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
-			ProcessSupervisor supervisor, Replicas replicas, HubMonitor monitor, Courier courier, CallTable table,
-			DeliveryErrors errors, LostProcesses lost, AbsenceCheck absence, ProcessCreator creator,
-			MemoryBudget memory) {
+			ProcessSupervisor supervisor, Replicas replicas, HubMonitor monitor, RemoteMessageSender remoteSender,
+			CallTable table, DeliveryErrors errors, DirectoryRestorer lost, AbsenceCheck absence,
+			ProcessCreator creator, MemoryBudget memory) {
 		this.serializedCalls = new KeyedQueues(memory);
 		this.context = context;
 		this.registry = registry;
@@ -91,22 +91,24 @@ public final class Router {
 		this.supervisor = supervisor;
 		this.replicas = replicas;
 		this.monitor = monitor;
-		this.courier = courier;
+		this.remoteSender = remoteSender;
 		this.table = table;
 		this.errors = errors;
-		this.waiting = new WaitingRoom(context, registry, directory, lost, absence, creator, new KeyedQueues(memory),
-				this::rejectForMemory, (parcel) -> attempt(parcel, false, From.WAITING));
-		this.held = new WaitingRoom(context, registry, directory, lost, absence, creator, new KeyedQueues(memory),
-				this::rejectForMemory, (parcel) -> attempt(parcel, false, From.HELD));
-		this.sequence = new MessageSequence(context, registry, nodes, courier, (recordId) -> wake(this.held, recordId));
+		this.waiting = new MessageBuffer(context, registry, directory, lost, absence, creator, new KeyedQueues(memory),
+				this::rejectForMemory, (routed) -> attempt(routed, false, From.WAITING));
+		this.awaitingFlush = new MessageBuffer(context, registry, directory, lost, absence, creator,
+				new KeyedQueues(memory), this::rejectForMemory,
+				(routed) -> attempt(routed, false, From.AWAITING_FLUSH));
+		this.sequence = new RouteFlushes(context, registry, nodes, remoteSender,
+				(recordId) -> wake(this.awaitingFlush, recordId));
 	}
 
 	String hub() {
 		return this.context.hubId();
 	}
 
-	Courier courier() {
-		return this.courier;
+	RemoteMessageSender remoteSender() {
+		return this.remoteSender;
 	}
 
 	CallTable table() {
@@ -117,7 +119,7 @@ public final class Router {
 	 * Return whether a process exists and has no replicas, so that only one instance can
 	 * reply.
 	 */
-	public boolean isOnly(String id) {
+	public boolean hasSingleInstance(String id) {
 		return this.registry.get(id) != null && this.registry.replicas(id).isEmpty();
 	}
 
@@ -126,13 +128,13 @@ public final class Router {
 	 * that process.
 	 * @param mayRunHere whether the handler may run on the calling thread
 	 */
-	public void route(Parcel parcel, boolean mayRunHere) {
-		if (this.waiting.join(parcel)) {
+	public void route(RoutedMessage routed, boolean mayRunHere) {
+		if (this.waiting.addIfQueued(routed)) {
 			return;
 		}
-		Attempt attempt = attempt(parcel, mayRunHere, From.SENDER);
+		Attempt attempt = attempt(routed, mayRunHere, From.SENDER);
 		if (attempt != Attempt.DONE) {
-			this.waiting.add(parcel, attempt);
+			this.waiting.add(routed, attempt);
 		}
 	}
 
@@ -140,7 +142,7 @@ public final class Router {
 	 * Evict a suspended instance, and route its unhandled messages again.
 	 */
 	public void reroute(String id) {
-		this.supervisor.evict(id).forEach((envelope) -> route((Parcel) envelope, false));
+		this.supervisor.evict(id).forEach((envelope) -> route((RoutedMessage) envelope, false));
 	}
 
 	/**
@@ -148,7 +150,8 @@ public final class Router {
 	 * forward earlier messages first.
 	 */
 	public void whileHeld(ProcessRecord record, Runnable task) {
-		List<String> ids = (record.number() == 0) ? List.of(record.id()) : List.of(record.process(), record.id());
+		List<String> ids = (record.replicaNumber() == 0) ? List.of(record.id())
+				: List.of(record.process(), record.id());
 		ids.forEach(this.waiting::hold);
 		try {
 			task.run();
@@ -156,7 +159,7 @@ public final class Router {
 		finally {
 			ids.forEach((id) -> {
 				this.waiting.release(id);
-				this.held.wake(id);
+				this.awaitingFlush.retry(id);
 			});
 		}
 	}
@@ -168,12 +171,12 @@ public final class Router {
 	public void forward(String id, HubNode node) {
 		String member = this.nodes.cluster().member(node.id());
 		for (Envelope envelope : this.supervisor.evict(id)) {
-			Parcel parcel = (Parcel) envelope;
+			RoutedMessage routed = (RoutedMessage) envelope;
 			if (member != null) {
-				parcel.sendTo(member);
+				routed.sendTo(member);
 			}
 			else {
-				this.waiting.add(parcel, Attempt.WAIT);
+				this.waiting.add(routed, Attempt.WAIT);
 			}
 		}
 	}
@@ -205,78 +208,80 @@ public final class Router {
 		this.waiting.add(call, Attempt.UNKNOWN);
 	}
 
-	private Attempt attempt(Parcel parcel, boolean mayRunHere, From from) {
-		if (parcel.isOver()) {
+	private Attempt attempt(RoutedMessage routed, boolean mayRunHere, From from) {
+		if (routed.isObsolete()) {
 			return Attempt.DONE;
 		}
-		if (this.context.now() - parcel.deadline() > 0) {
-			parcel.fail(this.errors.timedOut(parcel.processId(), parcel.creation()));
+		if (this.context.now() - routed.deadline() > 0) {
+			routed.fail(this.errors.timedOut(routed.processId(), routed.creation()));
 			return Attempt.DONE;
 		}
 		if (!this.nodes.cluster().quorum()) {
-			return parcel.refuse(this.context.refusal(parcel.processId())) ? Attempt.DONE : Attempt.WAIT;
+			return routed.rejectWithoutQuorum(this.context.noQuorumException(routed.processId())) ? Attempt.DONE
+					: Attempt.WAIT;
 		}
-		ProcessRecord record = addressee(parcel);
+		ProcessRecord record = addressee(routed);
 		if (record == null) {
 			// If the process exists and only the addressed replica is missing, wait for
 			// the replica to be replaced
-			return (this.registry.get(parcel.processId()) != null) ? Attempt.WAIT : Attempt.UNKNOWN;
+			return (this.registry.get(routed.processId()) != null) ? Attempt.WAIT : Attempt.UNKNOWN;
 		}
-		if (record.state() == ProcessState.FAILED && parcel.creation() != null) {
+		if (record.state() == ProcessState.FAILED && routed.creation() != null) {
 			return Attempt.UNKNOWN;
 		}
 		boolean here = record.node().equals(this.context.node().id())
-				|| this.supervisor.isSuspended(parcel.processId(), record.number());
-		if (parcel.isOwn()) {
-			if (from == From.HELD && this.sequence.isPending(record.id())) {
+				|| this.supervisor.isSuspended(routed.processId(), record.replicaNumber());
+		if (routed.isFromThisNode()) {
+			if (from == From.AWAITING_FLUSH && this.sequence.isPending(record.id())) {
 				return Attempt.WAIT;
 			}
-			if (from != From.HELD && holdBack(parcel, record)) {
+			if (from != From.AWAITING_FLUSH && queueBehindFlush(routed, record)) {
 				return Attempt.DONE;
 			}
 		}
-		if (parcel.isFlush() && here && !this.supervisor.isKeeping(parcel.processId(), record.number())) {
+		if (routed.isFlush() && here
+				&& !this.supervisor.isSuspendedWithMessages(routed.processId(), record.replicaNumber())) {
 			if (this.registry.get(record.id()) != record) {
 				return Attempt.WAIT;
 			}
-			parcel.reply(null);
+			routed.reply(null);
 			return Attempt.DONE;
 		}
 		if (here) {
 			// If the process has just moved away, this queues the message behind those
 			// that its suspended instance still buffers
-			return deliver(parcel, record, mayRunHere);
+			return deliver(routed, record, mayRunHere);
 		}
 		if (record.state() == ProcessState.FAILED) {
-			parcel.fail(this.errors.givenUp(record));
+			routed.fail(this.errors.permanentlyFailed(record));
 			return Attempt.DONE;
 		}
 		Cluster cluster = this.nodes.cluster();
 		String member = cluster.member(record.node());
-		if (member == null || !this.courier.isMember(member)) {
+		if (member == null || !this.remoteSender.isMember(member)) {
 			// The node has left, so wait for the failover. Membership is checked too,
 			// because the cluster view is updated later than the member list
 			return Attempt.WAIT;
 		}
 		if (cluster.isForeign(record.node())) {
-			parcel.fail(this.errors.notUnderstood(record.process(), record.node()));
+			routed.fail(this.errors.incompatibleProtocol(record.process(), record.node()));
 			return Attempt.DONE;
 		}
-		if (parcel.hops() >= Parcel.MAX_HOPS) {
+		if (routed.hops() >= RoutedMessage.MAX_HOPS) {
 			// The nodes disagree about the location of the process. Wait until their
 			// registries have converged
-			parcel.rest();
+			routed.resetHops();
 			return Attempt.WAIT;
 		}
 		// Do not overtake the messages that were buffered here during a move and are
 		// being forwarded right now
-		if (from != From.SENDER && this.waiting.isHeld(parcel.recordId())) {
+		if (from != From.SENDER && this.waiting.isHeld(routed.recordId())) {
 			return Attempt.WAIT;
 		}
-		if (from == From.SENDER && this.waiting.join(parcel)) {
+		if (from == From.SENDER && this.waiting.addIfQueued(routed)) {
 			return Attempt.DONE;
 		}
-		parcel.sendTo(member);
+		routed.sendTo(member);
 		ProcessRecord after = this.registry.get(record.id());
 		if (after != record) {
 			// The record changed while the message was being sent. The message may have
@@ -291,74 +296,74 @@ public final class Router {
 	 * its process.
 	 * @return whether the message was queued
 	 */
-	private boolean holdBack(Parcel parcel, ProcessRecord record) {
-		if (this.held.join(parcel)) {
+	private boolean queueBehindFlush(RoutedMessage routed, ProcessRecord record) {
+		if (this.awaitingFlush.addIfQueued(routed)) {
 			return true;
 		}
 		boolean pending = this.sequence.isPending(record.id());
 		if (pending) {
-			this.held.add(parcel, Attempt.WAIT);
+			this.awaitingFlush.add(routed, Attempt.WAIT);
 		}
 		return pending;
 	}
 
-	private @Nullable ProcessRecord addressee(Parcel parcel) {
-		ProcessRecord record = this.registry.get(parcel.recordId());
-		if (record == null || parcel.replica() != Parcel.ANY_REPLICA) {
+	private @Nullable ProcessRecord addressee(RoutedMessage routed) {
+		ProcessRecord record = this.registry.get(routed.recordId());
+		if (record == null || routed.replica() != RoutedMessage.ANY_REPLICA) {
 			return record;
 		}
 		return this.replicas.forCall(record);
 	}
 
-	private Attempt deliver(Parcel parcel, ProcessRecord record, boolean mayRunHere) {
-		switch (this.supervisor.deliver(parcel.processId(), record.number(), parcel, mayRunHere)) {
+	private Attempt deliver(RoutedMessage routed, ProcessRecord record, boolean mayRunHere) {
+		switch (this.supervisor.deliver(routed.processId(), record.replicaNumber(), routed, mayRunHere)) {
 			case ACCEPTED -> {
 				return Attempt.DONE;
 			}
 			case NO_MEMORY -> {
-				parcel.fail(rejectForMemory(parcel));
+				routed.fail(rejectForMemory(routed));
 				return Attempt.DONE;
 			}
 			case FULL -> {
-				if (parcel.isFlush()) {
+				if (routed.isFlush()) {
 					return Attempt.WAIT;
 				}
-				rejected(parcel);
-				parcel.fail(this.errors.mailboxFull(parcel));
+				rejected(routed);
+				routed.fail(this.errors.mailboxFull(routed));
 				return Attempt.DONE;
 			}
 			default -> {
-				ProcessHubException stuck = this.errors.whyStuck(record);
+				ProcessHubException stuck = this.errors.notRunningError(record);
 				if (stuck == null) {
 					return Attempt.WAIT;
 				}
-				parcel.fail(stuck);
+				routed.fail(stuck);
 				return Attempt.DONE;
 			}
 		}
 	}
 
-	private ProcessHubException rejectForMemory(Parcel parcel) {
-		rejected(parcel);
-		return this.errors.noMemory(parcel);
+	private ProcessHubException rejectForMemory(RoutedMessage routed) {
+		rejected(routed);
+		return this.errors.noMemory(routed);
 	}
 
 	/**
 	 * Count a message that this node has rejected for lack of capacity. The per-method
 	 * statistics of a call are not updated here, but on the node of its caller.
 	 */
-	public void rejected(Parcel parcel) {
+	public void rejected(RoutedMessage routed) {
 		this.monitor.mailboxFull();
-		if (!parcel.isCall()) {
+		if (!routed.isCall()) {
 			this.supervisor.statistics()
-				.of(typeName(parcel), MessageStatistics.DROPPED)
+				.of(typeName(routed), MessageStatistics.DROPPED)
 				.failed(this.context.now(), Histogram.Failure.REJECTION);
 		}
 	}
 
-	private String typeName(Parcel parcel) {
-		ProcessType type = type(parcel.processId(), parcel.creation());
-		ProcessRecord record = this.registry.get(parcel.processId());
+	private String typeName(RoutedMessage routed) {
+		ProcessType type = type(routed.processId(), routed.creation());
+		ProcessRecord record = this.registry.get(routed.processId());
 		return (type != null) ? type.name() : (record != null) ? record.spec().type() : "unknown";
 	}
 
@@ -396,16 +401,16 @@ public final class Router {
 		byte[] message;
 		this.table.track(call);
 		try {
-			message = RemoteParcel.write(call, 1, this.courier.millisUntil(call.deadline()), "", call.payload(),
-					call.correlation());
+			message = SerializedMessage.write(call, 1, this.remoteSender.millisUntil(call.deadline()), "",
+					call.payload(), call.correlation());
 			call.member(member);
-			this.courier.deliver(member, call, message);
+			this.remoteSender.deliver(member, call, message);
 		}
 		catch (ProcessHubException ex) {
 			call.fail(ex);
 			return;
 		}
-		if (!this.courier.isMember(member)) {
+		if (!this.remoteSender.isMember(member)) {
 			redeliver(call, member);
 		}
 		if (call.isCancelled()) {
@@ -417,10 +422,10 @@ public final class Router {
 	 * Propagate the cancellation of a call from this node to its local or remote handler.
 	 */
 	void cancel(PendingCall call) {
-		this.courier.cancellations().cancel(call.correlation());
+		this.remoteSender.cancellations().cancel(call.correlation());
 		String member = call.member();
 		if (member != null) {
-			this.courier.cancel(member, call.processId(), call.correlation());
+			this.remoteSender.cancel(member, call.processId(), call.correlation());
 		}
 	}
 
@@ -428,27 +433,28 @@ public final class Router {
 	 * Handle the cancellation of a call from another node by notifying its handler.
 	 */
 	public void cancelled(Frame frame) {
-		this.courier.cancellations().cancel(frame.correlation());
+		this.remoteSender.cancellations().cancel(frame.correlation());
 	}
 
 	public void delivered(String member, Frame frame, @Nullable Runnable replying) {
-		RemoteParcel parcel = RemoteParcel.readFrom(this.courier, member, frame.correlation(), frame.body());
-		if (!parcel.accept()) {
+		SerializedMessage routed = SerializedMessage.readFrom(this.remoteSender, member, frame.correlation(),
+				frame.body());
+		if (!routed.accept()) {
 			return;
 		}
-		if (parcel.isCall() && parcel.origin().equals(this.courier.local())) {
+		if (routed.isCall() && routed.origin().equals(this.remoteSender.local())) {
 			// The call was forwarded back to the node of its caller, so record its
 			// location without waiting for the forwarding notice
-			callMoved(parcel.correlation(), parcel.origin());
+			callMoved(routed.correlation(), routed.origin());
 		}
-		if (parcel.isCall() && replying != null) {
+		if (routed.isCall() && replying != null) {
 			replying.run();
 		}
-		route(parcel, false);
+		route(routed, false);
 	}
 
 	public void flush(String member, Frame frame) {
-		route(FlushParcel.readFrom(this.courier, member, frame.correlation(), frame.body()), false);
+		route(FlushMarker.readFrom(this.remoteSender, member, frame.correlation(), frame.body()), false);
 	}
 
 	/**
@@ -456,16 +462,16 @@ public final class Router {
 	 * acknowledgement, or a notice that a call was forwarded.
 	 * @param member the member that sent the frame
 	 */
-	public void returned(String member, Frame frame) {
+	public void handleReplyFrame(String member, Frame frame) {
 		switch (frame.kind()) {
 			case REPLY -> this.table.replied(frame);
 			case FLUSHED -> this.sequence.ended(frame.correlation(), frame.body().readString());
-			case PASSED_ON -> passedOn(member, frame);
+			case PASSED_ON -> callForwarded(member, frame);
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
 		}
 	}
 
-	private void passedOn(String sender, Frame frame) {
+	private void callForwarded(String sender, Frame frame) {
 		String member = frame.body().readString();
 		if (!member.isEmpty()) {
 			callMoved(frame.correlation(), member);
@@ -483,7 +489,7 @@ public final class Router {
 			return;
 		}
 		call.member(member);
-		if (!this.courier.isMember(member)) {
+		if (!this.remoteSender.isMember(member)) {
 			redeliver(call, member);
 		}
 	}
@@ -495,28 +501,28 @@ public final class Router {
 	 */
 	public void membersChanged(Collection<String> members) {
 		Set<String> current = Set.copyOf(members);
-		this.courier.membersChanged(current);
+		this.remoteSender.membersChanged(current);
 		for (PendingCall call : this.table.all()) {
 			String member = call.member();
 			if (member != null && !current.contains(member)) {
 				redeliver(call, member);
 			}
 		}
-		this.waiting.wakeAll();
-		this.held.wakeAll();
+		this.waiting.retryAll();
+		this.awaitingFlush.retryAll();
 	}
 
 	/**
 	 * Fail all calls of this node because its side of a network partition has no quorum.
 	 */
 	public void refuseAll() {
-		this.table.all().forEach((call) -> call.fail(this.context.refusal(call.processId())));
-		this.waiting.wakeAll();
-		this.held.wakeAll();
+		this.table.all().forEach((call) -> call.fail(this.context.noQuorumException(call.processId())));
+		this.waiting.retryAll();
+		this.awaitingFlush.retryAll();
 	}
 
 	private void redeliver(PendingCall call, String member) {
-		if (call.leave(member)) {
+		if (call.detachFrom(member)) {
 			this.waiting.add(call, Attempt.WAIT);
 		}
 	}
@@ -527,19 +533,19 @@ public final class Router {
 
 	public void registryChanged(String id) {
 		wake(this.waiting, id);
-		wake(this.held, id);
+		wake(this.awaitingFlush, id);
 	}
 
-	private static void wake(WaitingRoom room, String id) {
-		room.wake(id);
-		if (ReplicaId.isFurther(id)) {
-			room.wake(ReplicaId.process(id));
+	private static void wake(MessageBuffer buffer, String id) {
+		buffer.retry(id);
+		if (ReplicaId.isAdditionalReplica(id)) {
+			buffer.retry(ReplicaId.process(id));
 		}
 	}
 
 	public void close(ProcessHubException why) {
 		this.waiting.close(why);
-		this.held.close(why);
+		this.awaitingFlush.close(why);
 		this.table.all().forEach((call) -> call.fail(why));
 	}
 
@@ -561,7 +567,7 @@ public final class Router {
 		/**
 		 * The message was queued to wait for a flush.
 		 */
-		HELD
+		AWAITING_FLUSH
 
 	}
 

@@ -18,7 +18,7 @@ import io.processhub.supervisor.handler.MethodInvocation;
  * again when the stream has to be reopened.
  *
  * @param processId the process id
- * @param replica the number of the instance, or {@link Parcel#ANY_REPLICA}
+ * @param replica the number of the instance, or {@link RoutedMessage#ANY_REPLICA}
  * @param creation the spec with which to start the process if it does not exist, or
  * {@code null}
  * @param invocation the method and its arguments

@@ -11,8 +11,8 @@
  * <li>{@code routing.Router} looks up the instance in the registry. If the process has
  * replicas, {@code placement.Replicas} chooses one of them.</li>
  * <li>While the process is moving or failing over, the call waits in
- * {@code routing.WaitingRoom}, behind earlier messages.</li>
- * <li>After a move between two other nodes, {@code routing.MessageSequence} sends a
+ * {@code routing.MessageBuffer}, behind earlier messages.</li>
+ * <li>After a move between two other nodes, {@code routing.RouteFlushes} sends a
  * <em>flush</em> marker behind the earlier messages, through the old node. The call waits
  * until the marker has arrived, for at most three seconds.</li>
  * <li>If the instance is local, {@code ProcessSupervisor} delivers the call. Otherwise

@@ -58,7 +58,7 @@ public final class OrphanedRowLookup {
 		if (!this.store.isUsed()) {
 			return CompletableFuture.completedStage(List.of());
 		}
-		if (!this.store.isAnswering()) {
+		if (!this.store.isResponsive()) {
 			return CompletableFuture.failedStage(new IllegalStateException("The process store does not respond"));
 		}
 		return this.store.attempt((store) -> store.runningEpochs(this.context.hubId(), ids))
@@ -80,7 +80,7 @@ public final class OrphanedRowLookup {
 	 */
 	private CompletionStage<List<String>> notStopped(List<ProcessRecord> records) {
 		List<CompletableFuture<List<String>>> checks = records.stream()
-			.filter((record) -> !this.registry.isBuried(record))
+			.filter((record) -> !this.registry.hasTombstone(record))
 			.map((record) -> this.directory.removed(record.id(), List.of(record.incarnation()))
 				.thenApply((removed) -> removed.isEmpty() ? List.of(record.id()) : List.<String>of())
 				.toCompletableFuture())

@@ -26,8 +26,8 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
@@ -79,13 +79,13 @@ public final class OrphanedRowRecovery {
 
 	private final Nodes nodes;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final ReconcileTrigger trigger;
 
 	private final StoreRequests store;
 
-	private final LostProcesses lost;
+	private final DirectoryRestorer restorer;
 
 	private final SupersededInstances superseded;
 
@@ -100,16 +100,16 @@ public final class OrphanedRowRecovery {
 	private Set<Integer> share = Set.of();
 
 	public OrphanedRowRecovery(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
-			Clearance clearance, ReconcileTrigger trigger, StoreRequests store, LostProcesses lost,
+			NodeReadiness readiness, ReconcileTrigger trigger, StoreRequests store, DirectoryRestorer restorer,
 			DirectoryClient directory, SupersededInstances superseded) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.trigger = trigger;
 		this.store = store;
-		this.lost = lost;
+		this.restorer = restorer;
 		this.superseded = superseded;
 		this.tombstoned = new TombstonedRows(context, store, new TimedOutStarts(directory));
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
@@ -155,7 +155,7 @@ public final class OrphanedRowRecovery {
 	}
 
 	private CompletionStage<Void> scanIfDue() {
-		if (!this.clearance.mayAct() || !this.store.isAnswering()) {
+		if (!this.clearance.mayAct() || !this.store.isResponsive()) {
 			return CompletableFuture.completedStage(null);
 		}
 		NavigableSet<Integer> slots = share(this.nodes.cluster());
@@ -176,7 +176,7 @@ public final class OrphanedRowRecovery {
 				.toList();
 			int rank = able.indexOf(cluster.view().local());
 			if (able.size() == all.size()) {
-				slots.addAll(this.synchronizer.slotsToLookAfter(cluster));
+				slots.addAll(this.synchronizer.responsibleSlots(cluster));
 			}
 			else if (rank >= 0) {
 				IntStream.range(0, Slots.COUNT)
@@ -253,7 +253,7 @@ public final class OrphanedRowRecovery {
 
 	private Stream<ProcessRecord> read(StoredProcess row) {
 		try {
-			return Stream.of(this.lost.record(row));
+			return Stream.of(this.restorer.record(row));
 		}
 		catch (RuntimeException ex) {
 			this.warnings.warn(() -> "Hub '%s' cannot recover process '%s', because its row is unreadable: %s"
@@ -275,20 +275,20 @@ public final class OrphanedRowRecovery {
 		if (candidates.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		CompletionStage<List<ProcessRecord>> restored = this.lost.missing(candidates).thenCompose((orphans) -> {
+		CompletionStage<List<ProcessRecord>> restored = this.restorer.missing(candidates).thenCompose((orphans) -> {
 			if (!this.clearance.mayAct()) {
 				throw new IllegalStateException("The view of this node may be stale");
 			}
 			// The directory refuses a record for which it has a tombstone
 			return this.synchronizer
-				.bringAlong(orphans.stream().filter((each) -> !this.registry.isBuried(each)).toList())
+				.restoreAssignments(orphans.stream().filter((each) -> !this.registry.hasTombstone(each)).toList())
 				.thenApply((done) -> orphans);
 		});
-		return TimeLimit.whileItAnswers(this.context, "orphaned rows", restored).thenCompose(this::finish);
+		return TimeLimit.withDirectoryTimeout(this.context, "orphaned rows", restored).thenCompose(this::finish);
 	}
 
 	private CompletionStage<Void> finish(List<ProcessRecord> orphans) {
-		List<ProcessRecord> stopped = orphans.stream().filter(this.registry::isBuried).toList();
+		List<ProcessRecord> stopped = orphans.stream().filter(this.registry::hasTombstone).toList();
 		if (orphans.size() > stopped.size()) {
 			logger.info("Hub '%s' found %d processes in the store that run on no known node, and starts them again"
 				.formatted(this.context.hubId(), orphans.size() - stopped.size()));

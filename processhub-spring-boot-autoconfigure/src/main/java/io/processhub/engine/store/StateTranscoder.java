@@ -24,7 +24,7 @@ import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.StateSerializer;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.ProcessType;
 
 /**
@@ -71,7 +71,7 @@ public record StateTranscoder(PayloadCodec codec) {
 	 * @param type the type of the process
 	 * @param bytes the handover, or {@code null}
 	 * @return the snapshot to store, or {@code null} if the row is authoritative
-	 * @throws UnopenedStateException if this node cannot read or store the snapshot
+	 * @throws UnreadableStateException if this node cannot read or store the snapshot
 	 */
 	public @Nullable Snapshot unstored(ProcessType type, byte @Nullable [] bytes) {
 		Snapshot snapshot = SnapshotFormat.read(bytes);
@@ -92,7 +92,7 @@ public record StateTranscoder(PayloadCodec codec) {
 			return converted.withState(json);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			throw new UnopenedStateException(ErrorText.of(ex), ex);
+			throw new UnreadableStateException(ErrorText.of(ex), ex);
 		}
 	}
 
@@ -110,7 +110,7 @@ public record StateTranscoder(PayloadCodec codec) {
 		Map<String, Reminder> converted = new LinkedHashMap<>();
 		reminders.byName()
 			.forEach((name, reminder) -> converted.put(name,
-					reminder.with(encoder.apply(type.readMessage(reminder, this.codec)))));
+					reminder.withMessage(encoder.apply(type.readMessage(reminder, this.codec)))));
 		return new Reminders(converted);
 	}
 
@@ -129,8 +129,8 @@ public record StateTranscoder(PayloadCodec codec) {
 		}
 		try {
 			Object value = this.codec.decode(argument);
-			return spec.withArgument((value == null) ? null
-					: json.takes(value) ? json.writeArgument(value) : json.codec().write(value, value.getClass()));
+			return spec.withArgument((value == null) ? null : json.supportsArgument(value) ? json.writeArgument(value)
+					: json.codec().write(value, value.getClass()));
 		}
 		catch (RuntimeException | LinkageError ex) {
 			logger.error("Process '%s' is stored without its argument, which cannot be converted to JSON: %s"

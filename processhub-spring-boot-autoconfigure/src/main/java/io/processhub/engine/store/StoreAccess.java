@@ -35,7 +35,7 @@ public final class StoreAccess {
 	/**
 	 * The lag at which a warning is logged.
 	 */
-	private static final Duration LONG = Duration.ofSeconds(5);
+	private static final Duration WARNING_LAG = Duration.ofSeconds(5);
 
 	private final HubContext context;
 
@@ -43,13 +43,13 @@ public final class StoreAccess {
 
 	private final Executor executor;
 
-	private final OpenCommits commits = new OpenCommits();
+	private final InDoubtCommits commits = new InDoubtCommits();
 
 	private final StoreLag lag;
 
 	private boolean watching;
 
-	private boolean told;
+	private boolean warned;
 
 	public StoreAccess(HubContext context, @Nullable ProcessStore store, Executor executor) {
 		this.context = context;
@@ -58,11 +58,11 @@ public final class StoreAccess {
 		this.lag = new StoreLag(context::now);
 	}
 
-	public OpenCommits commits() {
+	public InDoubtCommits commits() {
 		return this.commits;
 	}
 
-	boolean isThere() {
+	boolean isPresent() {
 		return this.store != null;
 	}
 
@@ -76,25 +76,25 @@ public final class StoreAccess {
 	/**
 	 * Send a request to the store, and wait for the result.
 	 */
-	<T extends @Nullable Object> T ask(RequestKind kind, Request<T> request) {
+	<T extends @Nullable Object> T execute(RequestKind kind, Request<T> request) {
 		ProcessStore current = this.store;
 		if (current == null) {
 			throw new IllegalStateException("Hub '" + this.context.hubId() + "' has no store");
 		}
 		this.lag.began(kind);
 		watchLater();
-		boolean answered = false;
+		boolean responded = false;
 		try {
-			T answer = request.ask(current);
-			answered = true;
-			return answer;
+			T result = request.execute(current);
+			responded = true;
+			return result;
 		}
 		catch (EntryRefusedException ex) {
-			answered = true;
+			responded = true;
 			throw ex;
 		}
 		finally {
-			if (answered) {
+			if (responded) {
 				this.lag.succeeded(kind);
 			}
 			else {
@@ -110,21 +110,21 @@ public final class StoreAccess {
 	 * @param refused supplies the results for an entry that the store refuses permanently
 	 * @return the results, in the order of the entries
 	 */
-	public <E, T extends @Nullable Object> List<T> ask(RequestKind kind, List<E> entries, EntryRequest<E, T> request,
-			BiFunction<E, StoreRefusedException, List<T>> refused) {
+	public <E, T extends @Nullable Object> List<T> execute(RequestKind kind, List<E> entries,
+			EntryRequest<E, T> request, BiFunction<E, StoreRefusedException, List<T>> refused) {
 		try {
-			return new ArrayList<>(ask(kind, (store) -> request.ask(store, entries)));
+			return new ArrayList<>(execute(kind, (store) -> request.execute(store, entries)));
 		}
 		catch (StoreRefusedException ex) {
-			List<T> answers = new ArrayList<>();
+			List<T> results = new ArrayList<>();
 			if (entries.size() == 1 || !(ex instanceof EntryRefusedException)) {
-				entries.forEach((entry) -> answers.addAll(refused.apply(entry, ex)));
-				return answers;
+				entries.forEach((entry) -> results.addAll(refused.apply(entry, ex)));
+				return results;
 			}
 			int half = entries.size() / 2;
-			answers.addAll(ask(kind, entries.subList(0, half), request, refused));
-			answers.addAll(ask(kind, entries.subList(half, entries.size()), request, refused));
-			return answers;
+			results.addAll(execute(kind, entries.subList(0, half), request, refused));
+			results.addAll(execute(kind, entries.subList(half, entries.size()), request, refused));
+			return results;
 		}
 	}
 
@@ -132,9 +132,9 @@ public final class StoreAccess {
 	 * Send a request that does not count for the {@linkplain #lag() lag}: a probe that
 	 * succeeds must not hide that saves are failing.
 	 */
-	void askUntracked(Request<?> request) {
+	void executeUntracked(Request<?> request) {
 		if (this.store != null) {
-			request.ask(this.store);
+			request.execute(this.store);
 		}
 	}
 
@@ -156,7 +156,7 @@ public final class StoreAccess {
 	private synchronized void watchLater() {
 		if (!this.watching) {
 			this.watching = true;
-			this.context.later(LONG, this::watch);
+			this.context.later(WARNING_LAG, this::watch);
 		}
 	}
 
@@ -165,14 +165,14 @@ public final class StoreAccess {
 	 */
 	private void watch() {
 		Duration lag = lag();
-		boolean late = lag.compareTo(LONG) >= 0;
+		boolean late = lag.compareTo(WARNING_LAG) >= 0;
 		boolean changed;
 		synchronized (this) {
-			changed = this.told != late;
-			this.told = late;
+			changed = this.warned != late;
+			this.warned = late;
 			this.watching = late || this.lag.isWaiting();
 			if (this.watching) {
-				this.context.later(LONG, this::watch);
+				this.context.later(WARNING_LAG, this::watch);
 			}
 		}
 		if (changed && late) {
@@ -201,7 +201,7 @@ public final class StoreAccess {
 	@FunctionalInterface
 	public interface Request<T extends @Nullable Object> {
 
-		T ask(ProcessStore store);
+		T execute(ProcessStore store);
 
 	}
 
@@ -214,7 +214,7 @@ public final class StoreAccess {
 	@FunctionalInterface
 	public interface EntryRequest<E, T extends @Nullable Object> {
 
-		Collection<T> ask(ProcessStore store, List<E> entries);
+		Collection<T> execute(ProcessStore store, List<E> entries);
 
 	}
 

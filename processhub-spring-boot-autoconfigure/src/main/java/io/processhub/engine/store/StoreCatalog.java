@@ -36,11 +36,11 @@ public final class StoreCatalog {
 	 * The page size for reading rows. The type and the tag have no columns of their own,
 	 * so rows are filtered in memory.
 	 */
-	private static final int PART = 1000;
+	private static final int PAGE_SIZE = 1000;
 
-	private static final int MAX_PARTS = 20;
+	private static final int MAX_PAGES = 20;
 
-	private final SpecForm specs;
+	private final StoredSpecSerializer specs;
 
 	private final HubContext context;
 
@@ -49,7 +49,7 @@ public final class StoreCatalog {
 	public StoreCatalog(HubContext context, StoreRequests store) {
 		this.context = context;
 		this.store = store;
-		this.specs = new SpecForm(context.types());
+		this.specs = new StoredSpecSerializer(context.types());
 	}
 
 	public CompletionStage<StoredPage<StoredProcessInfo>> list(StoredQuery query) {
@@ -60,8 +60,8 @@ public final class StoreCatalog {
 	private StoredPage<StoredProcessInfo> list(ProcessStore store, StoredQuery query) {
 		List<StoredProcessInfo> found = new ArrayList<>();
 		String after = Objects.requireNonNullElse(query.cursor(), "");
-		for (int part = 0; part < MAX_PARTS; part++) {
-			int limit = (part == 0) ? query.limit() + 1 : PART;
+		for (int part = 0; part < MAX_PAGES; part++) {
+			int limit = (part == 0) ? query.limit() + 1 : PAGE_SIZE;
 			List<ListedProcess> rows = store.list(this.context.hubId(),
 					Objects.requireNonNullElse(query.idPrefix(), ""), after, limit);
 			for (ListedProcess row : rows) {

@@ -22,8 +22,8 @@ import io.processhub.HubNode;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
-import io.processhub.engine.support.Clearance;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.store.StateSave;
@@ -86,7 +86,7 @@ public final class StoreReachability {
 
 	private final Requests requests;
 
-	private final Clearance clearance;
+	private final NodeReadiness clearance;
 
 	private final StoreAccess store;
 
@@ -115,27 +115,27 @@ public final class StoreReachability {
 	/**
 	 * The member that has last reported that it reaches the store.
 	 */
-	private volatile @Nullable String witness;
+	private volatile @Nullable String lastSuccessfulPeer;
 
-	private volatile boolean steppedBack;
+	private volatile boolean failedOver;
 
 	/**
 	 * Create a new {@code StoreReachability}.
 	 * @param handOver hands the stored processes of this node over to others; called
 	 * repeatedly while it cannot reach the store
 	 */
-	public StoreReachability(HubContext context, Nodes nodes, Requests requests, Clearance clearance, StoreAccess store,
-			Runnable handOver) {
+	public StoreReachability(HubContext context, Nodes nodes, Requests requests, NodeReadiness readiness,
+			StoreAccess store, Runnable handOver) {
 		this.context = context;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = clearance;
+		this.clearance = readiness;
 		this.store = store;
 		this.handOver = handOver;
 		this.storedTypes = context.types()
 			.values()
 			.stream()
-			.filter((type) -> store.isThere() && type.isStored())
+			.filter((type) -> store.isPresent() && type.isStored())
 			.map(ProcessType::name)
 			.toList();
 	}
@@ -159,19 +159,19 @@ public final class StoreReachability {
 
 	private CompletionStage<?> check() {
 		boolean failing = isFailing();
-		if (this.steppedBack && hasRecovered(failing)) {
-			this.steppedBack = false;
+		if (this.failedOver && hasRecovered(failing)) {
+			this.failedOver = false;
 			logger.info("Hub '%s' on %s reaches its process store again, and takes stored processes"
 				.formatted(this.context.hubId(), this.context.node()));
 			return this.nodes.announceTypesWithoutStore(List.of());
 		}
-		if (failing || this.steppedBack || this.store.lag().compareTo(INTERVAL) >= 0) {
+		if (failing || this.failedOver || this.store.lag().compareTo(INTERVAL) >= 0) {
 			probe();
 		}
-		if (this.steppedBack) {
+		if (this.failedOver) {
 			return CompletableFuture.runAsync(this::handOver, this.context.background());
 		}
-		return failing ? askPeers().thenCompose(this::stepBackIfDue) : CompletableFuture.completedStage(null);
+		return failing ? askPeers().thenCompose(this::failOverIfDue) : CompletableFuture.completedStage(null);
 	}
 
 	private synchronized boolean isFailing() {
@@ -218,13 +218,13 @@ public final class StoreReachability {
 
 	private void sendProbe() {
 		StoreAccess.Request<?> request = (store) -> store.save(this.context.hubId(), List.of(PROBE));
-		if (this.steppedBack) {
+		if (this.failedOver) {
 			// This node sends no saves any more, so the probes must count towards the lag
 			// that the health indicator reports
-			this.store.ask(RequestKind.WRITE, request);
+			this.store.execute(RequestKind.WRITE, request);
 		}
 		else {
-			this.store.askUntracked(request);
+			this.store.executeUntracked(request);
 		}
 	}
 
@@ -243,7 +243,7 @@ public final class StoreReachability {
 		peers.removeIf((node) -> cluster.isHere(node) || this.storedTypes.stream()
 			.noneMatch((type) -> cluster.knows(node, type) && !cluster.topology().lacksStore(node, type)));
 		Collections.rotate(peers, this.rounds++);
-		String preferred = this.witness;
+		String preferred = this.lastSuccessfulPeer;
 		peers.sort(Comparator.comparing((node) -> !Objects.equals(cluster.member(node.id()), preferred)));
 		CompletableFuture<Boolean> any = new CompletableFuture<>();
 		CompletableFuture<?>[] replies = peers.stream()
@@ -252,7 +252,7 @@ public final class StoreReachability {
 			.filter(Objects::nonNull)
 			.map((member) -> askPeer(member).thenAccept((reached) -> {
 				if (reached) {
-					this.witness = member;
+					this.lastSuccessfulPeer = member;
 					any.complete(true);
 				}
 			}))
@@ -266,11 +266,11 @@ public final class StoreReachability {
 		}).thenApply(WireReader::readBoolean);
 	}
 
-	private CompletionStage<?> stepBackIfDue(boolean reachedByPeer) {
+	private CompletionStage<?> failOverIfDue(boolean reachedByPeer) {
 		if (!isFailoverDue(reachedByPeer)) {
 			return CompletableFuture.completedStage(null);
 		}
-		this.steppedBack = true;
+		this.failedOver = true;
 		logger.warn(
 				"Hub '%s' on %s cannot reach its process store while other nodes can, and hands its stored processes over to them"
 					.formatted(this.context.hubId(), this.context.node()));

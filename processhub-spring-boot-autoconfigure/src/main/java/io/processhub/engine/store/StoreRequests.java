@@ -45,7 +45,7 @@ public final class StoreRequests {
 	 * How long a request is retried on behalf of a caller. Longer than the default call
 	 * timeout.
 	 */
-	private static final Duration CALLERS_PATIENCE = Duration.ofMinutes(1);
+	private static final Duration CALLER_RETRY_TIMEOUT = Duration.ofMinutes(1);
 
 	private final HubContext context;
 
@@ -58,7 +58,7 @@ public final class StoreRequests {
 	public StoreRequests(HubContext context, StoreAccess store, Collection<ProcessType> types) {
 		this.context = context;
 		this.store = store;
-		this.used = store.isThere() && types.stream().anyMatch((type) -> type.isStored());
+		this.used = store.isPresent() && types.stream().anyMatch((type) -> type.isStored());
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
 
@@ -73,7 +73,7 @@ public final class StoreRequests {
 	 * Return whether the store is responsive, which means that its lag is less than a
 	 * second.
 	 */
-	boolean isAnswering() {
+	boolean isResponsive() {
 		return this.store.lag().compareTo(RETRY_DELAY) < 0;
 	}
 
@@ -81,8 +81,8 @@ public final class StoreRequests {
 	 * Query the store, and retry until it responds. A refused query is retried after a
 	 * longer delay, in case an operator has removed the cause.
 	 */
-	<T extends @Nullable Object> CompletionStage<T> untilDone(StoreAccess.Request<T> request) {
-		return repeat(() -> attempt(request), Long.MAX_VALUE);
+	<T extends @Nullable Object> CompletionStage<T> retryUntilDone(StoreAccess.Request<T> request) {
+		return retry(() -> attempt(request), Long.MAX_VALUE);
 	}
 
 	/**
@@ -90,12 +90,12 @@ public final class StoreRequests {
 	 * @param refused the results to use for an entry that the store refuses permanently
 	 * @return completes with the results, in the order of the entries
 	 */
-	<E, T extends @Nullable Object> CompletionStage<List<T>> untilDone(List<E> entries,
+	<E, T extends @Nullable Object> CompletionStage<List<T>> retryUntilDone(List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, List<T> refused) {
-		return repeat(() -> attempt(entries, request, ofEntry(refused)), Long.MAX_VALUE);
+		return retry(() -> attempt(entries, request, ofEntry(refused)), Long.MAX_VALUE);
 	}
 
-	OpenCommits commits() {
+	InDoubtCommits commits() {
 		return this.store.commits();
 	}
 
@@ -105,8 +105,8 @@ public final class StoreRequests {
 	 * {@link ProcessUnavailableException} if the query fails
 	 */
 	public <T> CompletionStage<T> forCaller(StoreAccess.Request<T> request) {
-		return CompletableFuture.supplyAsync(() -> this.store.ask(RequestKind.READ, request), this.store.executor())
-			.handleAsync((answer, failure) -> (failure != null) ? unavailable(failure) : answer,
+		return CompletableFuture.supplyAsync(() -> this.store.execute(RequestKind.READ, request), this.store.executor())
+			.handleAsync((result, failure) -> (failure != null) ? unavailable(failure) : result,
 					this.context.background());
 	}
 
@@ -116,21 +116,21 @@ public final class StoreRequests {
 	 * store refuses
 	 */
 	CompletionStage<Void> remove(List<RemoveRequest> processes) {
-		return untilDone(processes, (store, some) -> {
+		return retryUntilDone(processes, (store, some) -> {
 			store.remove(this.context.hubId(), some);
 			return List.of();
 		}, List.of()).thenApply((done) -> null);
 	}
 
 	/**
-	 * Send a batch request with retries, like {@link #untilDone}, on behalf of a waiting
-	 * caller. Fails if the store refuses the whole request, or after
-	 * {@link #CALLERS_PATIENCE}.
+	 * Send a batch request with retries, like {@link #retryUntilDone}, on behalf of a
+	 * waiting caller. Fails if the store refuses the whole request, or after
+	 * {@link #CALLER_RETRY_TIMEOUT}.
 	 */
-	<E, T extends @Nullable Object> CompletionStage<List<T>> whileWanted(RequestKind kind, List<E> entries,
+	<E, T extends @Nullable Object> CompletionStage<List<T>> retryForCaller(RequestKind kind, List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, List<T> refused) {
-		return repeat(() -> attempt(kind, entries, request, ofEntry(refused)),
-				this.context.now() + CALLERS_PATIENCE.toNanos())
+		return retry(() -> attempt(kind, entries, request, ofEntry(refused)),
+				this.context.now() + CALLER_RETRY_TIMEOUT.toNanos())
 			.exceptionally(this::unavailable);
 	}
 
@@ -145,26 +145,25 @@ public final class StoreRequests {
 	 * single entry, and rethrows the exception if it refuses the whole request.
 	 */
 	private static <E, T extends @Nullable Object> BiFunction<E, StoreRefusedException, List<T>> ofEntry(
-			List<T> answers) {
+			List<T> results) {
 		return (entry, refusal) -> {
 			if (refusal instanceof EntryRefusedException) {
-				return answers;
+				return results;
 			}
 			throw refusal;
 		};
 	}
 
-	private <T extends @Nullable Object> CompletionStage<T> repeat(Supplier<CompletionStage<T>> attempt,
-			long deadline) {
-		return attempt.get().handle((answer, failure) -> {
+	private <T extends @Nullable Object> CompletionStage<T> retry(Supplier<CompletionStage<T>> attempt, long deadline) {
+		return attempt.get().handle((result, failure) -> {
 			if (failure == null) {
-				return CompletableFuture.completedStage(answer);
+				return CompletableFuture.completedStage(result);
 			}
 			boolean refused = FailureCode.unwrap(failure) instanceof StoreRefusedException;
 			if (deadline != Long.MAX_VALUE && (refused || this.context.now() >= deadline)) {
 				return CompletableFuture.<T>failedStage(failure);
 			}
-			return this.context.after(refused ? REFUSED_DELAY : RETRY_DELAY, () -> repeat(attempt, deadline));
+			return this.context.after(refused ? REFUSED_DELAY : RETRY_DELAY, () -> retry(attempt, deadline));
 		}).thenCompose((stage) -> stage);
 	}
 
@@ -179,7 +178,7 @@ public final class StoreRequests {
 	 * Send a request to the store once.
 	 */
 	public <T extends @Nullable Object> CompletionStage<T> attempt(RequestKind kind, StoreAccess.Request<T> request) {
-		return attempt(() -> this.store.ask(kind, request));
+		return attempt(() -> this.store.execute(kind, request));
 	}
 
 	/**
@@ -195,16 +194,16 @@ public final class StoreRequests {
 	private <E, T extends @Nullable Object> CompletionStage<List<T>> attempt(RequestKind kind, List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, BiFunction<E, StoreRefusedException, List<T>> refused) {
 		return entries.isEmpty() ? CompletableFuture.completedStage(List.of())
-				: attempt(() -> this.store.ask(kind, entries, request, (entry, refusal) -> {
-					List<T> answers = refused.apply(entry, refusal);
+				: attempt(() -> this.store.execute(kind, entries, request, (entry, refusal) -> {
+					List<T> results = refused.apply(entry, refusal);
 					this.warnings.warn(() -> "The process store of hub '%s' refuses a process: %s"
 						.formatted(this.context.hubId(), ErrorText.withRoot(refusal)));
-					return answers;
+					return results;
 				}));
 	}
 
 	private <T extends @Nullable Object> CompletionStage<T> attempt(Supplier<T> task) {
-		return CompletableFuture.supplyAsync(task, this.store.executor()).whenCompleteAsync((answer, failure) -> {
+		return CompletableFuture.supplyAsync(task, this.store.executor()).whenCompleteAsync((result, failure) -> {
 			if (failure != null) {
 				this.warnings
 					.warn(() -> "The process store of hub '%s' does not respond, and the request is retried: %s"

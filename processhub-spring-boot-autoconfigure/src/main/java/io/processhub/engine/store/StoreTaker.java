@@ -31,7 +31,7 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreRefusedException;
@@ -66,7 +66,7 @@ final class StoreTaker {
 
 	private final StoreRequests store;
 
-	private final SpecForm specs;
+	private final StoredSpecSerializer specs;
 
 	private final StateTranscoder states;
 
@@ -74,16 +74,17 @@ final class StoreTaker {
 	 * Returns the state that the previous instance on this node has left behind, if the
 	 * store does not have it.
 	 */
-	private final Function<Activation, @Nullable StateSave> left;
+	private final Function<Activation, @Nullable StateSave> unsavedState;
 
 	/**
 	 * The records of processes that were reassigned to this node, with their handover
 	 * state, until their rows are taken.
 	 */
-	private final Map<String, ProcessRecord> assignedAgain = new ConcurrentHashMap<>();
+	private final Map<String, ProcessRecord> reassigned = new ConcurrentHashMap<>();
 
 	StoreTaker(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes, StoreRequests store,
-			SpecForm specs, StateTranscoder states, Function<Activation, @Nullable StateSave> left) {
+			StoredSpecSerializer specs, StateTranscoder states,
+			Function<Activation, @Nullable StateSave> unsavedState) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -91,7 +92,7 @@ final class StoreTaker {
 		this.store = store;
 		this.specs = specs;
 		this.states = states;
-		this.left = left;
+		this.unsavedState = unsavedState;
 	}
 
 	/**
@@ -99,23 +100,23 @@ final class StoreTaker {
 	 * @return completes with the outcomes in the same order; fails if the store or the
 	 * directory does not respond
 	 */
-	CompletionStage<List<Answer>> take(List<Activation> activations) {
+	CompletionStage<List<TakeOutcome>> take(List<Activation> activations) {
 		return this.store
 			.attempt(activations, this::take, (activation, refusal) -> List.of(refused(activation, refusal)))
 			.thenCompose(this::settle);
 	}
 
-	private Answer refused(Activation activation, StoreRefusedException refusal) {
+	private TakeOutcome refused(Activation activation, StoreRefusedException refusal) {
 		String id = activation.spec().id();
 		String text = "The store refuses process '%s' of hub '%s': %s".formatted(id, this.context.hubId(),
 				ErrorText.message(refusal));
-		return new Answer(activation, 0, null, new ProcessUnavailableException(this.context.hubId(), id, text, refusal),
-				null);
+		return new TakeOutcome(activation, 0, null,
+				new ProcessUnavailableException(this.context.hubId(), id, text, refusal), null);
 	}
 
-	private List<Answer> take(ProcessStore store, List<Activation> activations) {
+	private List<TakeOutcome> take(ProcessStore store, List<Activation> activations) {
 		Map<String, TakeRequest> requests = new LinkedHashMap<>();
-		Map<String, UnopenedStateException> unopened = new HashMap<>();
+		Map<String, UnreadableStateException> unreadable = new HashMap<>();
 		for (Activation activation : activations) {
 			String id = activation.spec().id();
 			ProcessRecord known = this.registry.get(id);
@@ -127,8 +128,8 @@ final class StoreTaker {
 			try {
 				requests.put(id, request(activation, known.incarnation()));
 			}
-			catch (UnopenedStateException ex) {
-				unopened.put(id, ex);
+			catch (UnreadableStateException ex) {
+				unreadable.put(id, ex);
 			}
 		}
 		Iterator<TakeResult> results = (requests.isEmpty() ? List.<TakeResult>of()
@@ -136,8 +137,8 @@ final class StoreTaker {
 			.iterator();
 		return activations.stream().map((activation) -> {
 			TakeRequest request = requests.get(activation.spec().id());
-			return (request != null) ? answer(activation, request, results.next())
-					: new Answer(activation, 0, null, unopened.get(activation.spec().id()), null);
+			return (request != null) ? outcome(activation, request, results.next())
+					: new TakeOutcome(activation, 0, null, unreadable.get(activation.spec().id()), null);
 		}).toList();
 	}
 
@@ -145,7 +146,7 @@ final class StoreTaker {
 		StoredSpec spec = activation.spec();
 		// Still an activation after a failover: the activating node may have been lost
 		// before it reached the store
-		TakeCause cause = HubContext.isWaking(incarnation) ? TakeCause.WOKEN : cause(activation);
+		TakeCause cause = HubContext.isActivationToken(incarnation) ? TakeCause.WOKEN : cause(activation);
 		return new TakeRequest(spec.id(), Slots.of(spec.id()), incarnation, activation.epoch(),
 				this.context.node().name(), spec(activation.type(), spec), cause, copy(activation));
 	}
@@ -172,13 +173,13 @@ final class StoreTaker {
 	private @Nullable StateSave copy(Activation activation) {
 		String id = activation.spec().id();
 		byte[] handover = activation.handover();
-		ProcessRecord again = this.assignedAgain.get(id);
+		ProcessRecord again = this.reassigned.get(id);
 		if (handover == null && again != null && again.token() == activation.token()) {
 			handover = again.handover();
 		}
 		StateSave copy = SnapshotFormat.readOutageCopy(id, handover);
 		if (copy == null) {
-			copy = this.left.apply(activation);
+			copy = this.unsavedState.apply(activation);
 		}
 		Snapshot unstored = (copy == null) ? this.states.unstored(activation.type(), handover) : null;
 		return (unstored == null) ? copy
@@ -189,14 +190,14 @@ final class StoreTaker {
 	 * Create the outcome for a taken row, including the checkpoint that must replace the
 	 * handover state in the directory, if one is needed.
 	 */
-	private Answer answer(Activation activation, TakeRequest request, TakeResult result) {
+	private TakeOutcome outcome(Activation activation, TakeRequest request, TakeResult result) {
 		StoredState state = result.state();
 		boolean shared = this.nodes.cluster().isPartlyStored(activation.type());
 		if (state == null || (!shared && request.copy() == null && !SnapshotFormat.isStored(activation.handover()))) {
-			return new Answer(activation, request.incarnation(), result, null, null);
+			return new TakeOutcome(activation, request.incarnation(), result, null, null);
 		}
 		byte[] copy = shared ? this.states.share(activation.type(), SnapshotFormat.write(state)) : null;
-		return new Answer(activation, request.incarnation(), result, null,
+		return new TakeOutcome(activation, request.incarnation(), result, null,
 				new SlotOperation.Checkpoint(request.id(), request.epoch(), this.context.now(), copy));
 	}
 
@@ -205,16 +206,16 @@ final class StoreTaker {
 	 * newer state has been saved in the store, the next instance would mistake the state
 	 * in the directory for the newest.
 	 */
-	private CompletionStage<List<Answer>> settle(List<Answer> answers) {
-		List<SlotOperation> operations = answers.stream()
-			.<SlotOperation>mapMulti((answer, to) -> Optional.ofNullable(answer.settlement()).ifPresent(to))
+	private CompletionStage<List<TakeOutcome>> settle(List<TakeOutcome> replies) {
+		List<SlotOperation> operations = replies.stream()
+			.<SlotOperation>mapMulti((reply, to) -> Optional.ofNullable(reply.settlement()).ifPresent(to))
 			.toList();
 		if (operations.isEmpty()) {
-			return CompletableFuture.completedStage(answers);
+			return CompletableFuture.completedStage(replies);
 		}
 		return this.directory.change(operations)
-			.thenCompose((settled) -> settle(answers.stream()
-				.map((answer) -> answer.after(settled.get(answer.activation().spec().id())))
+			.thenCompose((settled) -> settle(replies.stream()
+				.map((reply) -> reply.after(settled.get(reply.activation().spec().id())))
 				.toList()));
 	}
 
@@ -223,16 +224,16 @@ final class StoreTaker {
 	 * row. If two sides of a partition do so in turn, each continues with the state that
 	 * the other has saved.
 	 */
-	void assignAgain(Activation activation) {
+	void reassign(Activation activation) {
 		String id = activation.spec().id();
 		this.directory
 			.change(List.of(new SlotOperation.Assign(id, activation.epoch(), this.context.node().id(),
 					this.context.token(), null)))
-			.thenAccept((answers) -> answers.values().forEach((answer) -> {
-				ProcessRecord current = answer.outcome().present();
+			.thenAccept((replies) -> replies.values().forEach((reply) -> {
+				ProcessRecord current = reply.outcome().present();
 				if (current != null) {
-					if (answer.outcome().handover() != null) {
-						this.assignedAgain.put(id, current.withHandover(answer.outcome().handover()));
+					if (reply.outcome().handover() != null) {
+						this.reassigned.put(id, current.withHandover(reply.outcome().handover()));
 					}
 					this.registry.apply(RegistryChange.of(current));
 				}
@@ -243,7 +244,7 @@ final class StoreTaker {
 	 * Record that the row of a process has been taken.
 	 */
 	void taken(String id) {
-		this.assignedAgain.remove(id);
+		this.reassigned.remove(id);
 	}
 
 	/**
@@ -258,8 +259,8 @@ final class StoreTaker {
 	 * @param settlement the directory update that must succeed before the process may
 	 * run, or {@code null}
 	 */
-	record Answer(Activation activation, long incarnation, @Nullable TakeResult result, @Nullable Throwable failure,
-			SlotOperation.@Nullable Checkpoint settlement) {
+	record TakeOutcome(Activation activation, long incarnation, @Nullable TakeResult result,
+			@Nullable Throwable failure, SlotOperation.@Nullable Checkpoint settlement) {
 
 		/**
 		 * Return the outcome after the directory has replied to the update. If the same
@@ -267,18 +268,18 @@ final class StoreTaker {
 		 * If another assignment has replaced it, the process does not run here, and the
 		 * handover state remains for the new owner.
 		 */
-		private Answer after(DirectoryClient.@Nullable Answer settled) {
+		private TakeOutcome after(DirectoryClient.@Nullable RecordReply settled) {
 			SlotOperation.Checkpoint wanted = this.settlement;
 			if (wanted == null) {
 				return this;
 			}
 			ProcessRecord current = (settled != null) ? settled.outcome().present() : null;
 			if (settled != null && !settled.done() && current != null && current.token() == this.activation.token()) {
-				return new Answer(this.activation, this.incarnation, this.result, null,
+				return new TakeOutcome(this.activation, this.incarnation, this.result, null,
 						new SlotOperation.Checkpoint(wanted.id(), current.epoch(), wanted.number(), wanted.state()));
 			}
 			boolean done = settled != null && settled.done();
-			return new Answer(this.activation, this.incarnation, done ? this.result : null, null, null);
+			return new TakeOutcome(this.activation, this.incarnation, done ? this.result : null, null, null);
 		}
 
 	}

@@ -74,13 +74,13 @@ public final class StoredProcesses {
 
 	private final BusyIds busy;
 
-	private final SpecForm specs;
+	private final StoredSpecSerializer specs;
 
-	private final SleepingProcesses sleeping;
+	private final PassivatedProcesses passivated;
 
 	private final StoreTaker taker;
 
-	private final EndedElsewhere ended;
+	private final StaleRowCleaner staleRows;
 
 	/**
 	 * The epochs of the rows that were created for starts in progress. Such a row is
@@ -90,8 +90,9 @@ public final class StoredProcesses {
 
 	public StoredProcesses(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
 			Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
-			Function<Activation, @Nullable StateSave> left, SleepingProcesses sleeping, StateTranscoder states) {
-		this.sleeping = sleeping;
+			Function<Activation, @Nullable StateSave> unsavedState, PassivatedProcesses passivated,
+			StateTranscoder states) {
+		this.passivated = passivated;
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -99,16 +100,16 @@ public final class StoredProcesses {
 		this.store = store;
 		this.storing = store.isUsed();
 		this.busy = busy;
-		this.specs = new SpecForm(types);
-		this.ended = new EndedElsewhere(context, store);
-		this.taker = new StoreTaker(context, registry, directory, nodes, store, this.specs, states, left);
+		this.specs = new StoredSpecSerializer(types);
+		this.staleRows = new StaleRowCleaner(context, store);
+		this.taker = new StoreTaker(context, registry, directory, nodes, store, this.specs, states, unsavedState);
 	}
 
 	/**
 	 * Return whether the store is responsive, or is not used at all.
 	 */
-	public boolean isAnswering() {
-		return !this.storing || this.store.isAnswering();
+	public boolean isStoreResponsive() {
+		return !this.storing || this.store.isResponsive();
 	}
 
 	/**
@@ -165,40 +166,40 @@ public final class StoredProcesses {
 
 	private CompletionStage<?> take(List<Activation> batch, Taken taken) {
 		List<Activation> wanted = batch.stream().filter(this::isWanted).toList();
-		Set<String> unsettled = wanted.stream()
-			.filter((each) -> this.store.commits().mayLand(each.spec().id(), each.epoch()))
+		Set<String> inDoubt = wanted.stream()
+			.filter((each) -> this.store.commits().isInDoubt(each.spec().id(), each.epoch()))
 			.map((each) -> each.spec().id())
 			.collect(Collectors.toSet());
-		return this.ended.remove().thenCompose((removed) -> this.taker.take(wanted)).handle((answers, failure) -> {
+		return this.staleRows.remove().thenCompose((removed) -> this.taker.take(wanted)).handle((replies, failure) -> {
 			if (failure != null) {
 				return this.context.after(RETRY_DELAY, () -> take(batch, taken));
 			}
 			synchronized (taken) {
-				answers.forEach((answer) -> taken(answer, unsettled, taken));
+				replies.forEach((reply) -> taken(reply, inDoubt, taken));
 				batch.stream().filter((each) -> !wanted.contains(each)).forEach((each) -> unwanted(each, taken));
 			}
 			return CompletableFuture.completedStage(null);
 		}).thenCompose((stage) -> stage);
 	}
 
-	private void taken(StoreTaker.Answer answer, Set<String> unsettled, Taken taken) {
-		Activation activation = answer.activation();
-		TakeResult result = answer.result();
-		if (answer.failure() != null) {
-			taken.failures().put(activation.spec().id(), answer.failure());
+	private void taken(StoreTaker.TakeOutcome reply, Set<String> inDoubt, Taken taken) {
+		Activation activation = reply.activation();
+		TakeResult result = reply.result();
+		if (reply.failure() != null) {
+			taken.failures().put(activation.spec().id(), reply.failure());
 		}
 		else if (result == null) {
 			unwanted(activation, taken);
 		}
-		else if (unsettled.contains(activation.spec().id())) {
+		else if (inDoubt.contains(activation.spec().id())) {
 			// A commit is in doubt. Proceed as if another node owned the row, so that it
 			// is taken again under a higher epoch
 			taken(activation, new TakeResult(result.epoch(), result.removed(), null), taken);
 		}
 		else {
 			if (result.created() && !isWanted(activation)) {
-				this.store.remove(List
-					.of(new RemoveRequest(activation.spec().id(), answer.incarnation(), activation.epoch(), 0)));
+				this.store.remove(
+						List.of(new RemoveRequest(activation.spec().id(), reply.incarnation(), activation.epoch(), 0)));
 			}
 			taken(activation, result, taken);
 		}
@@ -213,33 +214,34 @@ public final class StoredProcesses {
 		if (!isWanted(activation)) {
 			unwanted(activation, taken);
 			if (state != null && !result.created() && isStart(activation)) {
-				this.sleeping.giveBack(activation, state);
+				this.passivated.passivateUnwanted(activation, state);
 			}
 		}
 		else if (result.removed()) {
 			taken.failures()
 				.put(id, new ProcessNotFoundException(this.context.hubId(), id,
 						"Process '%s' of hub '%s' was stopped".formatted(id, this.context.hubId())));
-			bury(id, incarnation(activation));
+			addTombstone(id, incarnation(activation));
 		}
 		else if (state == null) {
 			taken.failures()
 				.put(id, new ProcessUnavailableException(this.context.hubId(), id,
 						"Process '%s' of hub '%s' was taken by a node that this one does not see".formatted(id,
 								this.context.hubId())));
-			this.registry.reached(Slots.of(id), result.epoch());
+			this.registry.advanceRevision(Slots.of(id), result.epoch());
 			this.context.later(RETAKE_DELAY, () -> {
 				if (isWanted(activation)) {
-					this.taker.assignAgain(activation);
+					this.taker.reassign(activation);
 				}
 			});
 		}
 		else {
 			this.taker.taken(id);
 
-			boolean woken = !result.created() && isStart(activation) && this.sleeping.wake(activation, state);
-			Activation ready = activation.taken(SnapshotFormat.write(state));
-			taken.activations().add(woken ? ready.because(ProcessStart.WOKEN) : ready);
+			boolean woken = !result.created() && isStart(activation)
+					&& this.passivated.activationBegan(activation, state);
+			Activation ready = activation.withLoadedState(SnapshotFormat.write(state));
+			taken.activations().add(woken ? ready.withCause(ProcessStart.WOKEN) : ready);
 		}
 	}
 
@@ -260,11 +262,11 @@ public final class StoredProcesses {
 	 * Add a tombstone for a process whose row shows that it was stopped without this node
 	 * noticing.
 	 */
-	private void bury(String id, long incarnation) {
+	private void addTombstone(String id, long incarnation) {
 		this.directory.change(List.of(new SlotOperation.MarkRemoved(id, incarnation)))
-			.thenAccept((answers) -> answers.values()
-				.forEach((answer) -> this.registry
-					.apply(RegistryChange.removal(id, answer.outcome().revision(), incarnation))));
+			.thenAccept((replies) -> replies.values()
+				.forEach((reply) -> this.registry
+					.apply(RegistryChange.removal(id, reply.outcome().revision(), incarnation))));
 	}
 
 	private void unwanted(Activation activation, Taken taken) {
@@ -292,13 +294,14 @@ public final class StoredProcesses {
 	 */
 	public CompletionStage<Void> add(Collection<ProcessRecord> processes) {
 		List<TakeRequest> requests = processes.stream()
-			.filter((record) -> record.number() == 0 && isStored(record.spec().type()))
+			.filter((record) -> record.replicaNumber() == 0 && isStored(record.spec().type()))
 			.map((record) -> new TakeRequest(record.id(), Slots.of(record.id()), record.incarnation(), record.epoch(),
 					record.node(), this.taker.spec(this.types.get(record.spec().type()), record.spec()),
-					HubContext.isWaking(record.incarnation()) ? TakeCause.WOKEN : TakeCause.STARTED))
+					HubContext.isActivationToken(record.incarnation()) ? TakeCause.WOKEN : TakeCause.STARTED))
 			.toList();
 		return requests.isEmpty() ? CompletableFuture.completedStage(null)
-				: this.store.untilDone(requests, (store, some) -> store.take(this.context.hubId(), some), List.of())
+				: this.store
+					.retryUntilDone(requests, (store, some) -> store.take(this.context.hubId(), some), List.of())
 					.thenApply((taken) -> null);
 	}
 
@@ -317,7 +320,7 @@ public final class StoredProcesses {
 	 * their state.
 	 * @param processes the records that were removed from the directory
 	 */
-	public void startsTakenBack(Collection<ProcessRecord> processes) {
+	public void startsRolledBack(Collection<ProcessRecord> processes) {
 		new TimedOutStarts(this.directory)
 			.mark(processes.stream().filter((record) -> mayBeStored(record.spec().type())).toList());
 	}
@@ -332,7 +335,7 @@ public final class StoredProcesses {
 	 */
 	public void endedElsewhere(ProcessRecord process) {
 		if (isStored(process.spec().type())) {
-			this.ended.add(process);
+			this.staleRows.add(process);
 		}
 	}
 
@@ -344,7 +347,7 @@ public final class StoredProcesses {
 	 * @return completes when the store has been updated
 	 */
 	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes) {
-		CompletionStage<?> asleep = this.sleeping.sleepAgain(processes);
+		CompletionStage<?> asleep = this.passivated.passivateAgain(processes);
 		CompletionStage<Void> removed = remove(
 				processes.stream().filter((record) -> this.created.remove(record.id(), record.epoch())).toList(),
 				(record) -> new RemoveRequest(record.process(), record.incarnation(), record.epoch(), 0));
@@ -365,14 +368,14 @@ public final class StoredProcesses {
 	 * {@link #removeFailed}, normally because they have started.
 	 */
 	public void started(Collection<String> ids) {
-		this.sleeping.up(ids);
+		this.passivated.started(ids);
 		this.created.keySet().removeAll(ids);
 	}
 
 	/**
 	 * Purge the tombstones in the store that are older than the given age.
 	 */
-	public void forgetRemoved(Duration age) {
+	public void purgeTombstones(Duration age) {
 		if (this.storing) {
 			this.store.attempt((store) -> {
 				store.forgetRemoved(this.context.hubId(), age);

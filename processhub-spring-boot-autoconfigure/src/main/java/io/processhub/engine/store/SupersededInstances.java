@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.engine.support.Repeater;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.ProcessType;
@@ -51,7 +51,7 @@ public final class SupersededInstances {
 
 	private final ObjLongConsumer<String> fence;
 
-	private final Repeater checks;
+	private final CoalescingTask checks;
 
 	private final Set<String> pending = ConcurrentHashMap.newKeySet();
 
@@ -68,7 +68,7 @@ public final class SupersededInstances {
 		this.busy = busy;
 		this.store = store;
 		this.fence = fence;
-		this.checks = new Repeater(context.background(), "Check of the rows of hub '" + context.hubId() + "'",
+		this.checks = new CoalescingTask(context.background(), "Check of the rows of hub '" + context.hubId() + "'",
 				this::checkBatch);
 	}
 
@@ -94,14 +94,14 @@ public final class SupersededInstances {
 
 	private void check(ProcessRecord record) {
 		ProcessType type = this.context.types().get(record.spec().type());
-		if (type != null && type.isStored() && record.number() == 0 && this.store.isUsed()) {
+		if (type != null && type.isStored() && record.replicaNumber() == 0 && this.store.isUsed()) {
 			check(List.of(record.id()));
 		}
 	}
 
 	private void check(Collection<String> ids) {
 		this.pending.addAll(ids);
-		this.checks.wake();
+		this.checks.trigger();
 	}
 
 	private CompletionStage<?> checkBatch() {
@@ -110,7 +110,7 @@ public final class SupersededInstances {
 		while (ids.hasNext() && taken.size() < StoredProcesses.BATCH) {
 			String id = ids.next();
 			ids.remove();
-			long epoch = this.supervisor.takenEpoch(id);
+			long epoch = this.supervisor.initialEpoch(id);
 			if (epoch != 0) {
 				taken.put(id, epoch);
 			}
@@ -124,11 +124,11 @@ public final class SupersededInstances {
 				this.pending.addAll(taken.keySet());
 				return this.context.after(RETRY_DELAY, () -> CompletableFuture.completedStage(null));
 			})
-			.thenRun(this.checks::wake);
+			.thenRun(this.checks::trigger);
 	}
 
 	private void compare(String id, long takenEpoch, long rowEpoch) {
-		if (rowEpoch <= takenEpoch || this.supervisor.takenEpoch(id) != takenEpoch) {
+		if (rowEpoch <= takenEpoch || this.supervisor.initialEpoch(id) != takenEpoch) {
 			return;
 		}
 		if (this.busy.contains(id)) {

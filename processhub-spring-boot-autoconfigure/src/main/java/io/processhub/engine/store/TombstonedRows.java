@@ -59,7 +59,7 @@ final class TombstonedRows {
 		Map<ProcessRecord, CompletableFuture<Boolean>> marked = new LinkedHashMap<>();
 		records.forEach((record) -> marked.put(record, this.timedOutStarts.isMarked(record).toCompletableFuture()));
 		CompletionStage<Void> known = CompletableFuture.allOf(marked.values().toArray(CompletableFuture[]::new));
-		return TimeLimit.whileItAnswers(this.context, "the tombstones of orphaned rows", known)
+		return TimeLimit.withDirectoryTimeout(this.context, "the tombstones of orphaned rows", known)
 			.thenCompose((all) -> this.store.attempt(records, (store, some) -> {
 				retire(store, some, (record) -> Objects.requireNonNull(marked.get(record)).join());
 				return List.of();

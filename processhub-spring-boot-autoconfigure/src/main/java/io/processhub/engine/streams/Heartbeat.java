@@ -35,7 +35,7 @@ final class Heartbeat {
 	 */
 	void start() {
 		if (!this.subscriptions.isEmpty() && this.running.compareAndSet(false, true)) {
-			this.context.later(StreamLine.HEARTBEAT, this::beat);
+			this.context.later(StreamTransport.HEARTBEAT, this::beat);
 		}
 	}
 

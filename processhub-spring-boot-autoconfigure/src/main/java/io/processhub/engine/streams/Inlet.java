@@ -27,19 +27,19 @@ import io.processhub.supervisor.MethodCall;
  * interrupted. Each call gets a new subscription number, so that late messages of an
  * earlier call are ignored.
  */
-final class Inlet implements Delivery.Source {
+final class Inlet implements BufferedSubscription.Source {
 
-	private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
 
-	private static final Duration LAST_PAUSE = Duration.ofSeconds(2);
+	private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
 	private final Inlets inlets;
 
-	private final StreamLine line;
+	private final StreamTransport transport;
 
 	private final StreamRequest request;
 
-	private final Delivery delivery;
+	private final BufferedSubscription delivery;
 
 	/**
 	 * The serialized invocation, which preserves the arguments of the first call.
@@ -48,7 +48,7 @@ final class Inlet implements Delivery.Source {
 
 	// The following fields are guarded by this object's monitor
 
-	private Stage stage = Stage.BROKEN;
+	private Stage stage = Stage.DISCONNECTED;
 
 	private long number;
 
@@ -56,7 +56,7 @@ final class Inlet implements Delivery.Source {
 	 * The reply to the last successful call, or {@code null} if no call has succeeded
 	 * yet.
 	 */
-	private @Nullable Offer offer;
+	private @Nullable StreamOpenReply openReply;
 
 	private long received;
 
@@ -64,17 +64,17 @@ final class Inlet implements Delivery.Source {
 
 	private byte[] lastItem = new byte[0];
 
-	private Duration pause = FIRST_PAUSE;
+	private Duration backoff = INITIAL_BACKOFF;
 
-	Inlet(Inlets inlets, StreamLine line, StreamRequest request, Flow.Subscriber<Object> subscriber,
+	Inlet(Inlets inlets, StreamTransport transport, StreamRequest request, Flow.Subscriber<Object> subscriber,
 			Executor executor) {
 		this.inlets = inlets;
-		this.line = line;
+		this.transport = transport;
 		this.request = request;
-		this.delivery = new Delivery(subscriber, this, executor);
+		this.delivery = new BufferedSubscription(subscriber, this, executor);
 	}
 
-	Delivery delivery() {
+	BufferedSubscription delivery() {
 		return this.delivery;
 	}
 
@@ -87,8 +87,9 @@ final class Inlet implements Delivery.Source {
 		byte[] last;
 		boolean first;
 		synchronized (this) {
-			first = this.offer == null;
-			if (this.stage != Stage.BROKEN || (this.offer != null && this.delivery.waiting() > this.offer.window())) {
+			first = this.openReply == null;
+			if (this.stage != Stage.DISCONNECTED
+					|| (this.openReply != null && this.delivery.waiting() > this.openReply.window())) {
 				return;
 			}
 			this.stage = Stage.CALLING;
@@ -96,9 +97,9 @@ final class Inlet implements Delivery.Source {
 			call = this.number;
 			last = this.lastItem;
 		}
-		this.inlets.call(this.request, this::method, call, last, first).whenComplete((answer, failure) -> {
+		this.inlets.call(this.request, this::method, call, last, first).whenComplete((reply, failure) -> {
 			if (failure == null) {
-				answered(call, answer);
+				opened(call, reply);
 			}
 			else {
 				failed(FailureCode.unwrap(failure));
@@ -109,40 +110,40 @@ final class Inlet implements Delivery.Source {
 	private MethodCall method() {
 		MethodCall known = this.method;
 		if (known == null) {
-			known = MethodCall.of(this.request.invocation(), this.line.payloads().codec());
+			known = MethodCall.of(this.request.invocation(), this.transport.payloads().codec());
 			this.method = known;
 		}
 		return known;
 	}
 
-	private void answered(long call, Offer answer) {
+	private void opened(long call, StreamOpenReply reply) {
 		boolean wanted;
 		synchronized (this) {
 			wanted = this.stage == Stage.CALLING;
 			if (wanted) {
 				this.stage = Stage.OPEN;
-				this.offer = answer;
+				this.openReply = reply;
 				this.received = 0;
 				this.granted = 0;
 			}
 		}
 		if (!wanted) {
-			this.line.unsubscribe(answer.member(), call);
+			this.transport.unsubscribe(reply.member(), call);
 		}
-		else if (this.line.isMember(answer.member())) {
+		else if (this.transport.isMember(reply.member())) {
 			demand(true);
 		}
 		else {
-			breakOff(call, true);
+			reconnect(call, true);
 		}
 	}
 
 	private void failed(Throwable failure) {
 		boolean first;
 		synchronized (this) {
-			first = this.offer == null;
+			first = this.openReply == null;
 		}
-		if (!first && this.inlets.mayPass(this.request, failure)) {
+		if (!first && this.inlets.isTransient(this.request, failure)) {
 			connectLater();
 		}
 		else if (!first && StreamCalls.isGone(this.request, failure)) {
@@ -160,13 +161,13 @@ final class Inlet implements Delivery.Source {
 			if (this.stage == Stage.CLOSED) {
 				return;
 			}
-			this.stage = Stage.PAUSED;
-			delay = this.pause;
-			this.pause = Collections.min(List.of(delay.multipliedBy(2), LAST_PAUSE));
+			this.stage = Stage.BACKING_OFF;
+			delay = this.backoff;
+			this.backoff = Collections.min(List.of(delay.multipliedBy(2), MAX_BACKOFF));
 		}
-		this.line.context().scheduler().schedule(delay, () -> {
+		this.transport.context().scheduler().schedule(delay, () -> {
 			synchronized (this) {
-				this.stage = (this.stage == Stage.PAUSED) ? Stage.BROKEN : this.stage;
+				this.stage = (this.stage == Stage.BACKING_OFF) ? Stage.DISCONNECTED : this.stage;
 			}
 			this.inlets.execute(this::connect);
 		});
@@ -174,42 +175,43 @@ final class Inlet implements Delivery.Source {
 
 	/**
 	 * Grant credit to the node of the process for the free part of the window.
-	 * @param asking whether to send the credit even if it has barely changed, and to
+	 * @param heartbeat whether to send the credit even if it has barely changed, and to
 	 * request the number of items sent so far
 	 */
-	void demand(boolean asking) {
+	void demand(boolean heartbeat) {
 		String member;
 		long call;
 		long limit;
 		synchronized (this) {
-			if (this.stage != Stage.OPEN || this.offer == null) {
+			if (this.stage != Stage.OPEN || this.openReply == null) {
 				return;
 			}
-			limit = Math.max(this.granted, this.received + this.offer.window() - this.delivery.waiting());
-			if (!asking && limit - this.granted < Math.max(1, this.offer.window() / 2)) {
+			limit = Math.max(this.granted, this.received + this.openReply.window() - this.delivery.waiting());
+			if (!heartbeat && limit - this.granted < Math.max(1, this.openReply.window() / 2)) {
 				return;
 			}
 			this.granted = limit;
-			member = this.offer.member();
+			member = this.openReply.member();
 			call = this.number;
 		}
-		this.line.send(member, call, Frame.begin(MessageKind.DEMAND, call, 12).writeLong(limit).writeBoolean(asking));
+		this.transport.send(member, call,
+				Frame.begin(MessageKind.DEMAND, call, 12).writeLong(limit).writeBoolean(heartbeat));
 	}
 
 	/**
 	 * Queue received items for the subscriber, or resubscribe if earlier items were lost.
 	 * @return whether the items belong to the currently open stream
 	 */
-	boolean receive(String member, long call, Items items) {
+	boolean receive(String member, long call, ItemBatch items) {
 		boolean complete;
 		synchronized (this) {
-			if (this.stage != Stage.OPEN || this.number != call || this.offer == null
-					|| !this.offer.member().equals(member)) {
+			if (this.stage != Stage.OPEN || this.number != call || this.openReply == null
+					|| !this.openReply.member().equals(member)) {
 				return false;
 			}
 			complete = items.first() == this.received;
 			if (complete) {
-				this.pause = FIRST_PAUSE;
+				this.backoff = INITIAL_BACKOFF;
 				this.received += items.items().size();
 				this.lastItem = items.items().isEmpty() ? this.lastItem : items.items().get(items.items().size() - 1);
 				this.delivery.add(items.items());
@@ -217,11 +219,11 @@ final class Inlet implements Delivery.Source {
 		}
 		StreamEnd end = items.end();
 		if (!complete || (end != null && end.kind() == StreamEnd.Kind.BROKEN)) {
-			breakOff(call, !complete);
+			reconnect(call, !complete);
 		}
 		else if (end != null) {
 			close(false);
-			this.delivery.end(() -> end.error(this.line, this.request.processId()));
+			this.delivery.end(() -> end.error(this.transport, this.request.processId()));
 		}
 		this.delivery.signalSoon();
 		return true;
@@ -230,15 +232,15 @@ final class Inlet implements Delivery.Source {
 	/**
 	 * Resubscribe if the items come from a member that no longer runs the hub.
 	 */
-	void left(Predicate<String> isGone) {
+	void membersLeft(Predicate<String> isGone) {
 		long call;
 		synchronized (this) {
-			if (this.stage != Stage.OPEN || this.offer == null || !isGone.test(this.offer.member())) {
+			if (this.stage != Stage.OPEN || this.openReply == null || !isGone.test(this.openReply.member())) {
 				return;
 			}
 			call = this.number;
 		}
-		breakOff(call, false);
+		reconnect(call, false);
 	}
 
 	/**
@@ -246,17 +248,17 @@ final class Inlet implements Delivery.Source {
 	 * @param unexpected whether messages were lost, in which case the call is made after
 	 * a backoff because the loss may recur
 	 */
-	private void breakOff(long call, boolean unexpected) {
+	private void reconnect(long call, boolean unexpected) {
 		String member;
 		synchronized (this) {
-			if (this.stage != Stage.OPEN || this.number != call || this.offer == null) {
+			if (this.stage != Stage.OPEN || this.number != call || this.openReply == null) {
 				return;
 			}
-			this.stage = unexpected ? Stage.PAUSED : Stage.BROKEN;
-			member = this.offer.member();
+			this.stage = unexpected ? Stage.BACKING_OFF : Stage.DISCONNECTED;
+			member = this.openReply.member();
 		}
 		if (unexpected) {
-			this.line.unsubscribe(member, call);
+			this.transport.unsubscribe(member, call);
 			connectLater();
 		}
 		else {
@@ -266,7 +268,8 @@ final class Inlet implements Delivery.Source {
 
 	@Override
 	public Object read(byte[] item) {
-		return Objects.requireNonNull(this.line.payloads().decode(this.request.processId(), "item of a stream", item),
+		return Objects.requireNonNull(
+				this.transport.payloads().decode(this.request.processId(), "item of a stream", item),
 				"An item must not be null");
 	}
 
@@ -283,20 +286,20 @@ final class Inlet implements Delivery.Source {
 
 	/**
 	 * Close the subscription.
-	 * @param telling whether to notify the node of the process, which is unnecessary if
+	 * @param notifying whether to notify the node of the process, which is unnecessary if
 	 * that node has ended the stream
 	 */
-	private void close(boolean telling) {
-		Offer open;
+	private void close(boolean notifying) {
+		StreamOpenReply open;
 		long call;
 		synchronized (this) {
-			open = (this.stage == Stage.OPEN) ? this.offer : null;
+			open = (this.stage == Stage.OPEN) ? this.openReply : null;
 			this.stage = Stage.CLOSED;
 			call = this.number;
 		}
 		this.inlets.remove(call);
-		if (open != null && telling) {
-			this.line.unsubscribe(open.member(), call);
+		if (open != null && notifying) {
+			this.transport.unsubscribe(open.member(), call);
 		}
 	}
 
@@ -310,7 +313,7 @@ final class Inlet implements Delivery.Source {
 
 	@Override
 	public String toString() {
-		return "process '%s' of hub '%s'".formatted(this.request.processId(), this.line.hub());
+		return "process '%s' of hub '%s'".formatted(this.request.processId(), this.transport.hub());
 	}
 
 	/**
@@ -319,10 +322,10 @@ final class Inlet implements Delivery.Source {
 	private enum Stage {
 
 		/** No stream is open, and the method has to be called. */
-		BROKEN,
+		DISCONNECTED,
 
 		/** The method will be called after a backoff. */
-		PAUSED,
+		BACKING_OFF,
 
 		/** The call of the method is in flight. */
 		CALLING,

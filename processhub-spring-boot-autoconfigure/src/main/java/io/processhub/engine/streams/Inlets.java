@@ -41,7 +41,7 @@ public final class Inlets {
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(2);
 
-	private final StreamLine line;
+	private final StreamTransport transport;
 
 	private final Registry registry;
 
@@ -59,22 +59,22 @@ public final class Inlets {
 
 	private volatile boolean closed;
 
-	public Inlets(StreamLine line, Registry registry, StreamCalls calls, Executor continuations) {
-		this.line = line;
+	public Inlets(StreamTransport transport, Registry registry, StreamCalls calls, Executor continuations) {
+		this.transport = transport;
 		this.registry = registry;
 		this.calls = calls;
 		this.continuations = continuations;
 		// Start at the current time, so that late items for a hub that previously ran on
 		// this member do not match new subscriptions
-		this.numbers = new AtomicLong(line.context().now());
-		this.heartbeat = new Heartbeat(line.context(), this.inlets.values(), this::beat);
+		this.numbers = new AtomicLong(transport.context().now());
+		this.heartbeat = new Heartbeat(transport.context(), this.inlets.values(), this::beat);
 	}
 
 	/**
 	 * Call a streaming method, and deliver its items to a subscriber.
 	 */
 	public void subscribe(StreamRequest request, Flow.Subscriber<Object> subscriber) {
-		Inlet inlet = new Inlet(this, this.line, request, subscriber, this.continuations);
+		Inlet inlet = new Inlet(this, this.transport, request, subscriber, this.continuations);
 		inlet.delivery().begin();
 		if (!this.closed) {
 			inlet.connect();
@@ -121,11 +121,11 @@ public final class Inlets {
 		this.inlets.remove(number);
 	}
 
-	CompletionStage<Offer> call(StreamRequest request, Supplier<MethodCall> method, long number, byte[] lastItem,
-			boolean first) {
+	CompletionStage<StreamOpenReply> call(StreamRequest request, Supplier<MethodCall> method, long number,
+			byte[] lastItem, boolean first) {
 		try {
-			StreamCall call = new StreamCall(method.get(), this.line.membership().local(), number, lastItem);
-			return first ? this.calls.first(request, call) : this.calls.again(request, call);
+			StreamCall call = new StreamCall(method.get(), this.transport.membership().local(), number, lastItem);
+			return first ? this.calls.first(request, call) : this.calls.reopen(request, call);
 		}
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);
@@ -136,7 +136,7 @@ public final class Inlets {
 	 * Return whether a failure is transient because the process is only temporarily
 	 * unreachable, so that a retry may succeed.
 	 */
-	boolean mayPass(StreamRequest request, Throwable failure) {
+	boolean isTransient(StreamRequest request, Throwable failure) {
 		boolean unreachable = failure instanceof CallTimeoutException || failure instanceof MailboxFullException
 				|| failure instanceof ProcessUnavailableException || failure instanceof HubNotRunningException;
 		ProcessRecord record = this.registry.get(request.processId());
@@ -144,7 +144,7 @@ public final class Inlets {
 	}
 
 	void execute(Runnable task) {
-		StreamLine.execute(this.continuations, task);
+		StreamTransport.execute(this.continuations, task);
 	}
 
 	/**
@@ -152,18 +152,18 @@ public final class Inlets {
 	 * to unsubscribe.
 	 */
 	public void received(String member, Frame frame) {
-		Items items = Items.read(frame.body());
+		ItemBatch items = ItemBatch.read(frame.body());
 		Inlet inlet = this.inlets.get(frame.correlation());
 		boolean wanted = inlet != null && inlet.receive(member, frame.correlation(), items);
 		if (!wanted && items.end() == null && items.first() >= 0) {
-			this.line.unsubscribe(member, frame.correlation());
+			this.transport.unsubscribe(member, frame.correlation());
 		}
 	}
 
 	private void beat() {
-		Set<String> members = Set.copyOf(this.line.membership().members());
+		Set<String> members = Set.copyOf(this.transport.membership().members());
 		for (Inlet inlet : this.inlets.values()) {
-			inlet.left((member) -> !members.contains(member));
+			inlet.membersLeft((member) -> !members.contains(member));
 			inlet.demand(true);
 		}
 	}
@@ -171,8 +171,8 @@ public final class Inlets {
 	/**
 	 * Resubscribe the streams that came from members that no longer run the hub.
 	 */
-	public void left(Set<String> members) {
-		this.inlets.values().forEach((inlet) -> inlet.left(members::contains));
+	public void membersLeft(Set<String> members) {
+		this.inlets.values().forEach((inlet) -> inlet.membersLeft(members::contains));
 	}
 
 	/**
@@ -185,7 +185,7 @@ public final class Inlets {
 	}
 
 	private void failLater(Inlet inlet) {
-		this.line.context().later(GRACE, () -> inlet.fail(stopped()));
+		this.transport.context().later(GRACE, () -> inlet.fail(stopped()));
 	}
 
 	/**
@@ -197,9 +197,9 @@ public final class Inlets {
 	}
 
 	private HubNotRunningException stopped() {
-		return new HubNotRunningException(this.line.hub(), null,
+		return new HubNotRunningException(this.transport.hub(), null,
 				"Hub '%s' stops on this node, which ends its streams. Subscribe on another node"
-					.formatted(this.line.hub()));
+					.formatted(this.transport.hub()));
 	}
 
 }

@@ -37,7 +37,7 @@ final class ItemBuffer {
 	/**
 	 * The total number of items that have been held, including the end marker.
 	 */
-	private long heldEver;
+	private long heldTotal;
 
 	private long marked;
 
@@ -83,17 +83,17 @@ final class ItemBuffer {
 		}
 		boolean full = this.held.size() - (this.latest ? 0 : MAX_UNSAVED) >= this.capacity
 				&& !(item instanceof StreamEnd);
-		if (full && this.latest && this.heldEver > this.marked) {
+		if (full && this.latest && this.heldTotal > this.marked) {
 			// Drop the newest held item. If the oldest were dropped and saves were slow,
 			// no item would survive until its release
 			this.held.removeLast();
-			this.heldEver--;
+			this.heldTotal--;
 			this.dropped++;
 		}
 		Object next = (full && !this.latest) ? overflow() : item;
 		this.ended = next instanceof StreamEnd;
 		this.held.add(next);
-		this.heldEver++;
+		this.heldTotal++;
 	}
 
 	private void offer(Object item) {
@@ -120,7 +120,7 @@ final class ItemBuffer {
 	 * Return a mark with which {@link #release} releases the items that are held now.
 	 */
 	long mark() {
-		this.marked = this.heldEver;
+		this.marked = this.heldTotal;
 		return this.marked;
 	}
 
@@ -128,7 +128,7 @@ final class ItemBuffer {
 		if (!this.latest) {
 			this.burst = Math.max(this.ready.isEmpty() ? 0 : this.burst, this.held.size() - 1);
 		}
-		while (!this.held.isEmpty() && this.heldEver - this.held.size() < mark) {
+		while (!this.held.isEmpty() && this.heldTotal - this.held.size() < mark) {
 			offer(this.held.remove());
 		}
 	}
@@ -138,7 +138,7 @@ final class ItemBuffer {
 	 * @param safe whether the held items are released before the end instead of being
 	 * dropped
 	 */
-	void cut(StreamEnd end, boolean safe) {
+	void terminate(StreamEnd end, boolean safe) {
 		if (safe) {
 			release(mark());
 		}

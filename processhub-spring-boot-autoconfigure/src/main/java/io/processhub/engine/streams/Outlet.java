@@ -41,7 +41,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
 	private final Outlets outlets;
 
-	private final StreamLine line;
+	private final StreamTransport transport;
 
 	private final Outlets.Key key;
 
@@ -63,7 +63,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
 	private volatile boolean cancelled;
 
-	private volatile long heardAt;
+	private volatile long lastDemandAt;
 
 	// The following fields are guarded by this object's monitor
 
@@ -87,31 +87,31 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	 * Whether the instance is gone, in which case the remaining items are sent without
 	 * waiting for credit.
 	 */
-	private boolean rushing;
+	private boolean ignoringCredit;
 
-	private boolean asked;
+	private boolean countRequested;
 
 	private boolean flushing;
 
 	private boolean closed;
 
-	Outlet(Outlets outlets, StreamLine line, Outlets.Key key, StreamSource source) {
+	Outlet(Outlets outlets, StreamTransport transport, Outlets.Key key, StreamSource source) {
 		this.outlets = outlets;
-		this.line = line;
+		this.transport = transport;
 		this.key = key;
 		this.instance = source.instance();
 		this.readOnly = source.readOnly();
-		this.savedFirst = this.instance.isSavedFirst();
+		this.savedFirst = this.instance.gatesItems();
 		OnOverflow overflow = source.overflow();
 		this.paced = overflow == null && !(source.publisher() instanceof SubmissionPublisher);
 		this.capacity = (overflow != null) ? overflow.buffer() : OnOverflow.DEFAULT_BUFFER;
 		this.buffer = new ItemBuffer(this.capacity, overflow != null && overflow.value() == Overflow.LATEST,
 				this.savedFirst);
-		this.heardAt = line.context().now();
+		this.lastDemandAt = transport.context().now();
 	}
 
 	int window() {
-		return Math.min(this.capacity, Offer.MAX_WINDOW);
+		return Math.min(this.capacity, StreamOpenReply.MAX_WINDOW);
 	}
 
 	// Signals from the source publisher
@@ -144,16 +144,16 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	 */
 	private Object serialize(Object item) {
 		try {
-			return this.line.payloads().encode(this.instance.processId(), "item of a stream", item);
+			return this.transport.payloads().encode(this.instance.processId(), "item of a stream", item);
 		}
 		catch (ProcessHubException ex) {
-			return StreamEnd.failed(this.line, this.instance.processId(), ex);
+			return StreamEnd.failed(this.transport, this.instance.processId(), ex);
 		}
 	}
 
 	@Override
 	public void onError(Throwable error) {
-		sourceEnds(StreamEnd.failed(this.line, this.instance.processId(), error));
+		sourceEnds(StreamEnd.failed(this.transport, this.instance.processId(), error));
 	}
 
 	@Override
@@ -183,7 +183,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 			ended = this.buffer.hasEnded();
 		}
 		if (this.savedFirst) {
-			this.instance.releaseWhenSafe(this);
+			this.instance.releaseWhenPersisted(this);
 		}
 		else {
 			flushSoon();
@@ -212,8 +212,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			SafeLog.warn(logger, "Hub '%s', process '%s': a stream could not be cancelled".formatted(this.line.hub(),
-					this.instance.processId()), ex);
+			SafeLog.warn(logger, "Hub '%s', process '%s': a stream could not be cancelled"
+				.formatted(this.transport.hub(), this.instance.processId()), ex);
 		}
 	}
 
@@ -239,15 +239,15 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	@Override
-	public void instanceEnds(boolean safe, boolean forGood) {
-		cut(forGood ? StreamEnd.COMPLETE : StreamEnd.BROKEN, safe);
+	public void instanceEnds(boolean safe, boolean permanently) {
+		terminate(permanently ? StreamEnd.COMPLETE : StreamEnd.BROKEN, safe);
 		cancel();
 	}
 
-	private void cut(StreamEnd end, boolean safe) {
+	private void terminate(StreamEnd end, boolean safe) {
 		synchronized (this) {
-			this.buffer.cut(end, safe);
-			this.rushing = true;
+			this.buffer.terminate(end, safe);
+			this.ignoringCredit = true;
 		}
 		flushSoon();
 	}
@@ -256,13 +256,13 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
 	/**
 	 * Update the total number of items that the subscriber has granted.
-	 * @param asking whether the subscriber requests the number of items sent so far
+	 * @param heartbeat whether the subscriber requests the number of items sent so far
 	 */
-	void demand(long limit, boolean asking) {
-		this.heardAt = this.line.context().now();
+	void demand(long limit, boolean heartbeat) {
+		this.lastDemandAt = this.transport.context().now();
 		synchronized (this) {
 			this.limit = Math.max(this.limit, limit);
-			this.asked |= asking;
+			this.countRequested |= heartbeat;
 		}
 		flushSoon();
 	}
@@ -274,11 +274,11 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	 */
 	void check(Duration lease) {
 		countDropped();
-		if (this.line.context().now() - this.heardAt > lease.toNanos()) {
+		if (this.transport.context().now() - this.lastDemandAt > lease.toNanos()) {
 			close();
 		}
 		else if (this.instance.areAbandoned()) {
-			cut(StreamEnd.BROKEN, false);
+			terminate(StreamEnd.BROKEN, false);
 		}
 	}
 
@@ -324,11 +324,11 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	private boolean isDue() {
-		return !this.closed && this.limit >= 0 && (this.asked || mayGo(this.buffer.peek()));
+		return !this.closed && this.limit >= 0 && (this.countRequested || maySend(this.buffer.peek()));
 	}
 
-	private boolean mayGo(@Nullable Object next) {
-		return next != null && (this.sent < this.limit || this.rushing || next instanceof StreamEnd);
+	private boolean maySend(@Nullable Object next) {
+		return next != null && (this.sent < this.limit || this.ignoringCredit || next instanceof StreamEnd);
 	}
 
 	private void flush() {
@@ -338,8 +338,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		int wanted = 0;
 		synchronized (this) {
 			first = this.sent;
-			this.asked = false;
-			while (mayGo(this.buffer.peek())) {
+			this.countRequested = false;
+			while (maySend(this.buffer.peek())) {
 				Object next = this.buffer.remove();
 				if (next instanceof StreamEnd last) {
 					end = last;
@@ -375,7 +375,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		int size = 0;
 		for (byte[] item : items) {
 			if (size + item.length > MESSAGE_SIZE && !part.isEmpty()) {
-				send(new Items(number, part, null));
+				send(new ItemBatch(number, part, null));
 				number += part.size();
 				part.clear();
 				size = 0;
@@ -383,11 +383,11 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 			part.add(item);
 			size += item.length;
 		}
-		send(new Items(number, part, end));
+		send(new ItemBatch(number, part, end));
 	}
 
-	private void send(Items items) {
-		this.line.send(this.key.member(), this.key.subscription(), items.write(this.key.subscription()));
+	private void send(ItemBatch items) {
+		this.transport.send(this.key.member(), this.key.subscription(), items.write(this.key.subscription()));
 	}
 
 }

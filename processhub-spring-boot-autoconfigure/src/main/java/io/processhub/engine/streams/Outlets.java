@@ -27,9 +27,9 @@ public final class Outlets {
 	/**
 	 * How long a subscriber may go without a heartbeat before it is considered lost.
 	 */
-	private static final Duration LEASE = StreamLine.HEARTBEAT.multipliedBy(6);
+	private static final Duration LEASE = StreamTransport.HEARTBEAT.multipliedBy(6);
 
-	private final StreamLine line;
+	private final StreamTransport transport;
 
 	private final Executor workers;
 
@@ -39,11 +39,11 @@ public final class Outlets {
 
 	private final Heartbeat heartbeat;
 
-	public Outlets(StreamLine line, Executor workers, HubMonitor monitor) {
-		this.line = line;
+	public Outlets(StreamTransport transport, Executor workers, HubMonitor monitor) {
+		this.transport = transport;
 		this.workers = workers;
 		this.monitor = monitor;
-		this.heartbeat = new Heartbeat(line.context(), this.outlets.values(),
+		this.heartbeat = new Heartbeat(transport.context(), this.outlets.values(),
 				() -> this.outlets.values().forEach((outlet) -> outlet.check(LEASE)));
 	}
 
@@ -51,11 +51,11 @@ public final class Outlets {
 	 * Subscribe to the publisher that a streaming method has returned. No items are sent
 	 * until the subscriber has received the reply and granted credit, so a redelivered
 	 * call is harmless.
-	 * @return the reply to the call, a serialized {@link Offer}
+	 * @return the reply to the call, a serialized {@link StreamOpenReply}
 	 */
 	public Object open(StreamCall call, StreamSource source) {
 		Key key = new Key(call.member(), call.subscription());
-		Outlet outlet = new Outlet(this, this.line, key, source);
+		Outlet outlet = new Outlet(this, this.transport, key, source);
 		Outlet before = this.outlets.put(key, outlet);
 		if (before != null) {
 			before.close();
@@ -69,7 +69,7 @@ public final class Outlets {
 			outlet.close();
 			throw ex;
 		}
-		return new Offer(this.line.membership().local(), outlet.window()).toBytes();
+		return new StreamOpenReply(this.transport.membership().local(), outlet.window()).toBytes();
 	}
 
 	/**
@@ -84,7 +84,8 @@ public final class Outlets {
 			outlet.demand(limit, asking);
 		}
 		else if (asking) {
-			this.line.send(member, frame.correlation(), new Items(-1, List.of(), null).write(frame.correlation()));
+			this.transport.send(member, frame.correlation(),
+					new ItemBatch(-1, List.of(), null).write(frame.correlation()));
 		}
 	}
 
@@ -98,7 +99,7 @@ public final class Outlets {
 	/**
 	 * Close the subscriptions of members that no longer run the hub.
 	 */
-	public void left(Set<String> members) {
+	public void membersLeft(Set<String> members) {
 		this.outlets.forEach((key, outlet) -> {
 			if (members.contains(key.member())) {
 				outlet.close();
@@ -115,7 +116,7 @@ public final class Outlets {
 	}
 
 	void execute(Runnable task) {
-		StreamLine.execute(this.workers, task);
+		StreamTransport.execute(this.workers, task);
 	}
 
 	void dropped(long items) {

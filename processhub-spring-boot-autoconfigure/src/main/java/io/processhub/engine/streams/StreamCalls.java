@@ -16,7 +16,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.routing.StreamRequest;
-import io.processhub.engine.store.SleepingProcesses;
+import io.processhub.engine.store.PassivatedProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.StreamCall;
 
@@ -35,12 +35,12 @@ public final class StreamCalls {
 
 	private final Synchronizer synchronizer;
 
-	private final SleepingProcesses sleeping;
+	private final PassivatedProcesses sleeping;
 
 	private final Executor executor;
 
-	public StreamCalls(HubContext context, MessageSender sender, Synchronizer synchronizer, SleepingProcesses sleeping,
-			Executor executor) {
+	public StreamCalls(HubContext context, MessageSender sender, Synchronizer synchronizer,
+			PassivatedProcesses sleeping, Executor executor) {
 		this.context = context;
 		this.sender = sender;
 		this.synchronizer = synchronizer;
@@ -48,8 +48,8 @@ public final class StreamCalls {
 		this.executor = executor;
 	}
 
-	CompletionStage<Offer> first(StreamRequest request, StreamCall call) {
-		return this.sender.call(request, call, true).thenApply(Offer::of);
+	CompletionStage<StreamOpenReply> first(StreamRequest request, StreamCall call) {
+		return this.sender.call(request, call, true).thenApply(StreamOpenReply::of);
 	}
 
 	/**
@@ -57,25 +57,26 @@ public final class StreamCalls {
 	 * @return a stage that fails with an exception that matches {@link #isGone} if the
 	 * process was stopped
 	 */
-	CompletionStage<Offer> again(StreamRequest request, StreamCall call) {
+	CompletionStage<StreamOpenReply> reopen(StreamRequest request, StreamCall call) {
 		if (this.context.onDemand(request.processId()) == null) {
 			return ifRunning(request, call);
 		}
 		// Refresh the registry first. With a stale record, the call would go to the
 		// previous node of the process, which would start it on demand
-		return isAwake(request).thenComposeAsync((awake) -> ifRunning(request, call), this.executor)
+		return isActive(request).thenComposeAsync((active) -> ifRunning(request, call), this.executor)
 			.exceptionallyCompose((failure) -> isGone(request, FailureCode.unwrap(failure))
-					? ifAsleep(request, call, failure) : CompletableFuture.failedStage(failure));
+					? ifPassivated(request, call, failure) : CompletableFuture.failedStage(failure));
 	}
 
-	private CompletionStage<Offer> ifRunning(StreamRequest request, StreamCall call) {
-		return this.sender.call(request, call, false).thenApply(Offer::of);
+	private CompletionStage<StreamOpenReply> ifRunning(StreamRequest request, StreamCall call) {
+		return this.sender.call(request, call, false).thenApply(StreamOpenReply::of);
 	}
 
-	private CompletionStage<Offer> ifAsleep(StreamRequest request, StreamCall call, Throwable missing) {
+	private CompletionStage<StreamOpenReply> ifPassivated(StreamRequest request, StreamCall call, Throwable missing) {
 		return this.sleeping.find(List.of(request.processId()))
 			// Another caller may have activated the process just now
-			.thenCompose((asleep) -> asleep.isEmpty() ? isAwake(request) : CompletableFuture.completedStage(true))
+			.thenCompose((passivatedSpecs) -> passivatedSpecs.isEmpty() ? isActive(request)
+					: CompletableFuture.completedStage(true))
 			.thenComposeAsync((there) -> there ? first(request, call) : CompletableFuture.failedStage(missing),
 					this.executor);
 	}
@@ -83,7 +84,7 @@ public final class StreamCalls {
 	/**
 	 * Look the process up in the directory, which also updates the registry.
 	 */
-	private CompletionStage<Boolean> isAwake(StreamRequest request) {
+	private CompletionStage<Boolean> isActive(StreamRequest request) {
 		return this.synchronizer.learn(List.of(request.processId())).handle((records, failure) -> {
 			if (failure != null) {
 				throw new ProcessUnavailableException(this.context.hubId(), request.processId(),

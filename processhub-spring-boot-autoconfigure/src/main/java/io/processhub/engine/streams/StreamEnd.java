@@ -33,11 +33,12 @@ record StreamEnd(Kind kind, byte[] failure) {
 	 * Return the end marker for a source that has failed. May run user code, because the
 	 * exception is serialized.
 	 */
-	static StreamEnd failed(StreamLine line, String processId, Throwable error) {
-		ProcessHubException failure = FailureCode.typed(line.hub(), processId, error);
+	static StreamEnd failed(StreamTransport transport, String processId, Throwable error) {
+		ProcessHubException failure = FailureCode.typed(transport.hub(), processId, error);
 		WireWriter writer = new WireWriter(256);
 		FailureCode.write(failure,
-				(thrown) -> SentException.of(thrown, line.payloads().codec(), line.context().node().name()), writer);
+				(thrown) -> SentException.of(thrown, transport.payloads().codec(), transport.context().node().name()),
+				writer);
 		return new StreamEnd(Kind.FAILED, writer.toByteArray());
 	}
 
@@ -46,20 +47,20 @@ record StreamEnd(Kind kind, byte[] failure) {
 	 * exception is deserialized.
 	 * @return the error, or {@code null} if the stream has completed normally
 	 */
-	@Nullable Throwable error(StreamLine line, String processId) {
+	@Nullable Throwable error(StreamTransport transport, String processId) {
 		if (this.kind == Kind.OVERFLOW) {
-			return new StreamOverflowException(line.hub(), processId,
+			return new StreamOverflowException(transport.hub(), processId,
 					("A subscriber of process '%s' in hub '%s' has fallen behind by more than its buffer. Take the items "
 							+ "faster, or change @OnOverflow")
-						.formatted(processId, line.hub()));
+						.formatted(processId, transport.hub()));
 		}
 		if (this.kind != Kind.FAILED) {
 			return null;
 		}
 		WireReader reader = new WireReader(this.failure);
-		ProcessHubException failure = FailureCode.read(line.hub(), processId, reader);
+		ProcessHubException failure = FailureCode.read(transport.hub(), processId, reader);
 		return (failure instanceof ProcessCallException call && reader.remaining() > 0)
-				? FailureCode.withCause(call, processId, reader.readBytes(), line.payloads().codec()) : failure;
+				? FailureCode.withCause(call, processId, reader.readBytes(), transport.payloads().codec()) : failure;
 	}
 
 	/**

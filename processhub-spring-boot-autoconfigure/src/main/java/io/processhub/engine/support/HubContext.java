@@ -20,8 +20,8 @@ import io.processhub.HubPartitionedException;
 import io.processhub.ProcessSpec;
 import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessType;
-import io.processhub.time.HubScheduler.Cancellable;
 import io.processhub.time.HubScheduler;
+import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * The context that all components of a hub share: the hub id, the process types, the
@@ -79,7 +79,7 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	 * Create the exception for an operation that is rejected because there is no quorum.
 	 * @param processId the id of the affected process, or {@code null}
 	 */
-	public HubPartitionedException refusal(@Nullable String processId) {
+	public HubPartitionedException noQuorumException(@Nullable String processId) {
 		return new HubPartitionedException(this.hubId, processId,
 				("Hub '%s' has no quorum on this node and rejects operations until enough nodes have returned "
 						+ "or the quorum is reset")
@@ -100,16 +100,16 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	 * that the process was passivated.
 	 * @return a random even number other than 0; all other tokens are odd
 	 */
-	public long wakingToken() {
+	public long activationToken() {
 		return (this.random.nextLong() | 2) & ~1L;
 	}
 
 	/**
-	 * Return whether a token was created by {@link #wakingToken()}.
+	 * Return whether a token was created by {@link #activationToken()}.
 	 * @param token the token of a start request, which is also the incarnation of the
 	 * processes that it started
 	 */
-	public static boolean isWaking(long token) {
+	public static boolean isActivationToken(long token) {
 		return token != 0 && (token & 1) == 0;
 	}
 

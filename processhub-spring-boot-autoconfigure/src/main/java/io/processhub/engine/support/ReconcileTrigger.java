@@ -21,36 +21,37 @@ import java.util.function.Supplier;
  */
 public final class ReconcileTrigger {
 
-	private static final Duration SOON = Duration.ofMillis(500);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
 	private final HubContext context;
 
-	private final Repeater rounds;
+	private final CoalescingTask rounds;
 
-	private final Repeater sweeps;
+	private final CoalescingTask sweeps;
 
 	private final Set<Integer> requestedSlots = ConcurrentHashMap.newKeySet();
 
 	public ReconcileTrigger(HubContext context, Supplier<? extends CompletionStage<?>> round,
 			Supplier<? extends CompletionStage<?>> sweep) {
 		this.context = context;
-		this.rounds = new Repeater(context.background(), "Reconciliation of hub '" + context.hubId() + "'", round);
-		this.sweeps = new Repeater(context.background(), "Sweep of hub '" + context.hubId() + "'", sweep);
+		this.rounds = new CoalescingTask(context.background(), "Reconciliation of hub '" + context.hubId() + "'",
+				round);
+		this.sweeps = new CoalescingTask(context.background(), "Sweep of hub '" + context.hubId() + "'", sweep);
 	}
 
 	/**
 	 * Start a round of takeovers, migrations and replication now.
 	 * @return completes when a round that began after this call has ended
 	 */
-	public CompletableFuture<Void> wake() {
-		return this.rounds.wake();
+	public CompletableFuture<Void> reconcileNow() {
+		return this.rounds.trigger();
 	}
 
 	/**
 	 * Schedule a round after a short delay, to retry work that cannot be done now.
 	 */
-	public void later() {
-		this.context.scheduler().schedule(SOON, this::wake);
+	public void reconcileLater() {
+		this.context.scheduler().schedule(RETRY_DELAY, this::reconcileNow);
 	}
 
 	/**
@@ -66,7 +67,7 @@ public final class ReconcileTrigger {
 	 * @return completes when a sweep that began after this call has ended
 	 */
 	public CompletableFuture<Void> sweep() {
-		return this.sweeps.wake();
+		return this.sweeps.trigger();
 	}
 
 	/**

@@ -34,12 +34,12 @@ public final class TimeLimit {
 	/**
 	 * Apply a timeout to a stage.
 	 * @param stage the stage, which is not cancelled and may still complete later
-	 * @param late supplies the result at the timeout, or throws the exception to fail
-	 * with; called at most once, on a background thread
+	 * @param onTimeout supplies the result at the timeout, or throws the exception to
+	 * fail with; called at most once, on a background thread
 	 * @return completes with the stage, or with the fallback at the timeout
 	 */
-	public static <T> CompletionStage<T> bound(HubContext context, CompletionStage<T> stage, Duration limit,
-			Supplier<? extends T> late) {
+	public static <T> CompletionStage<T> withTimeout(HubContext context, CompletionStage<T> stage, Duration limit,
+			Supplier<? extends T> onTimeout) {
 		if (stage.toCompletableFuture().isDone()) {
 			return stage;
 		}
@@ -47,7 +47,7 @@ public final class TimeLimit {
 		AtomicBoolean decided = new AtomicBoolean();
 		Cancellable timer = context.later((limit.compareTo(SHORTEST) > 0) ? limit : SHORTEST, () -> {
 			if (decided.compareAndSet(false, true)) {
-				complete(result, late);
+				complete(result, onTimeout);
 			}
 		});
 		stage.whenComplete((value, failure) -> {
@@ -67,14 +67,15 @@ public final class TimeLimit {
 
 	/**
 	 * Wait for a reply of the directory until a deadline.
-	 * @param answer the reply, which may still complete later
+	 * @param reply the reply, which may still complete later
 	 * @param deadline the deadline on the monotonic clock
 	 * @return completes with the reply, or fails with a
 	 * {@link ProcessUnavailableException} at the deadline
 	 */
-	public static <T> CompletionStage<T> answered(HubContext context, CompletionStage<T> answer, long deadline) {
-		return bound(context, answer, left(context, deadline), () -> {
-			throw unanswered(context);
+	public static <T> CompletionStage<T> withDirectoryDeadline(HubContext context, CompletionStage<T> reply,
+			long deadline) {
+		return withTimeout(context, reply, remaining(context, deadline), () -> {
+			throw directoryTimeoutException(context);
 		});
 	}
 
@@ -85,15 +86,16 @@ public final class TimeLimit {
 	 * @param what describes the awaited operation, for the log
 	 * @return completes with the reply, or fails at the timeout
 	 */
-	public static <T> CompletionStage<T> whileItAnswers(HubContext context, String what, CompletionStage<T> answer) {
-		return bound(context, answer, context.directoryTimeout(), () -> {
+	public static <T> CompletionStage<T> withDirectoryTimeout(HubContext context, String what,
+			CompletionStage<T> reply) {
+		return withTimeout(context, reply, context.directoryTimeout(), () -> {
 			logger.warn("Hub '%s' continues without waiting for %s: the directory has not responded for %s"
 				.formatted(context.hubId(), what, context.directoryTimeout()));
-			throw unanswered(context);
+			throw directoryTimeoutException(context);
 		});
 	}
 
-	private static ProcessUnavailableException unanswered(HubContext context) {
+	private static ProcessUnavailableException directoryTimeoutException(HubContext context) {
 		return new ProcessUnavailableException(context.hubId(), null,
 				"The directory of hub '%s' did not answer in time".formatted(context.hubId()));
 	}
@@ -102,7 +104,7 @@ public final class TimeLimit {
 	 * Return the time remaining until a deadline on the monotonic clock, which is
 	 * negative if the deadline has passed.
 	 */
-	public static Duration left(HubContext context, long deadline) {
+	public static Duration remaining(HubContext context, long deadline) {
 		return Duration.ofNanos(deadline - context.now());
 	}
 

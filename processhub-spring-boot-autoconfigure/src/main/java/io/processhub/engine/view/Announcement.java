@@ -5,12 +5,13 @@
 
 package io.processhub.engine.view;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The announcement that a node sends to the other nodes.
@@ -35,7 +36,7 @@ public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 		// An announcement from a node of the first release ends here
 		int protocol = (reader.remaining() > 0) ? reader.readInt() : 0;
 		return new Announcement((protocol < Protocol.OLDEST) ? record.foreign()
-				: record.speaking(protocol, reader.readBoolean(), NodeTraits.readFrom(reader)), history);
+				: record.withProtocol(protocol, reader.readBoolean(), NodeTraits.readFrom(reader)), history);
 	}
 
 	/**

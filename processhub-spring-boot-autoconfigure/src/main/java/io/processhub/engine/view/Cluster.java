@@ -40,23 +40,23 @@ import io.processhub.supervisor.ProcessType;
  * @param types the process types that each target can run, by node id; empty if all nodes
  * can run the same types as this node has
  * @param protocol the highest protocol version that all nodes support
- * @param agreement the settings that are known to be the same on all nodes
+ * @param sharedSettings the settings that are known to be the same on all nodes
  * @param topology the zones and labels of the nodes
  * @param replication the process types whose state the nodes replicate
  * @since 0.1.0
  */
 public record Cluster(HubView view, Placement placement, int replicas, boolean quorum, Map<String, String> members,
 		Map<String, HubNode> foreign, boolean complete, int silent, Map<String, Set<String>> types, int protocol,
-		Agreement agreement, Topology topology, ReplicatedTypes replication) {
+		SharedSettings sharedSettings, Topology topology, ReplicatedTypes replication) {
 
 	Cluster with(boolean quorum, int silent) {
 		return new Cluster(this.view, this.placement, this.replicas, quorum, this.members, this.foreign, this.complete,
-				silent, this.types, this.protocol, this.agreement, this.topology, this.replication);
+				silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication);
 	}
 
 	public Cluster with(Placement placement) {
 		return new Cluster(this.view, placement, this.replicas, this.quorum, this.members, this.foreign, this.complete,
-				this.silent, this.types, this.protocol, this.agreement, this.topology, this.replication);
+				this.silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication);
 	}
 
 	/**
@@ -67,7 +67,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 */
 	public @Nullable HubNode target(StoredSpec spec) {
 		HubNode target = null;
-		for (HubNode node : this.placement.nodes(spec.id(), spec.nodes(), wanted(spec))) {
+		for (HubNode node : this.placement.nodes(spec.id(), spec.nodes(), candidateCount(spec))) {
 			if (mayRun(node, spec) && !this.topology.lacksStore(node, spec.type())) {
 				target = node;
 				break;
@@ -92,14 +92,14 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	public List<HubNode> targets(StoredSpec spec, Collection<HubNode> kept) {
 		int all = this.view.targets().size();
 		if (this.topology.zones() == all) {
-			return Stream.concat(kept.stream(), candidates(spec, wanted(spec)).stream())
+			return Stream.concat(kept.stream(), candidates(spec, candidateCount(spec)).stream())
 				.distinct()
 				.limit(this.replicas)
 				.toList();
 		}
 		// Ranking all nodes is slow in a large cluster and a few are usually enough, so
 		// widen the search step by step
-		for (int wanted = wanted(spec);; wanted *= 4) {
+		for (int wanted = candidateCount(spec);; wanted *= 4) {
 			List<HubNode> targets = this.topology.spread(kept, candidates(spec, wanted), this.replicas);
 			if (wanted >= all || this.topology.countZones(targets) >= Math.min(this.replicas, this.topology.zones())) {
 				return targets;
@@ -121,7 +121,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 * Return how many candidate nodes to request from the placement. All targets are
 	 * needed if some of them may be unable to run the process.
 	 */
-	private int wanted(StoredSpec spec) {
+	private int candidateCount(StoredSpec spec) {
 		return (this.types.isEmpty() && spec.labels().isEmpty() && !this.topology.isAnyWithoutStore()) ? this.replicas
 				: Math.max(1, this.view.targets().size());
 	}
@@ -169,7 +169,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 * @return the names of the nodes that the process is bound to, or else a description
 	 * of the labels that it requires
 	 */
-	public String placeOf(StoredSpec spec) {
+	public String describeRequiredNode(StoredSpec spec) {
 		return spec.nodes().isEmpty() ? Labels.describe(labels(spec)) : String.join(", ", spec.nodes());
 	}
 
@@ -182,15 +182,15 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	 * processes in the store.
 	 */
 	public boolean stores(String type) {
-		return this.agreement.stores(type);
+		return this.sharedSettings.stores(type);
 	}
 
 	/**
 	 * Return whether all nodes that have a process type are known to passivate its
 	 * processes and to activate them for the same id pattern.
 	 */
-	public boolean wakes(String type) {
-		return this.agreement.wakes(type);
+	public boolean passivates(String type) {
+		return this.sharedSettings.passivates(type);
 	}
 
 	/**
@@ -250,7 +250,7 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	/**
 	 * Return whether this node accepts processes.
 	 */
-	public boolean takesHere() {
+	public boolean acceptsProcessesHere() {
 		return this.view.targets().contains(this.view.local());
 	}
 

@@ -59,7 +59,7 @@ public final class Heartbeats {
 	public Heartbeats(Membership membership, Requests requests) {
 		// Add one, because the first heartbeat may be sent immediately after a message
 		// from the member has arrived
-		this.limit = (int) (membership.maxSilence().toNanos() / membership.heartbeatInterval().toNanos()) + 1;
+		this.limit = (int) (membership.heartbeatTimeout().toNanos() / membership.heartbeatInterval().toNanos()) + 1;
 		this.requests = requests;
 	}
 
@@ -71,7 +71,7 @@ public final class Heartbeats {
 	 */
 	public boolean beat(Collection<String> members) {
 		int key = FIRST_KEY + Math.floorMod(this.count++, KEYS);
-		members.forEach((member) -> this.requests.tell(member, key, this.beat));
+		members.forEach((member) -> this.requests.sendOneWay(member, key, this.beat));
 		this.silence.keySet().retainAll(members);
 		this.beating.retainAll(members);
 		members.forEach((member) -> this.silence.putIfAbsent(member, 0));
@@ -88,7 +88,7 @@ public final class Heartbeats {
 	 * themselves. Either they have just joined, or they are configured without a quorum
 	 * and send none. They must be polled to find out whether they are alive.
 	 */
-	Collection<String> mute() {
+	Collection<String> membersWithoutHeartbeats() {
 		return this.silence.keySet().stream().filter((member) -> !this.beating.contains(member)).toList();
 	}
 

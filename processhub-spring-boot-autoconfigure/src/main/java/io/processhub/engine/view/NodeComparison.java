@@ -6,8 +6,10 @@
 package io.processhub.engine.view;
 
 import java.util.List;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.view.NodeRecord.Status;
@@ -44,11 +46,11 @@ final class NodeComparison {
 					+ "behave like that release")
 				.formatted(node, hub));
 		}
-		List<String> differences = self.agreement().differences(record.agreement());
+		List<String> differences = self.sharedSettings().differences(record.sharedSettings());
 		if (!differences.isEmpty()) {
 			logger.warn("Node %s of hub '%s' has other settings than this node: %s. %s".formatted(node, hub,
 					String.join(", ", differences),
-					self.agreement().placesLike(record.agreement()) ? "They should be the same on all nodes"
+					self.sharedSettings().placesLike(record.sharedSettings()) ? "They should be the same on all nodes"
 							: "Until they are the same on all nodes, no processes move between nodes that differ"));
 		}
 	}

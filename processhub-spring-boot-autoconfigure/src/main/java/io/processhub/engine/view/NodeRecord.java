@@ -23,31 +23,31 @@ import io.processhub.wire.WireWriter;
  * of the hub to the next on the same member
  * @param types the names of the process types that the node has and whose required labels
  * it has
- * @param agreement the settings that should be the same on all nodes
+ * @param sharedSettings the settings that should be the same on all nodes
  * @param protocol the newest protocol version that the node supports
  * @param drained whether a user has drained the node, so that it accepts no processes but
  * stays in the cluster
  * @param traits the zone and the labels of the node
  * @since 0.1.0
  */
-public record NodeRecord(HubNode node, Status status, long version, Set<String> types, Agreement agreement,
+public record NodeRecord(HubNode node, Status status, long version, Set<String> types, SharedSettings sharedSettings,
 		int protocol, boolean drained, NodeTraits traits) {
 
 	private static final Status[] SENT = { Status.JOINING, Status.UP, Status.LEAVING, Status.DOWN };
 
 	NodeRecord with(Status status) {
-		return new NodeRecord(this.node, status, this.version + 1, this.types, this.agreement, this.protocol, false,
-				this.traits);
+		return new NodeRecord(this.node, status, this.version + 1, this.types, this.sharedSettings, this.protocol,
+				false, this.traits);
 	}
 
 	NodeRecord withTraits(NodeTraits traits) {
-		return new NodeRecord(this.node, this.status, this.version + 1, this.types, this.agreement, this.protocol,
+		return new NodeRecord(this.node, this.status, this.version + 1, this.types, this.sharedSettings, this.protocol,
 				this.drained, traits);
 	}
 
 	NodeRecord withDrained(boolean drained) {
-		return new NodeRecord(this.node, this.status, this.version, this.types, this.agreement, this.protocol, drained,
-				this.traits);
+		return new NodeRecord(this.node, this.status, this.version, this.types, this.sharedSettings, this.protocol,
+				drained, this.traits);
 	}
 
 	/**
@@ -55,7 +55,7 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	 */
 	NodeRecord foreign() {
 		Status status = (this.status == Status.DOWN) ? Status.DOWN : Status.FOREIGN;
-		return new NodeRecord(this.node, status, this.version, Set.of(), new Agreement(Map.of()), Protocol.OLDEST,
+		return new NodeRecord(this.node, status, this.version, Set.of(), new SharedSettings(Map.of()), Protocol.OLDEST,
 				false, NodeTraits.NONE);
 	}
 
@@ -70,7 +70,7 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	 * Return whether the node is expected to reply to announcements. Stopped and
 	 * incompatible nodes are not.
 	 */
-	boolean answers() {
+	boolean isExpectedToReply() {
 		return this.status != Status.DOWN && !isForeign();
 	}
 
@@ -78,19 +78,19 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 		writer.writeString(this.node.id()).writeString(this.node.name());
 		writer.writeByte(this.status.ordinal()).writeLong(this.version);
 		writer.writeAll(this.types, WireWriter::writeString);
-		this.agreement.writeTo(writer);
+		this.sharedSettings.writeTo(writer);
 	}
 
-	NodeRecord speaking(int protocol, boolean drained, NodeTraits traits) {
-		return new NodeRecord(this.node, this.status, this.version, this.types, this.agreement, protocol, drained,
+	NodeRecord withProtocol(int protocol, boolean drained, NodeTraits traits) {
+		return new NodeRecord(this.node, this.status, this.version, this.types, this.sharedSettings, protocol, drained,
 				traits);
 	}
 
 	public static NodeRecord readFrom(WireReader reader) {
 		HubNode node = new HubNode(WireFields.readName(reader), WireFields.readName(reader));
 		return new NodeRecord(node, reader.readEnum(SENT), reader.readLong(),
-				Set.copyOf(reader.readAll(WireReader::readString)), Agreement.readFrom(reader), Protocol.OLDEST, false,
-				NodeTraits.NONE);
+				Set.copyOf(reader.readAll(WireReader::readString)), SharedSettings.readFrom(reader), Protocol.OLDEST,
+				false, NodeTraits.NONE);
 	}
 
 	/**
@@ -99,7 +99,7 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	 */
 	static NodeRecord readForeign(WireReader reader) {
 		HubNode node = new HubNode(WireFields.readName(reader), WireFields.readName(reader));
-		return new NodeRecord(node, reader.readEnum(SENT), reader.readLong(), Set.of(), new Agreement(Map.of()),
+		return new NodeRecord(node, reader.readEnum(SENT), reader.readLong(), Set.of(), new SharedSettings(Map.of()),
 				Protocol.OLDEST, false, NodeTraits.NONE)
 			.foreign();
 	}

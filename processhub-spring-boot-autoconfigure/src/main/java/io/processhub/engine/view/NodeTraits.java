@@ -45,7 +45,7 @@ public record NodeTraits(@Nullable String zone, Map<String, String> labels, List
 	}
 
 	boolean has(Collection<String> wanted) {
-		return Labels.areAmong(wanted, this.labels);
+		return Labels.areSatisfiedBy(wanted, this.labels);
 	}
 
 	void writeTo(WireWriter writer) {

@@ -47,7 +47,7 @@ import io.processhub.time.HubScheduler;
  */
 public final class Nodes {
 
-	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
+	private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(1);
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
@@ -57,7 +57,7 @@ public final class Nodes {
 	 * The number of unanswered announcements, spanning more than a minute, after which a
 	 * member is assumed not to run the hub.
 	 */
-	private static final int MAX_SILENCE = 10;
+	private static final int MAX_UNANSWERED = 10;
 
 	private static final int MAX_DEPARTED = 1000;
 
@@ -79,7 +79,7 @@ public final class Nodes {
 
 	private final Map<String, Integer> silent = new HashMap<>();
 
-	private final Turns turns = new Turns();
+	private final AnnouncementRoundRobin roundRobin = new AnnouncementRoundRobin();
 
 	/**
 	 * The time at which each unknown member was first asked for its announcement.
@@ -124,7 +124,7 @@ public final class Nodes {
 	 * How long a new member may take to announce itself before it no longer counts
 	 * towards the quorum.
 	 */
-	private final Duration patience;
+	private final Duration announcementTimeout;
 
 	private NodeRecord self;
 
@@ -132,7 +132,7 @@ public final class Nodes {
 	 * Whether this node has stepped aside, which means that it could accept processes but
 	 * leaves them to other nodes.
 	 */
-	private boolean aside;
+	private boolean steppedAside;
 
 	/**
 	 * Whether this node has stepped aside because a user drained it, rather than because
@@ -144,7 +144,7 @@ public final class Nodes {
 
 	private volatile Map<String, HubNode> nodesById;
 
-	public Nodes(HubContext context, NodeTraits traits, Membership membership, Agreement agreement,
+	public Nodes(HubContext context, NodeTraits traits, Membership membership, SharedSettings sharedSettings,
 			DistributionStrategy distribution, RedundancyStrategy redundancy,
 			PartitionToleranceStrategy partitionTolerance, Requests requests, Listener listener) {
 		HubNode local = context.node();
@@ -159,7 +159,7 @@ public final class Nodes {
 		this.withdrawal = new Withdrawal(this.hub, membership);
 		this.demandsQuorum = partitionTolerance.demandsQuorum();
 		this.missingQuorum = new MissingQuorumWarning(context, this.demandsQuorum);
-		this.patience = membership.maxSilence().plus(membership.heartbeatInterval());
+		this.announcementTimeout = membership.heartbeatTimeout().plus(membership.heartbeatInterval());
 		Set<String> types = context.types()
 			.values()
 			.stream()
@@ -168,12 +168,12 @@ public final class Nodes {
 			.collect(Collectors.toUnmodifiableSet());
 		// Use the clock as the initial version, so that it supersedes the announcements
 		// of an earlier run of the hub on this member
-		this.self = new NodeRecord(local, Status.JOINING, context.now(), types, agreement, Protocol.NEWEST, false,
+		this.self = new NodeRecord(local, Status.JOINING, context.now(), types, sharedSettings, Protocol.NEWEST, false,
 				traits);
 		HubView view = new HubView(0, local, List.of(local), List.of());
 		this.cluster = new Cluster(view, distribution.placement(view), 1, false,
 				Map.of(local.id(), this.membership.local()), Map.of(), false, 0, Map.of(), Protocol.OLDEST,
-				Agreement.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()),
+				SharedSettings.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()),
 				ReplicatedTypes.NONE);
 		this.nodesById = Map.of(local.id(), local);
 	}
@@ -219,9 +219,9 @@ public final class Nodes {
 	 * Change the status of this node and announce it to all other members.
 	 * @return see {@link #announce()}
 	 */
-	public CompletableFuture<Boolean> become(Status status) {
+	public CompletableFuture<Boolean> changeStatus(Status status) {
 		synchronized (this) {
-			this.aside = false;
+			this.steppedAside = false;
 			this.drained = false;
 			this.self = this.self.with(status);
 		}
@@ -255,7 +255,7 @@ public final class Nodes {
 
 	private CompletableFuture<Boolean> stepAside(boolean drained) {
 		synchronized (this) {
-			this.aside = true;
+			this.steppedAside = true;
 			this.drained = drained;
 			this.self = this.self.with(Status.LEAVING).withDrained(drained);
 		}
@@ -283,14 +283,14 @@ public final class Nodes {
 	 * all nodes that were expected to reply did so
 	 */
 	public CompletableFuture<Boolean> announce() {
-		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+		List<CompletableFuture<Boolean>> replies = new ArrayList<>();
 		for (String member : this.membership.members()) {
 			if (!member.equals(this.membership.local())) {
-				answers.add(announceTo(member));
+				replies.add(announceTo(member));
 			}
 		}
-		return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-			.thenApply((all) -> answers.stream().allMatch(CompletableFuture::join));
+		return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+			.thenApply((all) -> replies.stream().allMatch(CompletableFuture::join));
 	}
 
 	/**
@@ -302,7 +302,7 @@ public final class Nodes {
 		synchronized (this) {
 			missed = new TreeSet<>(this.silent.keySet());
 		}
-		this.turns.next(this.membership.members(), this.membership.local(), missed).forEach(this::announceTo);
+		this.roundRobin.next(this.membership.members(), this.membership.local(), missed).forEach(this::announceTo);
 	}
 
 	private CompletableFuture<Boolean> announceTo(String member) {
@@ -315,15 +315,15 @@ public final class Nodes {
 			current = self();
 			before = this.known.get(member);
 		}
-		return this.requests.ask(member, MessageKind.ANNOUNCE, 64, ANSWER_TIMEOUT, current::writeTo)
-			.handle((answer, failure) -> {
+		return this.requests.ask(member, MessageKind.ANNOUNCE, 64, REPLY_TIMEOUT, current::writeTo)
+			.handle((reply, failure) -> {
 				if (failure == null) {
-					learn(member, Announcement.readFrom(answer), before);
+					learn(member, Announcement.readFrom(reply), before);
 				}
 				else {
 					unanswered(member);
 				}
-				return failure == null || before == null || !before.answers();
+				return failure == null || before == null || !before.isExpectedToReply();
 			});
 	}
 
@@ -351,13 +351,13 @@ public final class Nodes {
 	 * different nodes.
 	 * @return see {@link #announce()}
 	 */
-	public CompletableFuture<Boolean> startOver() {
+	public CompletableFuture<Boolean> resetAfterMerge() {
 		synchronized (this) {
 			this.departed.clear();
 			// Keep the counts of the members that are assumed not to run the hub, because
 			// the merge does not change that
-			this.silent.values().removeIf((silence) -> silence < MAX_SILENCE);
-			this.quorum.startOver();
+			this.silent.values().removeIf((silence) -> silence < MAX_UNANSWERED);
+			this.quorum.clearLost();
 		}
 		refresh();
 		return announce();
@@ -378,7 +378,7 @@ public final class Nodes {
 	private void learn(String member, Announcement announcement, @Nullable NodeRecord basis) {
 		NodeRecord record = announcement.record();
 		synchronized (this) {
-			this.quorum.learn(announcement.history(), this.scheduler.nanoTime());
+			this.quorum.merge(announcement.history(), this.scheduler.nanoTime());
 			NodeRecord before = this.known.get(member);
 			if (before == null || before == basis || before.version() - record.version() < 0) {
 				learn(member, record, before);
@@ -422,7 +422,7 @@ public final class Nodes {
 					.filter((member) -> !member.equals(this.membership.local()))
 					.toList()
 				: current.others().stream().map((node) -> current.member(node.id())).filter(Objects::nonNull).toList());
-		this.heartbeats.mute().forEach(this::announceTo);
+		this.heartbeats.membersWithoutHeartbeats().forEach(this::announceTo);
 		return found;
 	}
 
@@ -489,7 +489,7 @@ public final class Nodes {
 		Cluster before;
 		Cluster after;
 		boolean needed;
-		List<String> strangers = new ArrayList<>();
+		List<String> newMembers = new ArrayList<>();
 		List<String> members = this.membership.members();
 		Set<String> current = new HashSet<>(members);
 		synchronized (this) {
@@ -499,13 +499,13 @@ public final class Nodes {
 				boolean gone = !current.contains(entry.getKey()) && this.seen.contains(entry.getKey());
 				if (gone && !isElsewhere(entry.getKey(), entry.getValue().node(), current)) {
 					this.departed.putIfAbsent(entry.getValue().node().id(), now);
-					if (Quorum.isMissed(entry.getValue())) {
+					if (Quorum.countsAsLost(entry.getValue())) {
 						missed.put(entry.getKey(), entry.getValue().node());
 					}
 				}
 				return gone;
 			});
-			this.quorum.miss(missed, this.known, this.self.node(), now);
+			this.quorum.recordLost(missed, this.known, this.self.node(), now);
 			this.seen.clear();
 			this.seen.addAll(members);
 			this.silent.keySet().retainAll(current);
@@ -513,22 +513,22 @@ public final class Nodes {
 			for (String member : members) {
 				if (!member.equals(this.membership.local()) && !this.known.containsKey(member)
 						&& this.asked.putIfAbsent(member, now) == null) {
-					strangers.add(member);
+					newMembers.add(member);
 				}
 			}
 			if (before.quorum()) {
-				this.quorum.forget(now);
+				this.quorum.expireLost(now);
 			}
-			after = look(members, before);
-			needed = this.aside && after.view().targets().isEmpty();
+			after = calculateCluster(members, before);
+			needed = this.steppedAside && after.view().targets().isEmpty();
 			if (needed) {
 				// No other node accepts processes, so accept them again. This is
 				// permanent, because otherwise two stopping nodes would step aside for
 				// each other forever
-				this.aside = false;
+				this.steppedAside = false;
 				this.drained = false;
 				this.self = this.self.with(Status.UP);
-				after = look(members, before);
+				after = calculateCluster(members, before);
 			}
 			this.cluster = after;
 			this.nodesById = after.nodesById();
@@ -536,10 +536,10 @@ public final class Nodes {
 		current.removeIf(this.membership::lacksHub);
 		this.requests.membersChanged(current);
 		if (self().record().status() != Status.DOWN) {
-			strangers.forEach(this::announceTo);
+			newMembers.forEach(this::announceTo);
 		}
-		if (this.demandsQuorum && !strangers.isEmpty()) {
-			this.scheduler.schedule(this.patience, this::refresh);
+		if (this.demandsQuorum && !newMembers.isEmpty()) {
+			this.scheduler.schedule(this.announcementTimeout, this::refresh);
 		}
 		this.missingQuorum.clusterChanged(after);
 		this.listener.changed(before, after);
@@ -555,7 +555,7 @@ public final class Nodes {
 					&& members.contains(other.getKey()));
 	}
 
-	private Cluster look(List<String> members, Cluster before) {
+	private Cluster calculateCluster(List<String> members, Cluster before) {
 		Map<String, NodeRecord> current = new LinkedHashMap<>();
 		List<HubNode> unknown = new ArrayList<>();
 		for (String member : members) {
@@ -564,7 +564,7 @@ public final class Nodes {
 				current.put(member, record);
 			}
 			else if (record == null && !this.membership.lacksHub(member)
-					&& this.silent.getOrDefault(member, 0) < MAX_SILENCE) {
+					&& this.silent.getOrDefault(member, 0) < MAX_UNANSWERED) {
 				unknown.add(new HubNode(member, this.membership.address(member)));
 			}
 		}
@@ -577,7 +577,7 @@ public final class Nodes {
 		Cluster cluster = this.views.calculate(this.self, current, unknown.isEmpty(), before);
 		// A stopped node no longer counts itself and does no work, so it keeps its last
 		// quorum result
-		boolean quorum = (this.self.status() == Status.DOWN) ? before.quorum() : this.quorum.isThere(cluster.view(),
+		boolean quorum = (this.self.status() == Status.DOWN) ? before.quorum() : this.quorum.hasQuorum(cluster.view(),
 				cluster.foreign().values(), silent,
 				before.quorum() ? unknown.stream().filter((member) -> isExpected(member.id())).toList() : List.of());
 		return cluster.with(quorum && !this.withdrawal.isActive(), silent.size());
@@ -588,7 +588,7 @@ public final class Nodes {
 	 * still expected. After that time, it no longer counts towards the quorum.
 	 */
 	private boolean isExpected(String member) {
-		return this.scheduler.nanoTime() - this.asked.getOrDefault(member, 0L) < this.patience.toNanos();
+		return this.scheduler.nanoTime() - this.asked.getOrDefault(member, 0L) < this.announcementTimeout.toNanos();
 	}
 
 	/**
@@ -607,7 +607,7 @@ public final class Nodes {
 		List<NodeRecord> others = Stream.concat(Stream.of(this.self), this.known.values().stream())
 			.filter((record) -> !nodeIds.contains(record.node().id()) && current.member(record.node().id()) != null)
 			.toList();
-		return this.quorum.isThere(current.view(), current.foreign().values(), others, List.of());
+		return this.quorum.hasQuorum(current.view(), current.foreign().values(), others, List.of());
 	}
 
 	/**
@@ -617,7 +617,7 @@ public final class Nodes {
 	 * @param largest the largest cluster size that the side would know
 	 */
 	public synchronized boolean isQuorumOf(List<HubNode> side, int lost, int largest) {
-		return !side.isEmpty() && this.quorum.isThere(new HubView(0, side.get(0), side, side), lost, largest);
+		return !side.isEmpty() && this.quorum.hasQuorum(new HubView(0, side.get(0), side, side), lost, largest);
 	}
 
 	/**

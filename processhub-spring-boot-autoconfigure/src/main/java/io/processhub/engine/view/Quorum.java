@@ -51,7 +51,7 @@ final class Quorum {
 
 	private final Duration memory;
 
-	private final Namesakes namesakes = new Namesakes();
+	private final DuplicateNameDetector duplicateNames = new DuplicateNameDetector();
 
 	/**
 	 * The time at which each node was lost, keyed by its place.
@@ -81,8 +81,8 @@ final class Quorum {
 	 * @param expected the members that have just joined, which count as nodes while their
 	 * announcement is pending
 	 */
-	boolean isThere(HubView view, Collection<HubNode> foreign, List<NodeRecord> silent, List<HubNode> expected) {
-		int lost = this.lost.size() + (int) silent.stream().filter(Quorum::isMissed).count();
+	boolean hasQuorum(HubView view, Collection<HubNode> foreign, List<NodeRecord> silent, List<HubNode> expected) {
+		int lost = this.lost.size() + (int) silent.stream().filter(Quorum::countsAsLost).count();
 		List<HubNode> nodes = new ArrayList<>(view.nodes());
 		nodes.addAll(foreign);
 		List<HubNode> targets = new ArrayList<>(view.targets());
@@ -101,7 +101,7 @@ final class Quorum {
 	 * @param largest the largest cluster size that the side knows; the current value is
 	 * used instead if a reset has made it smaller
 	 */
-	boolean isThere(HubView side, int lost, int largest) {
+	boolean hasQuorum(HubView side, int lost, int largest) {
 		return this.strategy.hasQuorum(side, new ClusterHistory(Math.min(largest, this.largest), lost));
 	}
 
@@ -137,14 +137,14 @@ final class Quorum {
 	 * Record that a message has arrived from a member.
 	 */
 	void heard(String member, long now) {
-		this.namesakes.heard(member, now);
+		this.duplicateNames.heard(member, now);
 	}
 
 	/**
 	 * Return whether the departure of a node counts as a loss, rather than as an orderly
 	 * shutdown.
 	 */
-	static boolean isMissed(NodeRecord record) {
+	static boolean countsAsLost(NodeRecord record) {
 		return record.status() == Status.UP || record.status() == Status.JOINING || record.drained();
 	}
 
@@ -154,7 +154,7 @@ final class Quorum {
 	 * @param known the other nodes that are present, by member
 	 * @param now the time on the monotonic clock
 	 */
-	void miss(Map<String, HubNode> missed, Map<String, NodeRecord> known, HubNode self, long now) {
+	void recordLost(Map<String, HubNode> missed, Map<String, NodeRecord> known, HubNode self, long now) {
 		Map<String, HubNode> others = new HashMap<>();
 		if (!missed.isEmpty()) {
 			known.forEach((member, record) -> {
@@ -164,16 +164,16 @@ final class Quorum {
 			});
 		}
 		missed.forEach((member, node) -> {
-			long namesakes = others.entrySet()
+			long sameNameCount = others.entrySet()
 				.stream()
 				.filter((other) -> other.getValue().name().equals(node.name())
-						&& this.namesakes.haveMet(member, other.getKey()))
+						&& this.duplicateNames.wereActiveTogether(member, other.getKey()))
 				.count();
 			boolean local = self.name().equals(node.name());
-			this.lost.put(place(node.name(), (int) namesakes + (local ? 2 : 1)), now);
+			this.lost.put(place(node.name(), (int) sameNameCount + (local ? 2 : 1)), now);
 			others.put(member, node);
 		});
-		this.namesakes.retain(known.keySet());
+		this.duplicateNames.retain(known.keySet());
 	}
 
 	/**
@@ -181,7 +181,7 @@ final class Quorum {
 	 * called while there is no quorum, because the passing of time alone must not restore
 	 * it.
 	 */
-	void forget(long now) {
+	void expireLost(long now) {
 		this.lost.values().removeIf((time) -> now - time > this.memory.toNanos());
 	}
 
@@ -189,7 +189,7 @@ final class Quorum {
 	 * Forget all lost nodes, because this node has joined another side of a network
 	 * partition and adopts the history of that side.
 	 */
-	void startOver() {
+	void clearLost() {
 		this.lost.clear();
 	}
 
@@ -223,7 +223,7 @@ final class Quorum {
 	 * @param now the time on the monotonic clock
 	 * @return whether the other node knew of a newer reset
 	 */
-	boolean learn(Snapshot other, long now) {
+	boolean merge(Snapshot other, long now) {
 		if (other.resets() < this.resets) {
 			return false;
 		}

@@ -32,7 +32,7 @@ public record ReplicatedTypes(boolean isUsed, Set<String> offered, Set<String> e
 		Set<String> offered = new HashSet<>();
 		Set<String> excluded = new HashSet<>();
 		for (NodeRecord node : nodes) {
-			Set<String> replicated = node.agreement().replicatedTypes();
+			Set<String> replicated = node.sharedSettings().replicatedTypes();
 			offered.addAll(replicated);
 			node.types().stream().filter((type) -> !replicated.contains(type)).forEach(excluded::add);
 		}

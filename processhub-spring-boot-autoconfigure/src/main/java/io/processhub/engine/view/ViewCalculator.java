@@ -48,7 +48,7 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 		kinds.add(this.localTypes.keySet());
 		Map<String, NodeTraits> traits = new HashMap<>();
 		int protocol = Protocol.NEWEST;
-		Agreement common = self.agreement();
+		SharedSettings common = self.sharedSettings();
 		for (Map.Entry<String, NodeRecord> member : records.entrySet()) {
 			NodeRecord record = member.getValue();
 			memberOf.put(record.node().id(), member.getKey());
@@ -62,8 +62,8 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			// processes that the other nodes cannot run
 			kinds.add(record.types());
 			protocol = Math.min(protocol, record.protocol());
-			common = common.common(record.agreement(), record.types());
-			if (record.status() == Status.UP && self.agreement().placesLike(record.agreement())) {
+			common = common.common(record.sharedSettings(), record.types());
+			if (record.status() == Status.UP && self.sharedSettings().placesLike(record.sharedSettings())) {
 				targets.add(record.node());
 				types.put(record.node().id(), record.types());
 			}

@@ -54,7 +54,7 @@ final class Withdrawal {
 	Withdrawal(String hub, Membership membership) {
 		this.hub = hub;
 		this.membership = membership;
-		this.gracePeriod = Math.max(1, membership.maxSilence().dividedBy(membership.heartbeatInterval()) / 2);
+		this.gracePeriod = Math.max(1, membership.heartbeatTimeout().dividedBy(membership.heartbeatInterval()) / 2);
 	}
 
 	/**

@@ -14,7 +14,7 @@
  * its member gets a new UUID after a network partition has healed.
  * <p>
  * Processes are placed on nodes that are {@code UP}, have the process type, and have the
- * same placement settings ({@code Agreement}). Nodes with different settings would
+ * same placement settings ({@code SharedSettings}). Nodes with different settings would
  * migrate processes back and forth.
  * <p>
  * <b>Quorum.</b> Hazelcast is slow to remove several unresponsive members, so a hub that

@@ -79,7 +79,7 @@ final class ApplicationModules {
 
 	private boolean needsModule(Class<?> type) {
 		if (type.isInterface() || type.isPrimitive() || type == Object.class || Surrogate.of(type) != null
-				|| DataTypes.hasFormOfItsOwn(this.standard.constructType(type))) {
+				|| DataTypes.hasDedicatedSerializer(this.standard.constructType(type))) {
 			return false;
 		}
 		return NameableClasses.isJdk(type) || !isReadable(this.standard, type)

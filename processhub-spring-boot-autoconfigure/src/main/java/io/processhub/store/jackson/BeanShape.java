@@ -164,7 +164,7 @@ final class BeanShape {
 		if (member == null || writer.getClass() != BeanPropertyWriter.class || hasOwnForm(member)) {
 			return new Property(writer, null, null);
 		}
-		Slot slot = plans.slot(writer.getType(), member.hasAnnotation(JsonTypeInfo.class) ? member : null);
+		TypeSlot slot = plans.slot(writer.getType(), member.hasAnnotation(JsonTypeInfo.class) ? member : null);
 		boolean filled = writer.getType().isContainerType() && !writer.getType().isArrayType() && setter != null
 				&& setter.getMember() instanceof AnnotatedField;
 		return new Property(writer, slot, filled ? initial(writer, plans) : null);
@@ -300,7 +300,7 @@ final class BeanShape {
 	 * @param slot its slot, or {@code null} if annotations give it a form of its own
 	 * @param initial the container that a new instance has there, if any
 	 */
-	record Property(BeanPropertyWriter writer, @Nullable Slot slot, @Nullable InitialContainer initial) {
+	record Property(BeanPropertyWriter writer, @Nullable TypeSlot slot, @Nullable InitialContainer initial) {
 
 		@Nullable Object get(Object owner) {
 			return get(this.writer, owner);

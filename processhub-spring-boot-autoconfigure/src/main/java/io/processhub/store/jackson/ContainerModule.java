@@ -47,13 +47,13 @@ final class ContainerModule extends SimpleModule {
 			LinkedHashSet.class, HashSet.class, LinkedHashSet.class, HashMap.class, LinkedHashMap.class);
 
 	ContainerModule() {
-		setDeserializerModifier(new Filling());
+		setDeserializerModifier(new ContainerPropertyModifier());
 	}
 
 	@Override
 	public void setupModule(SetupContext context) {
 		super.setupModule(context);
-		context.addAbstractTypeResolver(new Ordering());
+		context.addAbstractTypeResolver(new OrderedTypeResolver());
 	}
 
 	/**
@@ -93,7 +93,7 @@ final class ContainerModule extends SimpleModule {
 	/**
 	 * Maps set and map types to implementations that preserve insertion order.
 	 */
-	private static final class Ordering extends AbstractTypeResolver {
+	private static final class OrderedTypeResolver extends AbstractTypeResolver {
 
 		@Override
 		public @Nullable JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
@@ -106,7 +106,7 @@ final class ContainerModule extends SimpleModule {
 	/**
 	 * Wraps each collection or map field in a {@link FilledProperty}.
 	 */
-	private static final class Filling extends ValueDeserializerModifier {
+	private static final class ContainerPropertyModifier extends ValueDeserializerModifier {
 
 		private static final long serialVersionUID = 1L;
 
@@ -162,7 +162,7 @@ final class ContainerModule extends SimpleModule {
 			if (value instanceof Content) {
 				return false;
 			}
-			return isAsGood(value, current) || hasReferences(context) || (HintDeserializer.isHinted(value, context)
+			return canReplace(value, current) || hasReferences(context) || (HintDeserializer.isHinted(value, context)
 					&& !value.getClass().isArray() && !ContainerKind.of(value).isLike(ContainerKind.of(current)));
 		}
 
@@ -171,7 +171,7 @@ final class ContainerModule extends SimpleModule {
 		 * That is preferable, because the existing one may be shared with other
 		 * instances.
 		 */
-		private boolean isAsGood(Object value, Object current) {
+		private boolean canReplace(Object value, Object current) {
 			return !Modifier.isFinal(((AnnotatedField) getMember()).getModifiers())
 					&& current.getClass().isInstance(value);
 		}

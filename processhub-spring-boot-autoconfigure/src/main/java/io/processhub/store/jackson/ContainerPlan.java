@@ -40,7 +40,7 @@ final class ContainerPlan extends Plan {
 
 	private final @Nullable ContainerKind readAs;
 
-	private final Slot content;
+	private final TypeSlot content;
 
 	private final @Nullable KeyPlan keys;
 
@@ -59,7 +59,7 @@ final class ContainerPlan extends Plan {
 
 	private final boolean hasOwnFields;
 
-	ContainerPlan(Slot slot, Class<?> found, Plans plans) {
+	ContainerPlan(TypeSlot slot, Class<?> found, Plans plans) {
 		JavaType type = slot.type();
 		boolean map = Map.class.isAssignableFrom(found);
 		Object empty = plans.mappers().readOrNull(map ? "{}" : "[]", type);

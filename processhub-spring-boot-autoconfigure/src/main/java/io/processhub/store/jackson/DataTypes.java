@@ -81,7 +81,7 @@ final class DataTypes {
 			return isData(config, type.getContentType(), owners)
 					&& (type.getKeyType() == null || isData(config, type.getKeyType(), owners));
 		}
-		if (hasFormOfItsOwn(type)) {
+		if (hasDedicatedSerializer(type)) {
 			return true;
 		}
 		Class<?> raw = type.getRawClass();
@@ -90,7 +90,7 @@ final class DataTypes {
 		}
 		boolean data = !isOpen(raw)
 				&& (Modifier.isAbstract(raw.getModifiers()) ? raw.isAnnotationPresent(JsonTypeInfo.class)
-						: canBeMade(type))
+						: isInstantiable(type))
 				&& fields(raw).allMatch((field) -> isData(config, type(config, type, field), owners))
 				&& subtypes(raw).allMatch((subtype) -> isData(config, config.constructType(subtype), owners));
 		owners.remove(raw);
@@ -106,7 +106,7 @@ final class DataTypes {
 				&& !type.isSealed() && !Modifier.isFinal(type.getModifiers());
 	}
 
-	static boolean hasFormOfItsOwn(JavaType type) {
+	static boolean hasDedicatedSerializer(JavaType type) {
 		try {
 			ValueSerializer<?> serializer = PLAIN._serializationContext().findValueSerializer(type);
 			return !(serializer instanceof BeanSerializerBase || serializer instanceof UnknownSerializer);
@@ -116,7 +116,7 @@ final class DataTypes {
 		}
 	}
 
-	private static boolean canBeMade(JavaType type) {
+	private static boolean isInstantiable(JavaType type) {
 		try {
 			return PLAIN._deserializationContext().findRootValueDeserializer(type) instanceof BeanDeserializerBase bean
 					&& (bean.getValueInstantiator().canCreateUsingDefault()
@@ -214,7 +214,7 @@ final class DataTypes {
 					.noneMatch((kind) -> kind.isAssignableFrom(type) || type.isAssignableFrom(kind))
 				&& !(Lock.class.isAssignableFrom(type) && !type.isInterface())
 				&& !(ReadWriteLock.class.isAssignableFrom(type) && !type.isInterface())
-				&& !hasFormOfItsOwn(PLAIN.constructType(type));
+				&& !hasDedicatedSerializer(PLAIN.constructType(type));
 	}
 
 	/**

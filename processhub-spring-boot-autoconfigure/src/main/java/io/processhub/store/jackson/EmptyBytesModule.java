@@ -30,7 +30,7 @@ final class EmptyBytesModule extends SimpleModule {
 			@Override
 			public ValueDeserializer<?> modifyArrayDeserializer(DeserializationConfig config, ArrayType type,
 					BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-				return type.hasRawClass(byte[].class) ? new Unsharing(deserializer) : deserializer;
+				return type.hasRawClass(byte[].class) ? new EmptyBytesDeserializer(deserializer) : deserializer;
 			}
 
 		});
@@ -39,15 +39,15 @@ final class EmptyBytesModule extends SimpleModule {
 	/**
 	 * Replaces the shared array.
 	 */
-	private static final class Unsharing extends DelegatingDeserializer {
+	private static final class EmptyBytesDeserializer extends DelegatingDeserializer {
 
-		Unsharing(ValueDeserializer<?> delegate) {
+		EmptyBytesDeserializer(ValueDeserializer<?> delegate) {
 			super(delegate);
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> delegate) {
-			return new Unsharing(delegate);
+			return new EmptyBytesDeserializer(delegate);
 		}
 
 		@Override

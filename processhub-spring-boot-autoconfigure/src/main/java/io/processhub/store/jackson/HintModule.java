@@ -45,7 +45,7 @@ final class HintModule extends SimpleModule {
 
 	HintModule(Mappers mappers) {
 		this.mappers = mappers;
-		setDeserializerModifier(new Decorating(mappers));
+		setDeserializerModifier(new HintModifier(mappers));
 	}
 
 	@Override
@@ -91,13 +91,13 @@ final class HintModule extends SimpleModule {
 	/**
 	 * Decorates the deserializers of values and keys.
 	 */
-	private static final class Decorating extends ValueDeserializerModifier {
+	private static final class HintModifier extends ValueDeserializerModifier {
 
 		private static final long serialVersionUID = 1L;
 
 		private final transient Mappers mappers;
 
-		Decorating(Mappers mappers) {
+		HintModifier(Mappers mappers) {
 			this.mappers = mappers;
 		}
 

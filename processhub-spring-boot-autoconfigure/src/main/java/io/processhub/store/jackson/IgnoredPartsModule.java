@@ -107,8 +107,8 @@ final class IgnoredPartsModule extends SimpleModule {
 		return new SimpleFilterProvider().addFilter(FILTER, filter);
 	}
 
-	PlainParts introspector() {
-		return new PlainParts() {
+	StateIntrospector introspector() {
+		return new StateIntrospector() {
 
 			@Override
 			boolean isStored(MapperConfig<?> config, JavaType type, Class<?> owner) {

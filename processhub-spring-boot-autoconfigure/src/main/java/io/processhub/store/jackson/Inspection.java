@@ -104,7 +104,7 @@ final class Inspection {
 		return this.ignored;
 	}
 
-	void visit(Slot slot, @Nullable Object value, Position position) {
+	void visit(TypeSlot slot, @Nullable Object value, Position position) {
 		visit(slot, value, position, null);
 	}
 
@@ -112,7 +112,7 @@ final class Inspection {
 	 * Visit a part.
 	 * @param initial the container that the owner of the part creates for it, if any
 	 */
-	void visit(Slot slot, @Nullable Object value, Position position, @Nullable InitialContainer initial) {
+	void visit(TypeSlot slot, @Nullable Object value, Position position, @Nullable InitialContainer initial) {
 		if (slot.isExact()) {
 			return;
 		}

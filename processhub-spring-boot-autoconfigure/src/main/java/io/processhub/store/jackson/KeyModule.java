@@ -68,7 +68,7 @@ final class KeyModule extends SimpleModule {
 			public ValueSerializer<?> modifyKeySerializer(SerializationConfig config, JavaType type,
 					BeanDescription.Supplier description, ValueSerializer<?> serializer) {
 				boolean json = serializer instanceof JDKKeySerializers.Default
-						&& !NameableClasses.isJdk(type.getRawClass()) && !DataTypes.hasFormOfItsOwn(type)
+						&& !NameableClasses.isJdk(type.getRawClass()) && !DataTypes.hasDedicatedSerializer(type)
 						&& (hasGeneratedText(type) || fromText(type) == null);
 				if (json) {
 					return new JsonKeySerializer(type, KeyModule.this.codec);

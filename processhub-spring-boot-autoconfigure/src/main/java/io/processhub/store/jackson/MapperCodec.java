@@ -81,7 +81,7 @@ final class MapperCodec implements StoreCodec {
 			if (type instanceof NamedValues) {
 				json.write(StoredDocument.NAMED);
 			}
-			return recorder.places();
+			return recorder.paths();
 		}
 	}
 

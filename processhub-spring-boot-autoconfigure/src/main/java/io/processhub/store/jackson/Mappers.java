@@ -34,9 +34,10 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class Mappers {
 
-	private final Supplier<JsonMapper> first = SingletonSupplier.of(() -> builder(new WholeParts()).build());
+	private final Supplier<JsonMapper> first = SingletonSupplier
+		.of(() -> builder(new LegacyStateIntrospector()).build());
 
-	private final JsonMapper released = builder(new PlainParts()).build();
+	private final JsonMapper released = builder(new StateIntrospector()).build();
 
 	private final IgnoredPartsModule ignored = new IgnoredPartsModule(this.released);
 

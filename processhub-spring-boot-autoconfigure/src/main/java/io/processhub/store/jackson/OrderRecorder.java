@@ -23,7 +23,7 @@ import tools.jackson.core.util.JsonGeneratorDelegate;
  */
 final class OrderRecorder extends JsonGeneratorDelegate {
 
-	private final Set<String> places = new LinkedHashSet<>();
+	private final Set<String> paths = new LinkedHashSet<>();
 
 	OrderRecorder(JsonGenerator target) {
 		super(target, false);
@@ -32,8 +32,8 @@ final class OrderRecorder extends JsonGeneratorDelegate {
 	/**
 	 * Return the paths of the recorded containers.
 	 */
-	Set<String> places() {
-		return this.places;
+	Set<String> paths() {
+		return this.paths;
 	}
 
 	@Override
@@ -62,14 +62,14 @@ final class OrderRecorder extends JsonGeneratorDelegate {
 
 	private void record(@Nullable Object value) {
 		if (value instanceof PriorityQueue || value instanceof PriorityBlockingQueue
-				|| (value instanceof SortedSet<?> set && isOwn(set.comparator()))
-				|| (value instanceof SortedMap<?, ?> map && isOwn(map.comparator()))) {
+				|| (value instanceof SortedSet<?> set && isCustom(set.comparator()))
+				|| (value instanceof SortedMap<?, ?> map && isCustom(map.comparator()))) {
 			String place = streamWriteContext().pathAsPointer().toString();
-			this.places.add(place.isEmpty() ? place : place.substring(1).replace('/', '.'));
+			this.paths.add(place.isEmpty() ? place : place.substring(1).replace('/', '.'));
 		}
 	}
 
-	private static boolean isOwn(@Nullable Comparator<?> order) {
+	private static boolean isCustom(@Nullable Comparator<?> order) {
 		return order != null && order != Comparator.naturalOrder();
 	}
 

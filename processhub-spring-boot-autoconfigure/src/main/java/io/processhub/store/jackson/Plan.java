@@ -8,9 +8,9 @@ package io.processhub.store.jackson;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * How the values of one class are kept in one {@link Slot}. A plan is derived once from
- * Jackson's serializers and deserializers, and the first value that uses it is read back
- * to confirm it.
+ * How the values of one class are kept in one {@link TypeSlot}. A plan is derived once
+ * from Jackson's serializers and deserializers, and the first value that uses it is read
+ * back to confirm it.
  */
 abstract class Plan {
 

@@ -35,7 +35,7 @@ import tools.jackson.databind.type.TypeFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Chooses the {@link Plan} for a class in a {@link Slot}.
+ * Chooses the {@link Plan} for a class in a {@link TypeSlot}.
  */
 final class Plans {
 
@@ -44,7 +44,7 @@ final class Plans {
 
 	private final Mappers mappers;
 
-	private final Map<JavaType, Slot> slots = new ConcurrentHashMap<>();
+	private final Map<JavaType, TypeSlot> slots = new ConcurrentHashMap<>();
 
 	private final Map<JavaType, Optional<BeanShape>> shapes = new ConcurrentHashMap<>();
 
@@ -56,9 +56,9 @@ final class Plans {
 		return this.mappers;
 	}
 
-	Slot slot(JavaType type, @Nullable AnnotatedMember annotated) {
-		return (annotated != null) ? new Slot(this, type, annotated)
-				: this.slots.computeIfAbsent(type, (key) -> new Slot(this, type, null));
+	TypeSlot slot(JavaType type, @Nullable AnnotatedMember annotated) {
+		return (annotated != null) ? new TypeSlot(this, type, annotated)
+				: this.slots.computeIfAbsent(type, (key) -> new TypeSlot(this, type, null));
 	}
 
 	/**
@@ -74,7 +74,7 @@ final class Plans {
 		return shape.orElse(null);
 	}
 
-	Plan create(Slot slot, Class<?> found) {
+	Plan create(TypeSlot slot, Class<?> found) {
 		try {
 			if (found == Void.class) {
 				return forNull(slot.type());
@@ -97,7 +97,7 @@ final class Plans {
 	private boolean hasTransientContent(Class<?> type) {
 		return !Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)
 				&& TransientContent.isPossibleIn(type)
-				&& !DataTypes.hasFormOfItsOwn(this.mappers.current().constructType(type))
+				&& !DataTypes.hasDedicatedSerializer(this.mappers.current().constructType(type))
 				&& !this.mappers.modules().handles(type) && !isRestoredByAccessors(type);
 	}
 
@@ -128,7 +128,7 @@ final class Plans {
 		return Plan.of((value, position, inspection) -> inspection.hint(position, hint));
 	}
 
-	@Nullable TypeSerializer typeIds(Slot slot) {
+	@Nullable TypeSerializer typeIds(TypeSlot slot) {
 		SerializationContext context = this.mappers.current()._serializationContext();
 		AnnotatedMember annotated = slot.annotated();
 		// On a container, the annotation of a property applies to the content
@@ -136,7 +136,7 @@ final class Plans {
 				? context.findPropertyTypeSerializer(slot.type(), annotated) : context.findTypeSerializer(slot.type());
 	}
 
-	private Plan withTypeId(Slot slot, Class<?> found, TypeSerializer typeIds) {
+	private Plan withTypeId(TypeSlot slot, Class<?> found, TypeSerializer typeIds) {
 		BeanShape shape = shape(specialize(slot.type(), found));
 		if (shape == null) {
 			return Plan.doubting(Doubt.TYPE_ID);
@@ -168,7 +168,7 @@ final class Plans {
 		};
 	}
 
-	private Plan withoutTypeId(Slot slot, Class<?> found) {
+	private Plan withoutTypeId(TypeSlot slot, Class<?> found) {
 		JavaType declared = slot.type();
 		Scalars.Scalar scalar = Scalars.of(found);
 		if (scalar != null) {
@@ -214,10 +214,10 @@ final class Plans {
 		});
 	}
 
-	private Plan forReference(Slot slot, Class<?> found) {
+	private Plan forReference(TypeSlot slot, Class<?> found) {
 		JavaType declared = slot.type();
 		boolean same = declared.hasRawClass(found);
-		Slot content = slot(same ? declared.getContentType() : TypeFactory.unknownType(), slot.annotated());
+		TypeSlot content = slot(same ? declared.getContentType() : TypeFactory.unknownType(), slot.annotated());
 		return Plan.of((value, position, inspection) -> {
 			inspection.hint(position, same ? null : found.getName());
 			Object inner = DataTypes.content(value);
@@ -232,13 +232,13 @@ final class Plans {
 		});
 	}
 
-	private Plan forArray(Slot slot, Class<?> found) {
+	private Plan forArray(TypeSlot slot, Class<?> found) {
 		JavaType declared = slot.type();
 		boolean same = declared.hasRawClass(found);
 		if (!same && !this.mappers.allowed().canName(found, declared.getRawClass())) {
 			return Plan.doubting(Doubt.UNNAMED);
 		}
-		Slot elements = slot(
+		TypeSlot elements = slot(
 				same ? declared.getContentType() : this.mappers.current().constructType(found.getComponentType()),
 				slot.annotated());
 		return Plan.of((value, position, inspection) -> {
@@ -306,7 +306,7 @@ final class Plans {
 
 	private Plan forOwnForm(JavaType declared, Class<?> found) {
 		boolean hinted = !declared.hasRawClass(found) && canName(found, declared) && isReadByHint(declared);
-		boolean ownForm = DataTypes.hasFormOfItsOwn(specialize(declared, found));
+		boolean ownForm = DataTypes.hasDedicatedSerializer(specialize(declared, found));
 		Doubt doubt = NameableClasses.isJdk(found) ? Doubt.NOT_DATA
 				: (!hinted && !declared.hasRawClass(found) && isReadByHint(declared)) ? Doubt.UNNAMED
 						: (ownForm || this.mappers.isReadable(found)) ? Doubt.OWN_FORM : Doubt.NO_CONSTRUCTOR;

@@ -126,7 +126,7 @@ final class ReadBackComparison {
 		}
 		return type == Object.class || value instanceof Lock || value instanceof ReadWriteLock
 				|| value instanceof StampedLock
-				|| (DataTypes.hasFormOfItsOwn(typeOf(value)) && hasSameJson(value, read));
+				|| (DataTypes.hasDedicatedSerializer(typeOf(value)) && hasSameJson(value, read));
 	}
 
 	private boolean isSameObject(Object value, Object read, Position position, Doubt doubt) {
@@ -276,7 +276,7 @@ final class ReadBackComparison {
 				unequal.add(part);
 			}
 		}
-		Counterparts<Part> counterparts = new Counterparts<>(byKey.values().stream().flatMap(List::stream).toList(),
+		ElementMatcher<Part> counterparts = new ElementMatcher<>(byKey.values().stream().flatMap(List::stream).toList(),
 				(part, copy) -> compareParts(part, copy, doubt), doubt);
 		return unequal.stream().allMatch(counterparts::pair);
 	}

@@ -27,7 +27,7 @@ final class RootPart {
 
 	private final Position position;
 
-	private final Slot slot;
+	private final TypeSlot slot;
 
 	private final Plans plans;
 
@@ -47,7 +47,7 @@ final class RootPart {
 		this.writer = plans.mappers().current().writer().forType(declared);
 	}
 
-	Slot slot() {
+	TypeSlot slot() {
 		return this.slot;
 	}
 

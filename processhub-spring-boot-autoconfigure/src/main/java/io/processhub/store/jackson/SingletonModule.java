@@ -29,7 +29,7 @@ final class SingletonModule extends SimpleModule {
 	private static final long serialVersionUID = 1L;
 
 	SingletonModule() {
-		setDeserializerModifier(new Finding());
+		setDeserializerModifier(new SingletonModifier());
 	}
 
 	static boolean isSingleton(Class<?> type) {
@@ -48,7 +48,7 @@ final class SingletonModule extends SimpleModule {
 	/**
 	 * Replaces the deserializers of singleton classes.
 	 */
-	private static final class Finding extends ValueDeserializerModifier {
+	private static final class SingletonModifier extends ValueDeserializerModifier {
 
 		private static final long serialVersionUID = 1L;
 

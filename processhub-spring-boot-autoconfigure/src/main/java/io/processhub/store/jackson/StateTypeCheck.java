@@ -70,7 +70,7 @@ final class StateTypeCheck {
 		else if (DataTypes.isNeverData(raw)) {
 			report(Doubt.NOT_DATA, type, position, strict && type.isAbstract());
 		}
-		else if (!NameableClasses.isJdk(raw) && !type.isAbstract() && !DataTypes.hasFormOfItsOwn(type)
+		else if (!NameableClasses.isJdk(raw) && !type.isAbstract() && !DataTypes.hasDedicatedSerializer(type)
 				&& Surrogate.forDeclared(raw) == null) {
 			checkClass(type, position, strict && raw.getName().startsWith(this.application)
 					&& !DataTypes.hasJacksonAnnotation(raw.getAnnotations()));

@@ -23,17 +23,17 @@ final class IndexedAccess {
 	 */
 	private static final String BY_INDEX = "; SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
 
-	private static final String IN_ITS_ORDER = BY_INDEX
+	private static final String IN_INDEX_ORDER = BY_INDEX
 			+ "; SET LOCAL enable_sort = off; SET LOCAL plan_cache_mode = force_generic_plan";
 
-	private final CommittedReads transaction;
+	private final ReadCommittedTransactions transaction;
 
-	IndexedAccess(CommittedReads transaction) {
+	IndexedAccess(ReadCommittedTransactions transaction) {
 		this.transaction = transaction;
 	}
 
 	<T> T read(Supplier<T> read) {
-		return this.transaction.isPostgresql() ? with(IN_ITS_ORDER, read) : this.transaction.read(read);
+		return this.transaction.isPostgresql() ? with(IN_INDEX_ORDER, read) : this.transaction.read(read);
 	}
 
 	<T> T change(Supplier<T> change) {

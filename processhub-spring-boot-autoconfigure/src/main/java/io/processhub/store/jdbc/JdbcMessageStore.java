@@ -47,9 +47,9 @@ final class JdbcMessageStore implements MessageStore {
 
 	private final JdbcTemplate jdbc;
 
-	private final CommittedReads transaction;
+	private final ReadCommittedTransactions transaction;
 
-	private final DataSource ofTransactions;
+	private final DataSource applicationDataSource;
 
 	private final String table;
 
@@ -59,11 +59,11 @@ final class JdbcMessageStore implements MessageStore {
 
 	private final TransactionMarkers markers;
 
-	JdbcMessageStore(JdbcTemplate jdbc, CommittedReads transaction, DataSource ofTransactions, String table,
-			MessageRows rows, AcknowledgedSaves acknowledged, TransactionMarkers markers) {
+	JdbcMessageStore(JdbcTemplate jdbc, ReadCommittedTransactions transaction, DataSource applicationDataSource,
+			String table, MessageRows rows, AcknowledgedSaves acknowledged, TransactionMarkers markers) {
 		this.jdbc = jdbc;
 		this.transaction = transaction;
-		this.ofTransactions = ofTransactions;
+		this.applicationDataSource = applicationDataSource;
 		this.table = table;
 		this.rows = rows;
 		this.acknowledged = acknowledged;
@@ -88,7 +88,8 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public @Nullable MessageTransaction transaction() {
-		return TransactionEnd.isOpen() ? SendingTransaction.on(this.ofTransactions, this.rows, this.markers) : null;
+		return TransactionEnd.isOpen() ? JdbcMessageTransaction.on(this.applicationDataSource, this.rows, this.markers)
+				: null;
 	}
 
 	@Override

@@ -47,26 +47,26 @@ import io.processhub.store.jdbc.StateRows.Row;
  */
 public final class JdbcProcessStore implements ProcessStore {
 
-	static final int RUNS = 0;
+	static final int RUNNING = 0;
 
-	static final int SLEEPS = 1;
+	static final int PASSIVATED = 1;
 
 	static final int REMOVED = 2;
 
-	private static final int[] PHASES = { RUNS, SLEEPS, REMOVED };
+	private static final int[] PHASES = { RUNNING, PASSIVATED, REMOVED };
 
 	/**
 	 * The number of slots that one statement queries.
 	 */
-	private static final int SLOTS = 16;
+	private static final int SLOTS_PER_QUERY = 16;
 
 	static final String SELECT = "SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC FROM ";
 
-	private final DataSource ofTransactions;
+	private final DataSource applicationDataSource;
 
 	private final JdbcTemplate jdbc;
 
-	private final CommittedReads transaction;
+	private final ReadCommittedTransactions transaction;
 
 	private final Clock clock;
 
@@ -78,7 +78,7 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	private final Tombstones tombstones;
 
-	private final SleepingRows sleeping;
+	private final PassivatedRows passivated;
 
 	private final RemovedRows removed;
 
@@ -103,42 +103,42 @@ public final class JdbcProcessStore implements ProcessStore {
 	/**
 	 * Create a store without durable messages that has its own connections.
 	 * @param dataSource the data source for the store's own statements
-	 * @param ofTransactions the application's data source for the same database, in whose
-	 * transactions state can be saved
+	 * @param applicationDataSource the application's data source for the same database,
+	 * in whose transactions state can be saved
 	 * @param tablePrefix the prefix of the table name
 	 * @param clock the clock for the modification times of rows
 	 */
-	public JdbcProcessStore(DataSource dataSource, DataSource ofTransactions, String tablePrefix, Clock clock) {
-		this(dataSource, ofTransactions, tablePrefix, clock,
+	public JdbcProcessStore(DataSource dataSource, DataSource applicationDataSource, String tablePrefix, Clock clock) {
+		this(dataSource, applicationDataSource, tablePrefix, clock,
 				"This JdbcProcessStore was created without a table of messages");
 	}
 
 	/**
 	 * Create a store that can also support durable messages.
 	 * @param dataSource the data source for the store's own statements
-	 * @param ofTransactions the application's data source for the same database, in whose
-	 * transactions state can be saved
+	 * @param applicationDataSource the application's data source for the same database,
+	 * in whose transactions state can be saved
 	 * @param tablePrefix the prefix of the table names
 	 * @param clock the clock for the modification times of rows
 	 * @param noMessages the reason why there is no message table, or {@code null} if
 	 * there is one
 	 */
-	public JdbcProcessStore(DataSource dataSource, DataSource ofTransactions, String tablePrefix, Clock clock,
+	public JdbcProcessStore(DataSource dataSource, DataSource applicationDataSource, String tablePrefix, Clock clock,
 			@Nullable String noMessages) {
-		this.ofTransactions = ofTransactions;
+		this.applicationDataSource = applicationDataSource;
 		this.jdbc = new StoreTemplate(dataSource);
-		this.transaction = new CommittedReads(dataSource);
+		this.transaction = new ReadCommittedTransactions(dataSource);
 		this.clock = clock;
 		this.table = tablePrefix + "PROCESS";
 		this.tombstones = new Tombstones(this.jdbc, this.table, REMOVED);
 		this.states = new StateRows(this.table, clock);
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
-		this.sleeping = new SleepingRows(this.jdbc, this.transaction, this.table, clock);
+		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.markers = new TransactionMarkers(dataSource, this.table, clock);
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states);
-		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, ofTransactions, tablePrefix + "MESSAGE",
-				this.messageRows, this.states.acknowledged(), this.markers);
+		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
+				tablePrefix + "MESSAGE", this.messageRows, this.states.acknowledged(), this.markers);
 		this.noMessages = noMessages;
 	}
 
@@ -165,7 +165,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	public Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
 		Map<String, Long> epochs = new HashMap<>();
 		this.transaction.read(() -> this.states.read(this.jdbc, hub, ids, false)).forEach((id, row) -> {
-			if (row.phase() == RUNS) {
+			if (row.phase() == RUNNING) {
 				epochs.put(id, row.epoch());
 			}
 		});
@@ -174,7 +174,7 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public @Nullable StoreTransaction transaction() {
-		return OpenTransaction.on(this.ofTransactions, this.states, this.messageRows, this.markers);
+		return JdbcStoreTransaction.on(this.applicationDataSource, this.states, this.messageRows, this.markers);
 	}
 
 	@Override
@@ -189,7 +189,7 @@ public final class JdbcProcessStore implements ProcessStore {
 							+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND (INCARNATION = ? OR EPOCH < ?)",
 					sorted.stream()
 						.filter((request) -> request.epoch() == 0)
-						.map((request) -> new Object[] { RemovedRows.mark(now), now, request.id(), hub,
+						.map((request) -> new Object[] { RemovedRows.wakeAtOf(now), now, request.id(), hub,
 								request.incarnation(), request.below() })
 						.toList());
 			List<RemoveRequest> ended = sorted.stream().filter((request) -> request.epoch() == 0).toList();
@@ -215,12 +215,12 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public List<Boolean> sleep(String hub, List<SleepRequest> requests) {
-		return this.sleeping.sleep(hub, requests);
+		return this.passivated.passivate(hub, requests);
 	}
 
 	@Override
 	public List<StoredProcess> asleep(String hub, Collection<String> ids) {
-		return this.transaction.read(() -> this.sleeping.find(hub, ids));
+		return this.transaction.read(() -> this.passivated.find(hub, ids));
 	}
 
 	@Override
@@ -231,12 +231,12 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public List<StoredProcess> due(String hub, Instant until, int limit) {
-		return this.transaction.read(() -> this.sleeping.due(hub, until, limit));
+		return this.transaction.read(() -> this.passivated.due(hub, until, limit));
 	}
 
 	@Override
 	public Set<String> removeAsleep(String hub, Collection<String> ids) {
-		return this.sleeping.remove(hub, ids);
+		return this.passivated.remove(hub, ids);
 	}
 
 	static void update(JdbcTemplate jdbc, String statement, List<Object[]> arguments) {
@@ -253,7 +253,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	public void forgetRemoved(String hub, Duration age) {
 		long until = this.clock.millis() - age.toMillis();
 		this.states.acknowledged().forgetUntil(until);
-		this.removed.forget(hub, until);
+		this.removed.purge(hub, until);
 		if (!this.transaction.isPostgresql()) {
 			this.markers.deleteAbandoned(this.jdbc, this.transaction);
 		}
@@ -262,7 +262,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	@Override
 	public List<StoredProcess> processes(String hub, int fromSlot, int toSlot) {
 		return this.transaction.read(() -> this.jdbc.query(
-				SELECT + this.table + " WHERE HUB_ID = ? AND PHASE = " + RUNS + " AND SLOT BETWEEN ? AND ?",
+				SELECT + this.table + " WHERE HUB_ID = ? AND PHASE = " + RUNNING + " AND SLOT BETWEEN ? AND ?",
 				JdbcProcessStore::process, hub, fromSlot, toSlot));
 	}
 
@@ -271,8 +271,8 @@ public final class JdbcProcessStore implements ProcessStore {
 		List<Integer> all = List.copyOf(slots);
 		return this.transaction.read(() -> {
 			Map<Integer, Long> epochs = new HashMap<>();
-			for (int from = 0; from < all.size(); from += SLOTS) {
-				epochs(hub, all.subList(from, Math.min(from + SLOTS, all.size())), epochs);
+			for (int from = 0; from < all.size(); from += SLOTS_PER_QUERY) {
+				epochs(hub, all.subList(from, Math.min(from + SLOTS_PER_QUERY, all.size())), epochs);
 			}
 			return epochs;
 		});
@@ -306,11 +306,11 @@ public final class JdbcProcessStore implements ProcessStore {
 		// With some collations, PostgreSQL cannot derive the start of the index range
 		// from the LIKE pattern, so the prefix is also given as a lower bound
 		return this.transaction.read(() -> this.jdbc.query(
-				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE, WAKE_AT, CASE WHEN PHASE = " + RUNS
+				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE, WAKE_AT, CASE WHEN PHASE = " + RUNNING
 						+ " THEN BOOK END, CHANGED_AT FROM " + this.table + " WHERE PROCESS_ID > ? AND PROCESS_ID >= ? "
 						+ "AND PROCESS_ID LIKE ? ESCAPE '!' AND HUB_ID = ? AND PHASE < " + REMOVED
 						+ " ORDER BY PROCESS_ID LIMIT " + limit,
-				(row, number) -> new ListedProcess(process(row, number), row.getInt(6) == SLEEPS,
+				(row, number) -> new ListedProcess(process(row, number), row.getInt(6) == PASSIVATED,
 						MessageRows.time(row, 7), row.getBytes(8), Instant.ofEpochMilli(row.getLong(9))),
 				after, prefix, prefix.replaceAll("[!%_]", "!$0") + "%", hub));
 	}

@@ -36,7 +36,7 @@ final class MessageQueues {
 	 * The maximum body size in bytes for batch reads. Larger messages are read one at a
 	 * time.
 	 */
-	private static final int SMALL = 16 * 1024;
+	private static final int MAX_BATCHED_BODY_SIZE = 16 * 1024;
 
 	private final JdbcTemplate jdbc;
 
@@ -51,8 +51,8 @@ final class MessageQueues {
 	}
 
 	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
-		String part = "(SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= " + SMALL
-				+ " THEN BODY END AS SMALL_BODY" + ofProcess(MessageRows.WAITING, limit) + ")";
+		String part = "(SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
+				+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY" + ofProcess(MessageRows.WAITING, limit) + ")";
 		Map<String, List<Row>> rows = new HashMap<>();
 		this.jdbc.query(String.join(" UNION ALL ", Collections.nCopies(processIds.size(), part)), (row) -> {
 			rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())

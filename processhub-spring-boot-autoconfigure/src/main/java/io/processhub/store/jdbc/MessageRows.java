@@ -101,9 +101,10 @@ final class MessageRows {
 	void add(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
 		String insert = insertStatement();
 		List<Object[]> rows = messages.stream().map((message) -> values(hub, message)).toList();
-		String unlessThere = messages.stream().anyMatch((message) -> message.key() != null) ? unlessThere(jdbc) : "";
-		if (unlessThere != null) {
-			JdbcProcessStore.update(jdbc, insert + unlessThere, rows);
+		String skipDuplicate = messages.stream().anyMatch((message) -> message.key() != null)
+				? skipDuplicateClause(jdbc) : "";
+		if (skipDuplicate != null) {
+			JdbcProcessStore.update(jdbc, insert + skipDuplicate, rows);
 			return;
 		}
 		for (Object[] row : rows) {
@@ -122,7 +123,7 @@ final class MessageRows {
 	 */
 	@Nullable Long insert(JdbcTemplate jdbc, String hub, NewMessage message) {
 		String statement = insertStatement()
-				+ ((message.key() != null) ? Objects.requireNonNullElse(unlessThere(jdbc), "") : "");
+				+ ((message.key() != null) ? Objects.requireNonNullElse(skipDuplicateClause(jdbc), "") : "");
 		KeyHolder keys = new GeneratedKeyHolder();
 		try {
 			// The column name is in lower case because the PostgreSQL driver quotes it
@@ -171,7 +172,7 @@ final class MessageRows {
 	 * {@code null} if the database has none. On PostgreSQL, a duplicate key error would
 	 * abort the transaction.
 	 */
-	private static @Nullable String unlessThere(JdbcTemplate jdbc) {
+	private static @Nullable String skipDuplicateClause(JdbcTemplate jdbc) {
 		return switch (StoreTemplate.product(jdbc)) {
 			case "PostgreSQL" -> " ON CONFLICT (MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL DO NOTHING";
 			case "MySQL", "MariaDB" -> " ON DUPLICATE KEY UPDATE FORMAT = FORMAT";

@@ -25,19 +25,19 @@ final class RemovedRows {
 	/**
 	 * The offset in milliseconds, which is almost nine thousand years.
 	 */
-	private static final long AHEAD = 1L << 48;
+	private static final long WAKE_AT_OFFSET = 1L << 48;
 
-	private static final int PART = 500;
+	private static final int BATCH_SIZE = 500;
 
 	private final JdbcTemplate jdbc;
 
-	private final CommittedReads transaction;
+	private final ReadCommittedTransactions transaction;
 
 	private final String table;
 
-	private final Set<String> marked = ConcurrentHashMap.newKeySet();
+	private final Set<String> backfilledHubs = ConcurrentHashMap.newKeySet();
 
-	RemovedRows(JdbcTemplate jdbc, CommittedReads transaction, String table) {
+	RemovedRows(JdbcTemplate jdbc, ReadCommittedTransactions transaction, String table) {
 		this.jdbc = jdbc;
 		this.transaction = transaction;
 		this.table = table;
@@ -46,29 +46,29 @@ final class RemovedRows {
 	/**
 	 * Return the {@code WAKE_AT} value for a process that was removed at the given time.
 	 */
-	static long mark(long removedAt) {
-		return AHEAD + removedAt;
+	static long wakeAtOf(long removedAt) {
+		return WAKE_AT_OFFSET + removedAt;
 	}
 
 	/**
 	 * Delete the rows of the processes that were removed up to the given time.
 	 */
-	void forget(String hub, long until) {
-		if (!this.marked.contains(hub) && !markOthers(hub)) {
-			this.marked.add(hub);
+	void purge(String hub, long until) {
+		if (!this.backfilledHubs.contains(hub) && !backfillWakeAt(hub)) {
+			this.backfilledHubs.add(hub);
 		}
 		String old = " WHERE WAKE_AT BETWEEN ? AND ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
-				+ " AND CHANGED_AT <= ? ORDER BY WAKE_AT LIMIT " + PART;
+				+ " AND CHANGED_AT <= ? ORDER BY WAKE_AT LIMIT " + BATCH_SIZE;
 		List<Row> rows;
 		// Continue after the previous batch: databases clean up deleted index entries
 		// late, so a scan from the start would read them again
-		long from = AHEAD;
+		long from = WAKE_AT_OFFSET;
 		do {
-			rows = find(old, from, mark(until), hub, until);
+			rows = find(old, from, wakeAtOf(until), hub, until);
 			change("DELETE FROM " + this.table, hub, rows);
-			from = rows.isEmpty() ? from : mark(rows.get(rows.size() - 1).removedAt());
+			from = rows.isEmpty() ? from : wakeAtOf(rows.get(rows.size() - 1).removedAt());
 		}
-		while (rows.size() == PART);
+		while (rows.size() == BATCH_SIZE);
 	}
 
 	/**
@@ -76,14 +76,16 @@ final class RemovedRows {
 	 * without setting it. Such nodes may still be running.
 	 * @return whether there were any such rows
 	 */
-	private boolean markOthers(String hub) {
+	private boolean backfillWakeAt(String hub) {
 		boolean found = false;
 		for (Integer slot = slotAfter(-1); slot != null; slot = slotAfter(slot)) {
-			List<Row> rows = find(" WHERE SLOT = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
-					+ " AND (WAKE_AT IS NULL OR WAKE_AT < " + AHEAD + ") LIMIT " + 20 * PART, slot, hub);
-			for (int from = 0; from < rows.size(); from += PART) {
-				change("UPDATE " + this.table + " SET WAKE_AT = CHANGED_AT + " + AHEAD, hub,
-						rows.subList(from, Math.min(from + PART, rows.size())));
+			List<Row> rows = find(
+					" WHERE SLOT = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
+							+ " AND (WAKE_AT IS NULL OR WAKE_AT < " + WAKE_AT_OFFSET + ") LIMIT " + 20 * BATCH_SIZE,
+					slot, hub);
+			for (int from = 0; from < rows.size(); from += BATCH_SIZE) {
+				change("UPDATE " + this.table + " SET WAKE_AT = CHANGED_AT + " + WAKE_AT_OFFSET, hub,
+						rows.subList(from, Math.min(from + BATCH_SIZE, rows.size())));
 			}
 			found |= !rows.isEmpty();
 		}

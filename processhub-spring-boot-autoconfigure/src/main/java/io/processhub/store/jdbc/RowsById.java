@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.RowCallbackHandler;
  */
 final class RowsById {
 
-	private static final int PART = 500;
+	private static final int BATCH_SIZE = 500;
 
 	private RowsById() {
 	}
@@ -35,8 +35,8 @@ final class RowsById {
 	static void query(JdbcTemplate jdbc, String select, String rest, String hub, Collection<String> ids,
 			RowCallbackHandler rows) {
 		List<String> all = List.copyOf(ids);
-		for (int from = 0; from < all.size(); from += PART) {
-			List<Object> arguments = new ArrayList<>(all.subList(from, Math.min(from + PART, all.size())));
+		for (int from = 0; from < all.size(); from += BATCH_SIZE) {
+			List<Object> arguments = new ArrayList<>(all.subList(from, Math.min(from + BATCH_SIZE, all.size())));
 			String marks = String.join(", ", Collections.nCopies(arguments.size(), "?"));
 			arguments.add(hub);
 			jdbc.query(select + " WHERE PROCESS_ID IN (" + marks + ") AND HUB_ID = ? " + rest, rows,

@@ -157,7 +157,7 @@ final class StateRows {
 		long now = this.clock.millis();
 		return jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, CHANGED_AT = ? "
-						+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNS
+						+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNNING
 						+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?" + condition,
 				saves.stream()
 					.map((save) -> new @Nullable Object[] { save.state().version(), save.state().state(),
@@ -175,7 +175,7 @@ final class StateRows {
 	record Row(int phase, long incarnation, long epoch, long revision, StoredState state) {
 
 		boolean accepts(StateSave save) {
-			return this.phase == JdbcProcessStore.RUNS && this.epoch == save.epoch();
+			return this.phase == JdbcProcessStore.RUNNING && this.epoch == save.epoch();
 		}
 
 	}

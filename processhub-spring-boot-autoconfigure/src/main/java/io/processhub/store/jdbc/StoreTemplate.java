@@ -38,29 +38,29 @@ final class StoreTemplate extends JdbcTemplate {
 	 * The SQL states of errors that triggers raise, with the standard {@code SIGNAL} and
 	 * with PostgreSQL's {@code RAISE}.
 	 */
-	private static final Set<String> OF_TRIGGERS = Set.of("45000", "P0001");
+	private static final Set<String> TRIGGER_SQL_STATES = Set.of("45000", "P0001");
 
 	/**
 	 * The MySQL error codes that concern one row but have only the generic SQL state
 	 * {@code HY000}: an invalid character for a column, and a violated check constraint.
 	 */
-	private static final Set<Integer> OF_ROWS = Set.of(1366, 3819);
+	private static final Set<Integer> ROW_ERROR_CODES = Set.of(1366, 3819);
 
 	/**
 	 * The error code of MySQL and MariaDB for a user who has exceeded an hourly quota.
 	 */
-	private static final int QUOTA = 1226;
+	private static final int QUOTA_EXCEEDED = 1226;
 
 	/**
 	 * The SQL state of PostgreSQL for a prepared statement that already exists, which
 	 * happens when a proxy shares a connection among several clients.
 	 */
-	private static final String PREPARED = "42P05";
+	private static final String DUPLICATE_PREPARED_STATEMENT = "42P05";
 
 	/**
 	 * Batches up to this number of bytes are assumed to fit into any packet.
 	 */
-	private static final int SMALL = 512 * 1024;
+	private static final int SAFE_PACKET_SIZE = 512 * 1024;
 
 	StoreTemplate(DataSource dataSource) {
 		super(dataSource);
@@ -76,9 +76,9 @@ final class StoreTemplate extends JdbcTemplate {
 		super.applyStatementSettings(statement);
 		Connection connection = statement.getConnection();
 		if ("PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
-			int silence = connection.getNetworkTimeout() / 1000;
-			if (silence > 1 && statement.getQueryTimeout() == 0) {
-				statement.setQueryTimeout(silence - 1);
+			int networkTimeout = connection.getNetworkTimeout() / 1000;
+			if (networkTimeout > 1 && statement.getQueryTimeout() == 0) {
+				statement.setQueryTimeout(networkTimeout - 1);
 			}
 		}
 	}
@@ -90,8 +90,8 @@ final class StoreTemplate extends JdbcTemplate {
 		if (isAboutRow(translated, ex)) {
 			throw new EntryRefusedException(text, translated);
 		}
-		if (translated instanceof BadSqlGrammarException && ex.getErrorCode() != QUOTA
-				&& !PREPARED.equals(ex.getSQLState())) {
+		if (translated instanceof BadSqlGrammarException && ex.getErrorCode() != QUOTA_EXCEEDED
+				&& !DUPLICATE_PREPARED_STATEMENT.equals(ex.getSQLState())) {
 			throw new StoreRefusedException(text, translated);
 		}
 		return translated;
@@ -102,8 +102,8 @@ final class StoreTemplate extends JdbcTemplate {
 		// the same row
 		boolean violation = translated instanceof DataIntegrityViolationException
 				&& !(translated instanceof DuplicateKeyException);
-		return violation || OF_TRIGGERS.contains(Objects.requireNonNullElse(ex.getSQLState(), ""))
-				|| ("HY000".equals(ex.getSQLState()) && OF_ROWS.contains(ex.getErrorCode()));
+		return violation || TRIGGER_SQL_STATES.contains(Objects.requireNonNullElse(ex.getSQLState(), ""))
+				|| ("HY000".equals(ex.getSQLState()) && ROW_ERROR_CODES.contains(ex.getErrorCode()));
 	}
 
 	/**
@@ -114,12 +114,12 @@ final class StoreTemplate extends JdbcTemplate {
 	@Override
 	public int[] batchUpdate(String sql, List<? extends Object[]> rows) {
 		long size = rows.stream().mapToLong(StoreTemplate::size).sum();
-		long limit = (size > SMALL) ? packetLimit() : Long.MAX_VALUE;
+		long limit = (size > SAFE_PACKET_SIZE) ? packetLimit() : Long.MAX_VALUE;
 		try {
 			return super.batchUpdate(sql, rows);
 		}
 		catch (DataAccessException ex) {
-			if (size + SMALL / 64 < limit) {
+			if (size + SAFE_PACKET_SIZE / 64 < limit) {
 				throw ex;
 			}
 			throw new EntryRefusedException(

@@ -60,17 +60,17 @@ final class TakenRows {
 	Map<String, TakeResult> take(String hub, List<TakeRequest> requests) {
 		long now = this.clock.millis();
 		this.states.verify(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList());
-		Map<String, StateSave> copies = missing(hub, requests);
+		Map<String, StateSave> copies = newerCopies(hub, requests);
 		// The revision is kept if the epoch does not change, because only the revision
 		// then rejects a late save. REVISION is assigned before EPOCH, because MySQL
 		// would otherwise compare with the new epoch
 		this.jdbc.batchUpdate(
-				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNS
+				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNNING
 						+ ", REVISION = CASE WHEN EPOCH = ? THEN REVISION ELSE -ABS(REVISION) END, "
 						+ "EPOCH = ?, INCARNATION = ?, NODE_NAME = ?, SPEC = ?, "
 						+ "WAKE_AT = NULL, CHANGED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> "
 						+ JdbcProcessStore.REMOVED + " AND (EPOCH < ? OR (EPOCH = ? AND PHASE = "
-						+ JdbcProcessStore.SLEEPS + ")) AND (INCARNATION = ? OR 1 = ?)",
+						+ JdbcProcessStore.PASSIVATED + ")) AND (INCARNATION = ? OR 1 = ?)",
 				requests.stream()
 					.map((request) -> new Object[] { request.epoch(), request.epoch(), request.incarnation(),
 							request.node(), request.spec(), now, request.id(), hub, request.epoch(), request.epoch(),
@@ -79,7 +79,7 @@ final class TakenRows {
 		Map<String, Row> rows = this.states.read(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList(), true);
 		Map<String, Long> others = new HashMap<>();
 		requests.stream()
-			.filter((request) -> isOther(rows.get(request.id()), request))
+			.filter((request) -> isOtherIncarnation(rows.get(request.id()), request))
 			.forEach((request) -> others.put(request.id(), request.incarnation()));
 		Set<String> before = this.tombstones.find(hub, others);
 		Map<String, Long> ended = new HashMap<>();
@@ -98,19 +98,19 @@ final class TakenRows {
 				continue;
 			}
 			if (row == null) {
-				inserts.add(new Object[] { request.id(), hub, request.slot(), JdbcProcessStore.RUNS,
+				inserts.add(new Object[] { request.id(), hub, request.slot(), JdbcProcessStore.RUNNING,
 						request.incarnation(), request.epoch(), 0, request.node(), FORMAT, request.spec(), 0, now });
 			}
 			else if (before.contains(request.id())) {
 				results.put(request.id(), new TakeResult(row.epoch(), true, null));
 				continue;
 			}
-			else if (isOther(row, request) && !removed && row.epoch() < request.epoch()) {
+			else if (isOtherIncarnation(row, request) && !removed && row.epoch() < request.epoch()) {
 				again.add(new TakeRequest(request.id(), request.slot(), request.incarnation(), request.epoch(),
 						request.node(), request.spec(), TakeCause.STARTED, request.copy()));
 				continue;
 			}
-			else if (isOther(row, request) && removed) {
+			else if (isOtherIncarnation(row, request) && removed) {
 				ended.put(request.id(), row.incarnation());
 				replacements.add(new Object[] { request.incarnation(), request.epoch(), request.node(), request.spec(),
 						now, request.id(), hub });
@@ -128,7 +128,7 @@ final class TakenRows {
 				+ "NODE_NAME, FORMAT, SPEC, STATE_VERSION, CHANGED_AT) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
 				inserts);
 		JdbcProcessStore.update(this.jdbc,
-				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNS
+				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNNING
 						+ ", INCARNATION = ?, EPOCH = ?, REVISION = 0, "
 						+ "NODE_NAME = ?, SPEC = ?, WAKE_AT = NULL, CHANGED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ?",
 				replacements);
@@ -154,7 +154,7 @@ final class TakenRows {
 	 * Return the backup copies in the requests that are newer than the state in their
 	 * rows.
 	 */
-	private Map<String, StateSave> missing(String hub, List<TakeRequest> requests) {
+	private Map<String, StateSave> newerCopies(String hub, List<TakeRequest> requests) {
 		Map<String, StateSave> copies = new TreeMap<>();
 		requests.forEach((request) -> {
 			StateSave copy = request.copy();
@@ -173,7 +173,7 @@ final class TakenRows {
 		return copies;
 	}
 
-	private static boolean isOther(@Nullable Row row, TakeRequest request) {
+	private static boolean isOtherIncarnation(@Nullable Row row, TakeRequest request) {
 		return row != null && row.incarnation() != request.incarnation();
 	}
 

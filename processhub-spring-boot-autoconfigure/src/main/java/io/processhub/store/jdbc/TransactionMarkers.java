@@ -145,7 +145,7 @@ final class TransactionMarkers {
 	 * Delete the markers of transactions that lost their connection after an implicit
 	 * commit.
 	 */
-	void deleteAbandoned(JdbcTemplate jdbc, CommittedReads transaction) {
+	void deleteAbandoned(JdbcTemplate jdbc, ReadCommittedTransactions transaction) {
 		List<Object[]> ids = transaction.read(() -> jdbc.query(
 				"SELECT PROCESS_ID FROM " + this.table + " WHERE PROCESS_ID LIKE '" + HUB + " %' AND CHANGED_AT < ?",
 				(row, number) -> new Object[] { row.getString(1) }, this.clock.millis() - MAX_AGE.toMillis()));

@@ -26,10 +26,10 @@ import org.springframework.util.Assert;
 /**
  * Determines the outcome of an application's transaction in the database, which can
  * differ from the one that its transaction manager reports. The database may have
- * {@link SilentRollback rolled back silently}. Conversely, a manager reports a rollback
- * after most failures of a commit, even if only the reply to {@code COMMIT} was lost. A
- * rollback therefore counts only if the database confirms it, and has not implicitly
- * committed any write of the store before.
+ * {@link SilentRollbackGuard rolled back silently}. Conversely, a manager reports a
+ * rollback after most failures of a commit, even if only the reply to {@code COMMIT} was
+ * lost. A rollback therefore counts only if the database confirms it, and has not
+ * implicitly committed any write of the store before.
  */
 final class TransactionWatch implements TransactionSynchronization {
 
@@ -46,7 +46,7 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private final TransactionProbe probe;
 
-	private final SilentRollback silentRollback;
+	private final SilentRollbackGuard silentRollback;
 
 	private boolean committed;
 
@@ -57,7 +57,7 @@ final class TransactionWatch implements TransactionSynchronization {
 		this.connection = key.holder().getConnection();
 		this.driverConnection = unwrap(this.connection);
 		this.probe = TransactionProbe.start(this.connection, markers);
-		this.silentRollback = new SilentRollback(key.holder(), this.probe);
+		this.silentRollback = new SilentRollbackGuard(key.holder(), this.probe);
 	}
 
 	private static Connection unwrap(Connection connection) {

@@ -8,6 +8,7 @@ package io.processhub.strategy.distribution;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
@@ -87,10 +88,10 @@ public final class ConsistentHashing implements DistributionStrategy {
 		@Override
 		public List<HubNode> nodes(String processId, int count) {
 			HashRing made = this.ring;
-			return ((made != null) ? made : make()).nodes(processId, count);
+			return ((made != null) ? made : build()).nodes(processId, count);
 		}
 
-		private synchronized HashRing make() {
+		private synchronized HashRing build() {
 			HashRing made = this.ring;
 			if (made == null) {
 				made = ConsistentHashing.this.last.with(this.targets, ConsistentHashing.this.virtualNodes);

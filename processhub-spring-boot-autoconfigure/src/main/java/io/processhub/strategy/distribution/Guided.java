@@ -53,7 +53,7 @@ public final class Guided implements DistributionStrategy {
 
 		NamedNodes(List<HubNode> targets) {
 			targets.forEach((node) -> this.nodes.putIfAbsent(node.name(), node));
-			this.unguided = WeightedChoice.even(targets);
+			this.unguided = RendezvousPlacement.even(targets);
 		}
 
 		@Override

@@ -31,7 +31,7 @@ final class HashRing {
 
 	private final List<HubNode> nodes;
 
-	private final List<List<HubNode>> alone;
+	private final List<List<HubNode>> singletonLists;
 
 	/**
 	 * The seed from which the points of each node are generated.
@@ -42,7 +42,7 @@ final class HashRing {
 
 	private HashRing(List<HubNode> nodes, long[] seeds, Points points) {
 		this.nodes = nodes;
-		this.alone = nodes.stream().map(List::of).toList();
+		this.singletonLists = nodes.stream().map(List::of).toList();
 		this.seeds = seeds;
 		this.points = points;
 	}
@@ -110,7 +110,7 @@ final class HashRing {
 		int[] owners = this.points.owners();
 		int start = this.points.next(ConsistentHashing.hash(processId));
 		if (count == 1) {
-			return this.alone.get(owners[start]);
+			return this.singletonLists.get(owners[start]);
 		}
 		List<HubNode> found = new ArrayList<>(Math.min(count, this.nodes.size()));
 		for (int i = 0; i < owners.length && found.size() < Math.min(count, this.nodes.size()); i++) {

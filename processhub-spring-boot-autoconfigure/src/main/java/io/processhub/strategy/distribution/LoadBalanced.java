@@ -59,7 +59,7 @@ public final class LoadBalanced implements LoadAwareStrategy {
 	 * The heap usage above which capacity decreases. Lower usage means little, because
 	 * the garbage collector has had no need to free much.
 	 */
-	private static final double HEAP_IN_ORDER = 0.75;
+	private static final double HEAP_THRESHOLD = 0.75;
 
 	/**
 	 * The number of queued messages that halves the capacity.
@@ -109,7 +109,7 @@ public final class LoadBalanced implements LoadAwareStrategy {
 		double cpu = mean(history, LoadSample::cpu);
 		double heap = mean(history, LoadSample::heap);
 		double queue = mean(history, LoadSample::queue);
-		double capacity = (1 - cpu * cpu) * (1 - Math.max(0, heap - HEAP_IN_ORDER) / (1 - HEAP_IN_ORDER)) * BUSY_QUEUE
+		double capacity = (1 - cpu * cpu) * (1 - Math.max(0, heap - HEAP_THRESHOLD) / (1 - HEAP_THRESHOLD)) * BUSY_QUEUE
 				/ (BUSY_QUEUE + queue);
 		return Math.max(MIN_CAPACITY, Math.min(1, capacity));
 	}
@@ -140,7 +140,8 @@ public final class LoadBalanced implements LoadAwareStrategy {
 			orphans += load.processes();
 		}
 		List<NodeLoad> current = view.targets().stream().map((node) -> load(loads, node)).toList();
-		return new WeightedChoice(view.targets(), WaterLevel.room(current, Math.max(orphans, view.targets().size())));
+		return new RendezvousPlacement(view.targets(),
+				WaterFilling.distribute(current, Math.max(orphans, view.targets().size())));
 	}
 
 	@Override
@@ -155,7 +156,7 @@ public final class LoadBalanced implements LoadAwareStrategy {
 			.map((node) -> new NodeLoad(load(loads, node).capacity(), 0))
 			.toList();
 		int total = view.targets().stream().mapToInt((node) -> load(loads, node).processes()).sum();
-		double[] room = WaterLevel.room(empty, total);
+		double[] room = WaterFilling.distribute(empty, total);
 		Map<HubNode, Integer> shares = new LinkedHashMap<>();
 		int rest = total;
 		for (int i = 0; i < room.length; i++) {

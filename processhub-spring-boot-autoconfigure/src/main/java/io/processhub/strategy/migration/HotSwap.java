@@ -86,7 +86,7 @@ public record HotSwap(boolean handover, Duration retention, boolean confirmHando
 	 * Kept small, because the processes of a batch wait for each other while they are
 	 * paused.
 	 */
-	private static final int BATCH = 64;
+	private static final int BATCH_SIZE = 64;
 
 	public HotSwap {
 		retention = Durations.bounded(retention);
@@ -96,7 +96,7 @@ public record HotSwap(boolean handover, Duration retention, boolean confirmHando
 
 	@Override
 	public int batchSize() {
-		return BATCH;
+		return BATCH_SIZE;
 	}
 
 	@Override

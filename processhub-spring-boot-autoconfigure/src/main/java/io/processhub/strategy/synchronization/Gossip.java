@@ -40,11 +40,11 @@ public record Gossip(Duration syncInterval, int recipients, boolean restrictedIn
 	public List<Relay> relays(List<HubNode> nodes, RandomGenerator random) {
 		List<HubNode> shuffled = new ArrayList<>(nodes);
 		Collections.shuffle(shuffled, new Random(random.nextLong()));
-		int told = Math.min(this.recipients, shuffled.size());
-		List<Relay> relays = new ArrayList<>(told);
-		for (int i = 0; i < told; i++) {
+		int fanOut = Math.min(this.recipients, shuffled.size());
+		List<Relay> relays = new ArrayList<>(fanOut);
+		for (int i = 0; i < fanOut; i++) {
 			List<HubNode> others = new ArrayList<>();
-			for (int k = i + told; k < shuffled.size(); k += told) {
+			for (int k = i + fanOut; k < shuffled.size(); k += fanOut) {
 				others.add(shuffled.get(k));
 			}
 			relays.add(new Relay(shuffled.get(i), others));

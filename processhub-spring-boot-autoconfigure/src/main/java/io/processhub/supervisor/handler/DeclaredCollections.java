@@ -34,7 +34,7 @@ public final class DeclaredCollections {
 	 * collection and map types other than the plain {@code Collection}, {@code List},
 	 * {@code Set} and {@code Map} interfaces.
 	 */
-	public static boolean areFit(Class<?> type) {
+	public static boolean needsConversion(Class<?> type) {
 		return !PLAIN.contains(type) && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type));
 	}
 
@@ -43,16 +43,16 @@ public final class DeclaredCollections {
 	 * @return the value itself, or a collection or map of the declared class with the
 	 * same elements
 	 */
-	public static @Nullable Object fit(@Nullable Object value, ResolvableType declared) {
+	public static @Nullable Object convert(@Nullable Object value, ResolvableType declared) {
 		if (value instanceof Optional<?> optional && isNested(declared)) {
-			Object fitting = fit(optional.orElse(null), declared.getGeneric(0));
-			return (fitting != optional.orElse(null)) ? Optional.ofNullable(fitting) : value;
+			Object converted = convert(optional.orElse(null), declared.getGeneric(0));
+			return (converted != optional.orElse(null)) ? Optional.ofNullable(converted) : value;
 		}
 		if (value instanceof Map<?, ?> map && mayDiffer(value, Map.class, declared)) {
-			return fitMap(map, declared);
+			return convertMap(map, declared);
 		}
 		if (value instanceof Collection<?> collection && mayDiffer(value, Collection.class, declared)) {
-			return fitCollection(collection, declared);
+			return convertCollection(collection, declared);
 		}
 		return value;
 	}
@@ -64,39 +64,39 @@ public final class DeclaredCollections {
 
 	private static boolean isNested(ResolvableType declared) {
 		for (ResolvableType generic : declared.getGenerics()) {
-			if (areFit(generic.toClass()) || generic.hasGenerics()) {
+			if (needsConversion(generic.toClass()) || generic.hasGenerics()) {
 				return true;
 			}
 		}
 		return false;
 	}
 
-	private static Object fitMap(Map<?, ?> map, ResolvableType declared) {
+	private static Object convertMap(Map<?, ?> map, ResolvableType declared) {
 		ResolvableType values = declared.asMap().getGeneric(1);
-		if (declared.toClass().isInstance(map) && allFit(map.values(), values)) {
+		if (declared.toClass().isInstance(map) && allMatchType(map.values(), values)) {
 			return map;
 		}
-		Map<Object, @Nullable Object> fitting = CollectionFactory.createMap(declared.toClass(),
+		Map<Object, @Nullable Object> converted = CollectionFactory.createMap(declared.toClass(),
 				declared.asMap().resolveGeneric(0), map.size());
-		map.forEach((key, each) -> fitting.put(key, fit(each, values)));
-		return fitting;
+		map.forEach((key, each) -> converted.put(key, convert(each, values)));
+		return converted;
 	}
 
-	private static Object fitCollection(Collection<?> collection, ResolvableType declared) {
+	private static Object convertCollection(Collection<?> collection, ResolvableType declared) {
 		ResolvableType elements = declared.asCollection().getGeneric(0);
 		Class<?> raw = declared.toClass();
-		if (raw.isInstance(collection) && allFit(collection, elements)) {
+		if (raw.isInstance(collection) && allMatchType(collection, elements)) {
 			return collection;
 		}
 		// For Collection, the factory would create a set, which drops duplicates
-		Collection<@Nullable Object> fitting = CollectionFactory
+		Collection<@Nullable Object> converted = CollectionFactory
 			.createCollection((raw != Collection.class) ? raw : List.class, elements.resolve(), collection.size());
-		collection.forEach((each) -> fitting.add(fit(each, elements)));
-		return fitting;
+		collection.forEach((each) -> converted.add(convert(each, elements)));
+		return converted;
 	}
 
-	private static boolean allFit(Collection<?> values, ResolvableType declared) {
-		return values.stream().allMatch((each) -> fit(each, declared) == each);
+	private static boolean allMatchType(Collection<?> values, ResolvableType declared) {
+		return values.stream().allMatch((each) -> convert(each, declared) == each);
 	}
 
 }

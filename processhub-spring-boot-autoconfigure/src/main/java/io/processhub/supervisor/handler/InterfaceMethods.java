@@ -45,9 +45,9 @@ final class InterfaceMethods {
 
 	private final Class<?> userClass;
 
-	private final Receivers receivers;
+	private final ReceiverResolver receivers;
 
-	InterfaceMethods(Class<?> userClass, Receivers receivers) {
+	InterfaceMethods(Class<?> userClass, ReceiverResolver receivers) {
 		this.userClass = userClass;
 		this.receivers = receivers;
 		ClassUtils.getAllInterfacesForClassAsSet(userClass).forEach(this::add);
@@ -61,7 +61,7 @@ final class InterfaceMethods {
 	private void check(Method method, OnOverflow overflow) {
 		String name = "@OnOverflow method %s of %s".formatted(method.getName(), this.userClass.getName());
 		Method declared = ClassUtils.getInterfaceMethodIfPossible(method, this.userClass);
-		Assert.state(isOne(method, this.userClass) && Publishers.isStream(declared.getReturnType()),
+		Assert.state(isInterfaceMethod(method, this.userClass) && Publishers.isStream(declared.getReturnType()),
 				() -> name + " must be a method of an interface that returns a Flux or a Flow.Publisher");
 		Assert.state(overflow.buffer() > 0, () -> name + " must have a buffer of 1 or more");
 	}
@@ -77,7 +77,7 @@ final class InterfaceMethods {
 	 * Return whether a method of a process class implements an interface through which
 	 * the process can be called.
 	 */
-	static boolean isOne(Method method, Class<?> userClass) {
+	static boolean isInterfaceMethod(Method method, Class<?> userClass) {
 		Class<?> owner = ClassUtils.getInterfaceMethodIfPossible(method, userClass).getDeclaringClass();
 		return owner.isInterface() && !owner.getPackageName().equals(OWN_PACKAGE);
 	}
@@ -122,8 +122,8 @@ final class InterfaceMethods {
 			Target other = this.targets.putIfAbsent(signature, target);
 			target = (other != null) ? other : target;
 		}
-		target.fit(invocation.arguments());
-		return target.takes(invocation.arguments()) ? target.handler() : null;
+		target.convertArguments(invocation.arguments());
+		return target.accepts(invocation.arguments()) ? target.handler() : null;
 	}
 
 	private @Nullable Target resolve(Class<?> type, MethodInvocation invocation) {
@@ -135,26 +135,26 @@ final class InterfaceMethods {
 		ResolvableType[] declared = new ResolvableType[method.getParameterCount()];
 		Arrays.setAll(declared, (i) -> ResolvableType.forMethodParameter(method, i, this.userClass));
 		return new Target(
-				new MessageHandler(this.receivers.reach(method, MethodInvokers.forInvocation(method)),
+				new MessageHandler(this.receivers.decorate(method, MethodInvokers.forInvocation(method)),
 						OnMessageHandlers.isReadOnly(implementation), OnMessageHandlers.isAsynchronous(implementation),
 						AnnotatedElementUtils.findMergedAnnotation(implementation, OnOverflow.class),
 						ClassUtils.getQualifiedMethodName(method, this.userClass)),
 				method.getParameterTypes(), declared);
 	}
 
-	@Nullable Class<?> named(String interfaceName) {
+	@Nullable Class<?> findInterface(String interfaceName) {
 		return this.interfaces.get(interfaceName);
 	}
 
 	private record Target(MessageHandler handler, Class<?>[] parameterTypes, ResolvableType[] declared) {
 
-		void fit(@Nullable Object[] arguments) {
+		void convertArguments(@Nullable Object[] arguments) {
 			for (int i = 0; i < Math.min(arguments.length, this.declared.length); i++) {
-				arguments[i] = DeclaredCollections.fit(arguments[i], this.declared[i]);
+				arguments[i] = DeclaredCollections.convert(arguments[i], this.declared[i]);
 			}
 		}
 
-		boolean takes(@Nullable Object[] arguments) {
+		boolean accepts(@Nullable Object[] arguments) {
 			if (arguments.length != this.parameterTypes.length) {
 				return false;
 			}

@@ -28,12 +28,12 @@ public final class MessageHandler {
 	 * outlier. Its thread may have been descheduled, which does not predict the next
 	 * invocation.
 	 */
-	private static final int FORGIVING = 32;
+	private static final int QUICK_STREAK = 32;
 
 	/**
 	 * The maximum duration with which an outlier enters the average.
 	 */
-	private static final long FORGIVEN_NANOS = 3 * QUICK_NANOS;
+	private static final long OUTLIER_CAP_NANOS = 3 * QUICK_NANOS;
 
 	private static final long UNKNOWN = -1;
 
@@ -53,7 +53,7 @@ public final class MessageHandler {
 	// An exponential moving average. Updates are racy, which only costs precision
 	private volatile long recentNanos = UNKNOWN;
 
-	private int quickOnes;
+	private int quickCount;
 
 	public MessageHandler(Invoker invoker) {
 		this(invoker, false);
@@ -119,25 +119,25 @@ public final class MessageHandler {
 		return this.invoker.invoke(instance, message, context);
 	}
 
-	public void took(long nanos) {
+	public void recordDuration(long nanos) {
 		long recent = this.recentNanos;
-		long counted = count(nanos);
+		long counted = capOutlier(nanos);
 		long updated = (recent == UNKNOWN) ? counted : recent - (recent >> 2) + (counted >> 2);
 		if (updated != recent) {
 			this.recentNanos = updated;
 		}
 	}
 
-	private long count(long nanos) {
-		int before = this.quickOnes;
+	private long capOutlier(long nanos) {
+		int before = this.quickCount;
 		if (nanos < QUICK_NANOS) {
-			if (before < FORGIVING) {
-				this.quickOnes = before + 1;
+			if (before < QUICK_STREAK) {
+				this.quickCount = before + 1;
 			}
 			return nanos;
 		}
-		this.quickOnes = 0;
-		return (before < FORGIVING) ? nanos : Math.min(nanos, FORGIVEN_NANOS);
+		this.quickCount = 0;
+		return (before < QUICK_STREAK) ? nanos : Math.min(nanos, OUTLIER_CAP_NANOS);
 	}
 
 	public boolean isQuick() {

@@ -53,7 +53,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 
 	private final ConcurrentMap<Class<?>, MessageHandler> resolved = new ConcurrentHashMap<>();
 
-	private OnMessageHandlers(Class<?> userClass, Receivers receivers, String hub, String typeName,
+	private OnMessageHandlers(Class<?> userClass, ReceiverResolver receivers, String hub, String typeName,
 			Map<Class<?>, MessageHandler> handlers) {
 		this.userClass = userClass;
 		this.hub = hub;
@@ -71,7 +71,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 	 */
 	public static OnMessageHandlers of(Class<?> userClass, UnaryOperator<Method> invocable, String hub,
 			String typeName) {
-		return of(userClass, invocable, Receivers.INSTANCES, hub, typeName);
+		return of(userClass, invocable, ReceiverResolver.INSTANCES, hub, typeName);
 	}
 
 	/**
@@ -82,13 +82,13 @@ public final class OnMessageHandlers implements MessageHandlers {
 	 * @param receivers selects the object on which each method is invoked
 	 * @throws IllegalStateException if a handler method is invalid
 	 */
-	public static OnMessageHandlers of(Class<?> userClass, UnaryOperator<Method> invocable, Receivers receivers,
+	public static OnMessageHandlers of(Class<?> userClass, UnaryOperator<Method> invocable, ReceiverResolver receivers,
 			String hub, String typeName) {
 		Assert.notNull(userClass, "'userClass' must not be null");
 		Map<Class<?>, Method> methods = new LinkedHashMap<>();
 		Map<Class<?>, List<Method>> called = new LinkedHashMap<>();
 		for (Method method : annotatedMethods(userClass)) {
-			if (InterfaceMethods.isOne(method, userClass)) {
+			if (InterfaceMethods.isInterfaceMethod(method, userClass)) {
 				if (takesMessage(method)) {
 					called.computeIfAbsent(messageType(userClass, method), (type) -> new ArrayList<>()).add(method);
 				}
@@ -110,7 +110,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 		});
 		Map<Class<?>, MessageHandler> handlers = new LinkedHashMap<>();
 		methods.forEach((messageType, method) -> handlers.put(messageType,
-				new MessageHandler(receivers.reach(method, MethodInvokers.forMessage(invocable.apply(method))),
+				new MessageHandler(receivers.decorate(method, MethodInvokers.forMessage(invocable.apply(method))),
 						isReadOnly(method), isAsynchronous(method), null,
 						ClassUtils.getQualifiedMethodName(method, userClass))));
 		return new OnMessageHandlers(userClass, receivers, hub, typeName, handlers);
@@ -180,13 +180,13 @@ public final class OnMessageHandlers implements MessageHandlers {
 
 	@Override
 	public @Nullable Class<?> implemented(String name) {
-		return this.interfaceMethods.named(name);
+		return this.interfaceMethods.findInterface(name);
 	}
 
 	@Override
 	public List<DeclaredValue> declaredValues() {
 		Stream<Method> annotated = annotatedMethods(this.userClass).stream()
-			.filter((method) -> !InterfaceMethods.isOne(method, this.userClass));
+			.filter((method) -> !InterfaceMethods.isInterfaceMethod(method, this.userClass));
 		return Stream.concat(annotated, this.interfaceMethods.clientMethods())
 			.sorted(Comparator.comparing(Method::toString))
 			.flatMap((method) -> DeclaredValue.of(method, this.userClass).stream())

@@ -9,12 +9,12 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.work.AnswerFuture;
+import io.processhub.work.ReplyFuture;
 
 /**
  * The result of an explicit checkpoint.
  */
-final class CheckpointFuture extends AnswerFuture<@Nullable Void> {
+final class CheckpointFuture extends ReplyFuture<@Nullable Void> {
 
 	/**
 	 * The thread whose open transaction includes the checkpoint.
@@ -33,7 +33,7 @@ final class CheckpointFuture extends AnswerFuture<@Nullable Void> {
 	}
 
 	@Override
-	public void awaited() {
+	public void onWaitBegin() {
 		if (this.committer == Thread.currentThread()) {
 			fail(new IllegalStateException("A checkpoint in a transaction completes only with the commit, so the "
 					+ "transaction cannot wait for it: ignore the result of 'checkpoint' there"));
@@ -41,11 +41,11 @@ final class CheckpointFuture extends AnswerFuture<@Nullable Void> {
 	}
 
 	void succeed() {
-		answer(null);
+		deliverReply(null);
 	}
 
 	void fail(Throwable error) {
-		refuse(error);
+		deliverFailure(error);
 	}
 
 }

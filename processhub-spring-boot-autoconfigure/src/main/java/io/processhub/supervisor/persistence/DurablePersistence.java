@@ -17,7 +17,7 @@ import io.processhub.state.Snapshot;
  */
 abstract sealed class DurablePersistence extends StatePersistence permits PeriodicPersistence, WriteThroughPersistence {
 
-	// Fields instead of a SavedMark, which would be one more object for each process
+	// Fields instead of a SaveStatistics, which would be one more object for each process
 
 	private long saves;
 
@@ -45,7 +45,7 @@ abstract sealed class DurablePersistence extends StatePersistence permits Period
 			result.fail(context.unavailable(this.cell.id(),
 					"only the state of a process with one instance can be saved", null));
 		}
-		return result.made();
+		return result.submitted();
 	}
 
 	abstract void checkpoint(InstanceHandle instance, CheckpointFuture result);
@@ -76,9 +76,9 @@ abstract sealed class DurablePersistence extends StatePersistence permits Period
 	}
 
 	@Override
-	public final @Nullable SavedMark saved() {
+	public final @Nullable SaveStatistics saved() {
 		synchronized (this.cell) {
-			return (this.saves > 0) ? new SavedMark(this.saves, this.savedSize, this.savedAt) : null;
+			return (this.saves > 0) ? new SaveStatistics(this.saves, this.savedSize, this.savedAt) : null;
 		}
 	}
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
-import io.processhub.state.CallDeduplicationTable.Answer;
+import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 
@@ -93,7 +93,7 @@ final class ExplicitCheckpoint {
 	 * Write a snapshot in a transaction.
 	 * @param reply the reply to the current call, or {@code null} if it is not known yet
 	 */
-	void writeIn(StateTransaction transaction, @Nullable Answer reply) {
+	void writeIn(StateTransaction transaction, @Nullable RecordedReply reply) {
 		Assert.state(this.persistence.awaitWrites(), () -> this.cell.persistenceContext()
 			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
 		Snapshot snapshot = capture(reply);
@@ -154,7 +154,7 @@ final class ExplicitCheckpoint {
 		}
 	}
 
-	private Snapshot capture(@Nullable Answer reply) {
+	private Snapshot capture(@Nullable RecordedReply reply) {
 		EncodedState state = DurablePersistence.captureVerified(this.instance);
 		synchronized (this.cell) {
 			Snapshot snapshot = this.persistence.snapshotWithCurrentCall(state, reply);

@@ -10,7 +10,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.state.CallDeduplicationTable.Answer;
+import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.state.EncodedState;
 import io.processhub.state.PendingMessage;
 import io.processhub.state.Snapshot;
@@ -136,9 +136,9 @@ final class HandlerTransaction {
 		this.checkpoint = next;
 	}
 
-	private @Nullable Answer encodeReply() {
+	private @Nullable RecordedReply encodeReply() {
 		try {
-			return Answer.of(this.cell.persistenceContext().codec().encode(this.returnValue));
+			return RecordedReply.of(this.cell.persistenceContext().codec().encode(this.returnValue));
 		}
 		catch (RuntimeException | Error ex) {
 			// The caller gets this failure when the reply is sent

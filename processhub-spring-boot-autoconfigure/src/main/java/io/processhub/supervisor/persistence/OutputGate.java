@@ -92,7 +92,7 @@ final class OutputGate {
 	 */
 	private boolean persistedKnown;
 
-	private final SafeReminders persistedReminders = new SafeReminders();
+	private final PersistedReminders persistedReminders = new PersistedReminders();
 
 	private Reminders flushingReminders = Reminders.NONE;
 

@@ -59,7 +59,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 * @param retried whether a previous instance may have handled the call
 	 * @return the reply, or {@code null} if the call has to be handled
 	 */
-	public CallDeduplicationTable.@Nullable Answer findReply(long callId, boolean retried) {
+	public CallDeduplicationTable.@Nullable RecordedReply findReply(long callId, boolean retried) {
 		return null;
 	}
 
@@ -153,7 +153,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 * Return statistics of the written snapshots. Thread-safe.
 	 * @return the statistics, or {@code null} if no snapshot has been written
 	 */
-	public @Nullable SavedMark saved() {
+	public @Nullable SaveStatistics saved() {
 		return null;
 	}
 

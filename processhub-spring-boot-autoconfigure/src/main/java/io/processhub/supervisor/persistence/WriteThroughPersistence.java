@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
 import io.processhub.logging.ErrorText;
-import io.processhub.state.CallDeduplicationTable.Answer;
+import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.state.EncodedState;
 import io.processhub.state.PendingMessage;
 import io.processhub.state.Reminder;
@@ -64,7 +64,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 * The reply to the current call in the last snapshot that was taken for a checkpoint
 	 * or a transaction. Guarded by the monitor of the cell.
 	 */
-	private @Nullable Answer recordedReply;
+	private @Nullable RecordedReply recordedReply;
 
 	WriteThroughPersistence(CellHandle cell, boolean stored) {
 		super(cell);
@@ -92,7 +92,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	@Override
-	public @Nullable Answer findReply(long callId, boolean retried) {
+	public @Nullable RecordedReply findReply(long callId, boolean retried) {
 		if (callId == 0) {
 			return null;
 		}
@@ -136,7 +136,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 				&& holdCrashReply(output)) {
 			return true;
 		}
-		Answer reply = (!readOnly && output.callId() != 0) ? encodeReply(output) : null;
+		RecordedReply reply = (!readOnly && output.callId() != 0) ? encodeReply(output) : null;
 		synchronized (this.cell) {
 			boolean recorded = takeRecordedReply(reply);
 			InstanceHandle instance = this.cell.instance();
@@ -157,7 +157,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 				return false;
 			}
 			if (reply != null) {
-				this.gate.calls().settle(output.callId(), output.settledBelow());
+				this.gate.calls().dropRepliesBelow(output.callId(), output.settledBelow());
 				this.gate.calls().add(output.callId(), reply, this.gate.size());
 			}
 			if (this.committed && !readOnly && (reply == null || recorded)) {
@@ -176,8 +176,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 * Forget the recorded reply.
 	 * @return whether it had the same value as the actual reply
 	 */
-	private boolean takeRecordedReply(@Nullable Answer actual) {
-		Answer recorded = this.recordedReply;
+	private boolean takeRecordedReply(@Nullable RecordedReply actual) {
+		RecordedReply recorded = this.recordedReply;
 		this.recordedReply = null;
 		return recorded != null && actual != null && actual.value() != null
 				&& Arrays.equals(actual.value(), recorded.value());
@@ -215,18 +215,19 @@ final class WriteThroughPersistence extends DurablePersistence {
 		return true;
 	}
 
-	private Answer encodeReply(MessageOutput output) {
+	private RecordedReply encodeReply(MessageOutput output) {
 		Throwable error = output.error();
 		if (error != null) {
-			return Answer.failed(error.getClass().getName(), ErrorText.of(error));
+			return RecordedReply.failed(error.getClass().getName(), ErrorText.of(error));
 		}
 		byte[] value = output.serializedValue();
 		try {
-			return Answer.of((value != null) ? value : this.cell.persistenceContext().codec().encode(output.value()));
+			return RecordedReply
+				.of((value != null) ? value : this.cell.persistenceContext().codec().encode(output.value()));
 		}
 		catch (RuntimeException | Error ex) {
 			// The caller gets this failure when the reply is sent
-			return Answer.notKept();
+			return RecordedReply.notKept();
 		}
 	}
 
@@ -339,17 +340,17 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 * monitor of the cell.
 	 * @param reply the reply, or {@code null} if the next flush has to record it
 	 */
-	Snapshot snapshotWithCurrentCall(@Nullable EncodedState state, @Nullable Answer reply) {
+	Snapshot snapshotWithCurrentCall(@Nullable EncodedState state, @Nullable RecordedReply reply) {
 		long callId = this.cell.currentCallId();
 		if (callId == 0) {
 			return snapshot(state);
 		}
 		this.recordedReply = reply;
 		this.gate.requestWrite();
-		this.gate.calls().add(callId, (reply != null) ? reply : Answer.notKept(), this.gate.size());
+		this.gate.calls().add(callId, (reply != null) ? reply : RecordedReply.notKept(), this.gate.size());
 		Snapshot snapshot = snapshot(state);
 		// The reply is valid only if the snapshot is committed
-		this.gate.calls().add(callId, Answer.notKept(), this.gate.size());
+		this.gate.calls().add(callId, RecordedReply.notKept(), this.gate.size());
 		return snapshot;
 	}
 
@@ -408,7 +409,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 		}
 		finally {
 			if (request != null) {
-				request.answered();
+				request.completed();
 			}
 		}
 	}

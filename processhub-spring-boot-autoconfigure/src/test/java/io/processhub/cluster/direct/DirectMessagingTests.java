@@ -64,7 +64,7 @@ class DirectMessagingTests {
 			send(first, "b", 1, 2);
 			wires.run(Duration.ofMillis(delay));
 			send(second, "a", 1, 2);
-			wires.run(first.maxSilence().minusMillis(delay));
+			wires.run(first.heartbeatTimeout().minusMillis(delay));
 			assertArrived(first, second, 2);
 			assertArrived(second, first, 2);
 		}

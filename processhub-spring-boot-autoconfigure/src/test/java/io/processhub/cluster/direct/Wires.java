@@ -229,7 +229,7 @@ final class Wires implements HubScheduler {
 		}
 
 		@Override
-		public Duration maxSilence() {
+		public Duration heartbeatTimeout() {
 			return Duration.ofSeconds(5);
 		}
 
@@ -267,7 +267,7 @@ final class Wires implements HubScheduler {
 		}
 
 		@Override
-		public void heard(String member) {
+		public void recordActivity(String member) {
 			this.heard.add(member);
 		}
 
@@ -288,7 +288,7 @@ final class Wires implements HubScheduler {
 		}
 
 		@Override
-		public java.util.concurrent.CompletionStage<@Nullable Contact> ask(String member) {
+		public java.util.concurrent.CompletionStage<@Nullable Contact> lookUp(String member) {
 			throw new UnsupportedOperationException();
 		}
 
@@ -371,7 +371,7 @@ final class Wires implements HubScheduler {
 		}
 
 		@Override
-		public boolean isOwn() {
+		public boolean isOutbound() {
 			return this.own;
 		}
 

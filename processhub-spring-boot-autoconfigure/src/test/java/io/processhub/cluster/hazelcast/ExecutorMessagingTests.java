@@ -115,7 +115,7 @@ class ExecutorMessagingTests {
 		CountDownLatch replies = new CountDownLatch(2);
 		List<String> received = Collections.synchronizedList(new ArrayList<>());
 		this.a.messaging().receive((member, lane, message, replying) -> {
-			boolean withBatch = inbox(this.a).isTakingReplies();
+			boolean withBatch = inbox(this.a).isReceivingReplies();
 			received.add(lane + " " + member.equals(this.memberB) + " " + withBatch + " " + message[0]);
 			replies.countDown();
 		});
@@ -134,7 +134,7 @@ class ExecutorMessagingTests {
 		List<Boolean> withBatch = Collections.synchronizedList(new ArrayList<>());
 		this.a.messaging().receive((member, lane, message, replying) -> {
 			assertThat(lane).isEqualTo(Lane.REPLY);
-			withBatch.add(inbox(this.a).isTakingReplies());
+			withBatch.add(inbox(this.a).isReceivingReplies());
 		});
 		for (int i = 0; i < 100; i++) {
 			int sent = i + 1;
@@ -248,7 +248,7 @@ class ExecutorMessagingTests {
 		}
 		assertThat(answer(first, otherHub)).isEqualTo(BatchTask.NO_HUB);
 		assertThat(received).isEmpty();
-		inbox(this.b).takeReplies("member", new byte[] { 5, 5 });
+		inbox(this.b).receiveReplies("member", new byte[] { 5, 5 });
 		assertThat(received).isEmpty();
 	}
 

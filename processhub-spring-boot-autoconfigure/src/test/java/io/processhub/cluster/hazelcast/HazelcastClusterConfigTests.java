@@ -27,10 +27,10 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
-import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,7 +174,7 @@ class HazelcastClusterConfigTests {
 		JoinConfig join = config.getAdvancedNetworkConfig().getJoin();
 		join.getKubernetesConfig().setEnabled(true);
 		assertThatException().isThrownBy(join::verify).withMessageContaining("Only one discovery method");
-		KubernetesDiscovery.keepAlone(config);
+		KubernetesDiscovery.disableBuiltInDiscovery(config);
 		join.verify();
 	}
 

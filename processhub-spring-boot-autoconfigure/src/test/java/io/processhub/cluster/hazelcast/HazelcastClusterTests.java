@@ -68,7 +68,7 @@ class HazelcastClusterTests {
 	void heartbeatsAreThoseOfTheSettings() {
 		Membership membership = this.members.startAndOpen("hub").membership();
 		assertThat(membership.heartbeatInterval()).isEqualTo(Duration.ofSeconds(1));
-		assertThat(membership.maxSilence()).isEqualTo(Duration.ofSeconds(4));
+		assertThat(membership.heartbeatTimeout()).isEqualTo(Duration.ofSeconds(4));
 	}
 
 	@Test
@@ -77,7 +77,7 @@ class HazelcastClusterTests {
 		config.setProperty("hazelcast.max.no.heartbeat.seconds", "7");
 		Membership membership = this.members.open(this.members.start(config), "hub").membership();
 		assertThat(membership.heartbeatInterval()).as("Hazelcast's default").isEqualTo(Duration.ofSeconds(5));
-		assertThat(membership.maxSilence()).isEqualTo(Duration.ofSeconds(7));
+		assertThat(membership.heartbeatTimeout()).isEqualTo(Duration.ofSeconds(7));
 	}
 
 	@Test

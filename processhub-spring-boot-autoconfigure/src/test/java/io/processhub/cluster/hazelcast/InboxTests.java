@@ -28,12 +28,12 @@ class InboxTests {
 			Objects.requireNonNull(replying).run();
 			// Two, lest the first be all that is waited for
 			Objects.requireNonNull(replying).run();
-			assertThat(CompletableFuture.supplyAsync(() -> this.inbox.keep("m2", message)).join()).isFalse();
-			assertThat(CompletableFuture.supplyAsync(() -> this.inbox.keep("m1", message)).join()).isTrue();
+			assertThat(CompletableFuture.supplyAsync(() -> this.inbox.offerReply("m2", message)).join()).isFalse();
+			assertThat(CompletableFuture.supplyAsync(() -> this.inbox.offerReply("m1", message)).join()).isTrue();
 		});
-		byte[] answer = this.inbox.take(new Batch("orders", "m1", 1, Lane.MESSAGE, List.of(new byte[] { 5 })));
+		byte[] answer = this.inbox.receiveBatch(new Batch("orders", "m1", 1, Lane.MESSAGE, List.of(new byte[] { 5 })));
 		assertThat(Batch.messagesFromBytes(Objects.requireNonNull(answer))).containsExactly(new byte[] { 5 });
-		assertThat(this.inbox.keep("m1", new byte[1])).isFalse();
+		assertThat(this.inbox.offerReply("m1", new byte[1])).isFalse();
 	}
 
 }

@@ -40,26 +40,26 @@ class InstanceMembershipTests {
 
 	@Test
 	void memberLacksTheHubUntilItIsHeardFrom() {
-		this.membership.missing(this.other, this.membership.signs(this.other));
+		this.membership.recordHubMissing(this.other, this.membership.activityCount(this.other));
 		assertThat(this.membership.lacksHub(this.other)).isTrue();
 		assertThat(this.told).hasValue(1);
-		assertThat(this.membership.heard(this.other)).isTrue();
+		assertThat(this.membership.recordActivity(this.other)).isTrue();
 		assertThat(this.membership.lacksHub(this.other)).isFalse();
 	}
 
 	@Test
 	void answerFromBeforeTheHubStartedIsIgnored() {
-		long asked = this.membership.signs(this.other);
-		this.membership.heard(this.other);
-		this.membership.missing(this.other, asked);
+		long asked = this.membership.activityCount(this.other);
+		this.membership.recordActivity(this.other);
+		this.membership.recordHubMissing(this.other, asked);
 		assertThat(this.membership.lacksHub(this.other)).isFalse();
 		assertThat(this.told).hasValue(0);
 	}
 
 	@Test
 	void strangerIsNotHeard() {
-		assertThat(this.membership.heard("nobody")).isFalse();
-		assertThat(this.membership.signs("nobody")).isZero();
+		assertThat(this.membership.recordActivity("nobody")).isFalse();
+		assertThat(this.membership.activityCount("nobody")).isZero();
 	}
 
 }

@@ -82,7 +82,7 @@ class KubernetesApiTests {
 			.setProperty("api-token", "secret")
 			.setProperty("ca-certificate", "");
 		settings.forEach(config::setProperty);
-		return new KubernetesAccess(config).askOnce();
+		return new KubernetesAccess(config).lookUpPodsOnce();
 	}
 
 }

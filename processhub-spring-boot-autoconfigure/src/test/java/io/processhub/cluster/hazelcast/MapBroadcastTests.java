@@ -53,10 +53,10 @@ class MapBroadcastTests {
 		List<String> secondNews = receive(second);
 		List<String> expected = new ArrayList<>();
 		for (int i = 0; i < 1000; i++) {
-			first.broadcast().tell(bytes("n" + i));
+			first.broadcast().publish(bytes("n" + i));
 			expected.add(first.membership().local() + " n" + i);
 		}
-		third.broadcast().tell(bytes("third"));
+		third.broadcast().publish(bytes("third"));
 		expected.add(third.membership().local() + " third");
 		Awaitility.await()
 			.atMost(PATIENCE)
@@ -73,7 +73,7 @@ class MapBroadcastTests {
 		List<String> news = receive(second);
 		ReplicatedMap<String, byte[]> map = map(1);
 		for (int i = 0; i < 300; i++) {
-			first.broadcast().tell(bytes("n" + i));
+			first.broadcast().publish(bytes("n" + i));
 			int count = i + 1;
 			Awaitility.await()
 				.pollDelay(Duration.ZERO)
@@ -94,7 +94,7 @@ class MapBroadcastTests {
 		assertThatIllegalStateException().isThrownBy(() -> receive(second));
 		registration.close();
 		List<String> after = receive(second);
-		first.broadcast().tell(bytes("a"));
+		first.broadcast().publish(bytes("a"));
 		Awaitility.await().atMost(PATIENCE).until(() -> after.size() == 1);
 		assertThat(before).isEmpty();
 	}
@@ -104,12 +104,12 @@ class MapBroadcastTests {
 		HazelcastClusterPorts first = this.members.startAndOpen("hub");
 		HazelcastClusterPorts second = this.members.startAndOpen("hub");
 		List<String> news = receive(second);
-		ReplicatedMap<Object, Object> map = this.members.instance(0).getReplicatedMap(HubObjects.news("hub"));
+		ReplicatedMap<Object, Object> map = this.members.instance(0).getReplicatedMap(HubObjects.broadcast("hub"));
 		map.put("x", new Batch("hub", "somebody", 1, Lane.CONTROL, List.of(bytes("a"))).toBytes());
 		map.put("y", new Batch("other", first.membership().local(), 1, Lane.CONTROL, List.of(bytes("b"))).toBytes());
 		map.put("z", new byte[] { 1, 2, 3 });
 		map.put("t", "text");
-		first.broadcast().tell(bytes("c"));
+		first.broadcast().publish(bytes("c"));
 		Awaitility.await().atMost(PATIENCE).until(() -> !news.isEmpty());
 		assertThat(news).containsExactly(first.membership().local() + " c");
 	}
@@ -123,9 +123,9 @@ class MapBroadcastTests {
 			taken.add(new String(news, StandardCharsets.UTF_8));
 			throw new IllegalStateException("On purpose");
 		});
-		first.broadcast().tell(bytes("a"));
+		first.broadcast().publish(bytes("a"));
 		Awaitility.await().atMost(PATIENCE).until(() -> taken.contains("a"));
-		first.broadcast().tell(bytes("b"));
+		first.broadcast().publish(bytes("b"));
 		Awaitility.await().atMost(PATIENCE).until(() -> taken.contains("b"));
 	}
 
@@ -133,10 +133,10 @@ class MapBroadcastTests {
 	void tooManyNewsAreRefused() {
 		HazelcastClusterPorts first = this.members.startAndOpen("hub");
 		byte[] large = new byte[40 << 20];
-		first.broadcast().tell(large);
+		first.broadcast().publish(large);
 		assertThatExceptionOfType(ProcessUnavailableException.class).isThrownBy(() -> {
 			for (int i = 0; i < 50; i++) {
-				first.broadcast().tell(large);
+				first.broadcast().publish(large);
 			}
 		}).withMessageContaining("Too many updates");
 	}
@@ -148,9 +148,9 @@ class MapBroadcastTests {
 		Registration registration = second.broadcast().receive((member, news) -> {
 		});
 		first.close();
-		first.broadcast().tell(bytes("a"));
+		first.broadcast().publish(bytes("a"));
 		this.members.instance(1).shutdown();
-		second.broadcast().tell(bytes("b"));
+		second.broadcast().publish(bytes("b"));
 		registration.close();
 		second.close();
 		assertThat(map(0)).isEmpty();
@@ -169,12 +169,12 @@ class MapBroadcastTests {
 			assertThat(configOf(each).getMergePolicyConfig().getPolicy()).isEqualTo(DiscardMergePolicy.class.getName());
 			assertThat(configOf(each).isStatisticsEnabled()).isFalse();
 		}
-		first.broadcast().tell(bytes("a"));
+		first.broadcast().publish(bytes("a"));
 		Awaitility.await().atMost(PATIENCE).until(() -> news.size() == 1);
 	}
 
 	private static ReplicatedMapConfig configOf(HazelcastInstance instance) {
-		return instance.getConfig().findReplicatedMapConfig(HubObjects.news("hub"));
+		return instance.getConfig().findReplicatedMapConfig(HubObjects.broadcast("hub"));
 	}
 
 	private Config applicationConfig() {
@@ -191,7 +191,7 @@ class MapBroadcastTests {
 	}
 
 	private ReplicatedMap<String, byte[]> map(int member) {
-		return this.members.instance(member).getReplicatedMap(HubObjects.news("hub"));
+		return this.members.instance(member).getReplicatedMap(HubObjects.broadcast("hub"));
 	}
 
 	private static List<String> receive(HazelcastClusterPorts ports) {

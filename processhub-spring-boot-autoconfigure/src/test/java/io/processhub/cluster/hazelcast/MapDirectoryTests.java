@@ -277,7 +277,7 @@ class MapDirectoryTests {
 	}
 
 	private static Map<Integer, SlotCommand> moves(int count, long token) {
-		return changes(0, count, (id) -> new SlotOperation.Describe(id, Map.of("token", String.valueOf(token))));
+		return changes(0, count, (id) -> new SlotOperation.UpdateMetadata(id, Map.of("token", String.valueOf(token))));
 	}
 
 	private static Map<Integer, SlotCommand> changes(int from, int count,

@@ -119,7 +119,7 @@ class TlsMemberTests {
 			.withMessageContaining("does not answer with TLS");
 		assertThat(((ClusterService) plain.getCluster()).getMemberListVersion()).as("Version of the member list")
 			.isOne();
-		assertThat(MemberPort.isFree(InetAddress.getLoopbackAddress(), this.members.port(1))).isTrue();
+		assertThat(MemberPortCheck.isFree(InetAddress.getLoopbackAddress(), this.members.port(1))).isTrue();
 	}
 
 	private static <T> T changed(Class<T> type, Object target, String method, MethodInterceptor change) {

@@ -88,7 +88,7 @@ class NettyLinksTests {
 			Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> side.received.size() == bodies.size());
 			for (int i = 0; i < bodies.size(); i++) {
 				Packet packet = side.received.get(i);
-				assertThat(packet.number()).isEqualTo(i);
+				assertThat(packet.sequence()).isEqualTo(i);
 				assertThat(packet.received()).isEqualTo(-i);
 				assertThat(packet.key()).isEqualTo(i * 7);
 				assertThat(packet.lane().ordinal()).isEqualTo(i % 3);
@@ -108,7 +108,7 @@ class NettyLinksTests {
 				synchronized (numbers) {
 					link.write(packet(numbers.getAndIncrement(), (i % 250 == 0) ? 300_000 : random.nextInt(5000)));
 				}
-				link.flushHere();
+				link.flushOnCallingThread();
 			}
 		})).toList();
 		senders.forEach(Thread::start);
@@ -124,7 +124,7 @@ class NettyLinksTests {
 		synchronized (this.second.reading) {
 			for (int i = 0; i < count; i++) {
 				link.write(packet(i, 4000));
-				link.flushHere();
+				link.flushOnCallingThread();
 			}
 		}
 		assertReceived(count);
@@ -137,7 +137,7 @@ class NettyLinksTests {
 		for (int i = 0; i < 5; i++) {
 			link.write(packet(i, 10));
 			Thread.currentThread().interrupt();
-			link.flushHere();
+			link.flushOnCallingThread();
 			assertThat(Thread.interrupted()).isTrue();
 			assertReceived(i + 1);
 		}
@@ -160,7 +160,7 @@ class NettyLinksTests {
 		Link link = Objects.requireNonNull(this.first.link);
 		synchronized (this.second.reading) {
 			IntStream.range(0, 100).forEach((number) -> link.write(packet(number, (number == 0) ? 1 : 1_000_000)));
-			link.flushHere();
+			link.flushOnCallingThread();
 			link.close();
 			assertThat(this.first.next()).isEqualTo("closed");
 		}
@@ -172,7 +172,7 @@ class NettyLinksTests {
 
 	private void assertReceived(int count) {
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.second.received.size() == count);
-		assertThat(this.second.received.stream().map(Packet::number).toList())
+		assertThat(this.second.received.stream().map(Packet::sequence).toList())
 			.isEqualTo(LongStream.range(0, count).boxed().toList());
 	}
 
@@ -319,7 +319,7 @@ class NettyLinksTests {
 		}
 
 		@Override
-		public CompletionStage<@Nullable Contact> ask(String member) {
+		public CompletionStage<@Nullable Contact> lookUp(String member) {
 			Contact other = NettyLinksTests.this.second.contact;
 			return CompletableFuture.completedStage(new Contact(other.host(), NettyLinksTests.this.second.port,
 					(this.wrongSecret ? this.contact : other).secret()));

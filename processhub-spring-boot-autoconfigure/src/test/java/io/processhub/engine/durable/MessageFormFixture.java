@@ -18,10 +18,10 @@ import io.processhub.supervisor.handler.MessageHandlers;
  */
 public final class MessageFormFixture {
 
-	private final MessageForm form;
+	private final DurableMessageSerializer form;
 
 	public MessageFormFixture(StoreCodec codec) {
-		this.form = new MessageForm(codec);
+		this.form = new DurableMessageSerializer(codec);
 	}
 
 	public byte[] write(Object message, @Nullable Class<?> through) {

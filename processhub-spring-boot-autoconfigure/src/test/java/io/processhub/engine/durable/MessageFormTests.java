@@ -27,12 +27,12 @@ import io.processhub.supervisor.handler.OnMessageHandlers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link MessageForm}. What is in {@code messages.jsonl} is in databases, and
- * must open in every later version.
+ * Tests for {@link DurableMessageSerializer}. What is in {@code messages.jsonl} is in
+ * databases, and must open in every later version.
  */
 class MessageFormTests {
 
-	private final MessageForm form = new MessageForm(new JacksonStoreCodec());
+	private final DurableMessageSerializer form = new DurableMessageSerializer(new JacksonStoreCodec());
 
 	private final MessageHandlers handlers = OnMessageHandlers.of(Depot.class, UnaryOperator.identity(), "shop",
 			"depot");

@@ -178,14 +178,17 @@ class ReplicaPlanTests {
 			moves.put("p", plan.successor());
 		}
 		String first = moves.get("p");
-		records.values().removeIf((record) -> record.number() > 0 && record.node().equals(first));
+		records.values().removeIf((record) -> record.replicaNumber() > 0 && record.node().equals(first));
 		moves.forEach((id, node) -> records.put(id, record(ReplicaId.number(id), node)));
 		records.keySet().removeAll(plan.surplus());
 		records.keySet().removeAll(plan.dropped());
 	}
 
 	private static List<ProcessRecord> sorted(Map<String, ProcessRecord> records) {
-		return records.values().stream().sorted((one, other) -> Integer.compare(one.number(), other.number())).toList();
+		return records.values()
+			.stream()
+			.sorted((one, other) -> Integer.compare(one.replicaNumber(), other.replicaNumber()))
+			.toList();
 	}
 
 	private static ReplicaPlan plan(String targets, String... nodes) {

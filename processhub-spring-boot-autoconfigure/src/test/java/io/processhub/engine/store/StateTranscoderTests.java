@@ -24,7 +24,7 @@ import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.StateSerializer;
-import io.processhub.state.UnopenedStateException;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.TestCodec;
@@ -48,12 +48,12 @@ class StateTranscoderTests {
 	private final ProcessType plain = new ProcessType("score", RestartPolicy.PERMANENT, null, null, Object::new,
 			MessageHandlers.forAll((instance, message, context) -> null));
 
-	private final ProcessType released = this.plain.durable(Durability.AUTO);
+	private final ProcessType released = this.plain.withDurability(Durability.AUTO);
 
-	private final ProcessType stored = this.plain.durable(Durability.STORE)
-		.storedAs(new JsonStateSerializer(new JacksonStoreCodec(), Score.class, Object.class));
+	private final ProcessType stored = this.plain.withDurability(Durability.STORE)
+		.withJsonSerializer(new JsonStateSerializer(new JacksonStoreCodec(), Score.class, Object.class));
 
-	private final ProcessType unstored = this.stored.durable(Durability.AUTO);
+	private final ProcessType unstored = this.stored.withDurability(Durability.AUTO);
 
 	@Test
 	void stateOfTheStoreIsReadWithoutOne() {
@@ -86,7 +86,7 @@ class StateTranscoderTests {
 
 	@Test
 	void stateThatCannotBeStoredIsLeftToOthers() {
-		assertThatExceptionOfType(UnopenedStateException.class)
+		assertThatExceptionOfType(UnreadableStateException.class)
 			.isThrownBy(() -> this.states.unstored(this.stored, left(this.released, TestCodec.UNDECODABLE)));
 	}
 

@@ -86,7 +86,7 @@ class DatabaseServerTests {
 				queues.recipients("burst", "", 10);
 				rows.remove(jdbc, List.of(new HandledMessage(0, null)));
 			};
-			long read = new IndexedAccess(new CommittedReads(database())).read(() -> {
+			long read = new IndexedAccess(new ReadCommittedTransactions(database())).read(() -> {
 				IntStream.range(0, 15).forEach((i) -> work.run());
 				rows.add(jdbc, "burst",
 						Collections.nCopies(2000, new NewMessage("a", null, "Text", new byte[1], Instant.EPOCH, null)));

@@ -63,7 +63,7 @@ class MessageHandlerTests {
 
 	private void took(Duration time, int times) {
 		for (int i = 0; i < times; i++) {
-			this.handler.took(time.toNanos());
+			this.handler.recordDuration(time.toNanos());
 		}
 	}
 

@@ -72,12 +72,12 @@ abstract sealed class ClassParts {
 	/**
 	 * Return the index of the first part with the given name that has not been received
 	 * yet. A field that shadows another one has the lower index.
-	 * @param come which parts have been received so far
+	 * @param received which parts have been received so far
 	 * @return the index, or -1 if no such part is left
 	 */
-	int indexOf(String name, boolean[] come) {
-		for (int i = this.indexes.getOrDefault(name, come.length); i < come.length; i++) {
-			if (!come[i] && this.parts.get(i).name().equals(name)) {
+	int indexOf(String name, boolean[] received) {
+		for (int i = this.indexes.getOrDefault(name, received.length); i < received.length; i++) {
+			if (!received[i] && this.parts.get(i).name().equals(name)) {
 				return i;
 			}
 		}
@@ -88,9 +88,9 @@ abstract sealed class ClassParts {
 	 * Create an object from the values of its parts.
 	 * @param values the values of the parts, with {@code null} for those that were not
 	 * received
-	 * @param come tests by index whether a part was received
+	 * @param received tests by index whether a part was received
 	 */
-	abstract Object make(@Nullable Object[] values, IntPredicate come);
+	abstract Object create(@Nullable Object[] values, IntPredicate received);
 
 	/**
 	 * Read the value of a part, and convert it to the type that the part has on this
@@ -100,9 +100,9 @@ abstract sealed class ClassParts {
 	@Nullable Object fit(int index, Supplier<@Nullable Object> value) {
 		Part part = this.parts.get(index);
 		try {
-			return TypeFit.fit(value.get(), part.type());
+			return ReceivedValueConverter.fit(value.get(), part.type());
 		}
-		catch (TypeFit.MismatchException ex) {
+		catch (ReceivedValueConverter.MismatchException ex) {
 			throw new UnreadableValueException("%s '%s' of %s is of type %s on this node, but %s was received"
 				.formatted(this.type.isRecord() ? "component" : "field", part.name(), this.type.getName(),
 						part.type().getTypeName(), ex.getMessage()),
@@ -110,10 +110,10 @@ abstract sealed class ClassParts {
 		}
 	}
 
-	private UnreadableValueException refused(Throwable cause, IntPredicate come) {
+	private UnreadableValueException refused(Throwable cause, IntPredicate received) {
 		List<String> missing = new ArrayList<>();
 		for (int i = 0; i < this.parts.size(); i++) {
-			if (!come.test(i)) {
+			if (!received.test(i)) {
 				missing.add(this.parts.get(i).name());
 			}
 		}
@@ -177,12 +177,12 @@ abstract sealed class ClassParts {
 		}
 
 		@Override
-		Object make(@Nullable Object[] values, IntPredicate come) {
+		Object create(@Nullable Object[] values, IntPredicate received) {
 			try {
 				return this.constructor.newInstance(values);
 			}
 			catch (ReflectiveOperationException | IllegalArgumentException ex) {
-				throw super.refused(ex, come);
+				throw super.refused(ex, received);
 			}
 		}
 
@@ -197,7 +197,7 @@ abstract sealed class ClassParts {
 		/**
 		 * The singleton instance, if the class is a Kotlin {@code object}.
 		 */
-		private final @Nullable Object only;
+		private final @Nullable Object singleton;
 
 		private final @Nullable KotlinDefaults defaults;
 
@@ -217,7 +217,7 @@ abstract sealed class ClassParts {
 				.filter((each) -> each.getParameterCount() == 0 && each.trySetAccessible())
 				.findFirst()
 				.orElse(null);
-			this.only = super.parts.isEmpty() ? Singletons.instanceOf(type) : null;
+			this.singleton = super.parts.isEmpty() ? Singletons.instanceOf(type) : null;
 			this.defaults = KotlinDefaults.of(type, super.parts);
 		}
 
@@ -248,23 +248,24 @@ abstract sealed class ClassParts {
 		}
 
 		@Override
-		Object make(@Nullable Object[] values, IntPredicate come) {
-			if (this.only != null) {
-				return this.only;
+		Object create(@Nullable Object[] values, IntPredicate received) {
+			if (this.singleton != null) {
+				return this.singleton;
 			}
 			try {
-				int given = (this.defaults != null) ? this.defaults.needed(come) : 0;
-				Object made = (this.defaults != null && given > 0) ? this.defaults.make(values, come) : instantiate();
+				int given = (this.defaults != null) ? this.defaults.needed(received) : 0;
+				Object made = (this.defaults != null && given > 0) ? this.defaults.create(values, received)
+						: instantiate();
 				for (int i = given; i < values.length; i++) {
 					Field field = super.parts.get(i).field();
-					if (field != null && come.test(i)) {
+					if (field != null && received.test(i)) {
 						field.set(made, values[i]);
 					}
 				}
 				return made;
 			}
 			catch (ReflectiveOperationException | IllegalArgumentException ex) {
-				throw super.refused(ex, come);
+				throw super.refused(ex, received);
 			}
 		}
 

@@ -104,7 +104,7 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 		if (value == null) {
 			return;
 		}
-		Class<?> raw = TypeFit.raw(declared);
+		Class<?> raw = ReceivedValueConverter.raw(declared);
 		if (ClassParts.isOfApplication(raw)) {
 			Form form = types.of(value.getClass()).form();
 			boolean substituted = form == Form.LIBRARY_COLLECTION || form == Form.SORTED_VIEW;

@@ -34,7 +34,7 @@ public final class InstancePayloadCodec implements PayloadCodec {
 
 	private final ValueReader reader;
 
-	private final DeclaredTypes declaredTypes;
+	private final DeclaredTypeCheck declaredTypes;
 
 	/**
 	 * Create the codec of a hub on a member.
@@ -58,7 +58,7 @@ public final class InstancePayloadCodec implements PayloadCodec {
 		this.hub = hub;
 		this.context = CodecContext.of(hub, serialization, classLoader);
 		this.reader = new ValueReader(this.context);
-		this.declaredTypes = new DeclaredTypes(this.context.types(), this.context.classes());
+		this.declaredTypes = new DeclaredTypeCheck(this.context.types(), this.context.classes());
 	}
 
 	private InstancePayloadCodec(InstancePayloadCodec codec, CodecContext context) {

@@ -53,7 +53,7 @@ final class InstanceSerialization {
 	 * A service with the same configuration that does not wait for an unresponsive member
 	 * to receive a schema.
 	 */
-	private final InternalSerializationService impatient;
+	private final InternalSerializationService failFast;
 
 	private final @Nullable JavaSerializationFilterConfig filter;
 
@@ -70,7 +70,7 @@ final class InstanceSerialization {
 	}
 
 	InstanceSerialization(InternalSerializationService serialization, Config config, @Nullable SharedSchemas schemas) {
-		this.impatient = (schemas != null) ? service(config, schemas) : serialization;
+		this.failFast = (schemas != null) ? service(config, schemas) : serialization;
 		this.serialization = serialization;
 		this.plainJavaStreams = !config.getSerializationConfig().isEnableCompression()
 				&& config.getSerializationConfig().isEnableSharedObject();
@@ -113,7 +113,7 @@ final class InstanceSerialization {
 	 * its schema}.
 	 */
 	byte[] toBytesIfShared(Object value) {
-		return Objects.requireNonNull(this.impatient.<Data>toData(value).toByteArray());
+		return Objects.requireNonNull(this.failFast.<Data>toData(value).toByteArray());
 	}
 
 	byte[] toBytes(Object value) {
@@ -156,9 +156,9 @@ final class InstanceSerialization {
 	Object toObject(byte[] bytes, KnownClasses classes) {
 		Data data = new HeapData(bytes);
 		if (data.getType() == COMPACT) {
-			CompactValues compact = new CompactValues(classes, this.configured, this::initialize);
+			CompactValueReader compact = new CompactValueReader(classes, this.configured, this::initialize);
 			InternalGenericRecord value = withoutClass(data);
-			if (compact.isFor(value)) {
+			if (compact.supports(value)) {
 				return compact.read(value);
 			}
 		}

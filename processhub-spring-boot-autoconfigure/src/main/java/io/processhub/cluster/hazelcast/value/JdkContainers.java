@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JdkContainers {
 
-	private static final Map<String, Function<@Nullable Comparator<Object>, Object>> MAKERS = new HashMap<>();
+	private static final Map<String, Function<@Nullable Comparator<Object>, Object>> FACTORIES = new HashMap<>();
 
 	static {
 		add(LinkedList.class, (order) -> new LinkedList<>());
@@ -50,12 +50,12 @@ final class JdkContainers {
 	private JdkContainers() {
 	}
 
-	private static void add(Class<?> type, Function<@Nullable Comparator<Object>, Object> maker) {
-		MAKERS.put(type.getName(), maker);
+	private static void add(Class<?> type, Function<@Nullable Comparator<Object>, Object> factory) {
+		FACTORIES.put(type.getName(), factory);
 	}
 
 	static boolean contains(Class<?> type) {
-		return MAKERS.containsKey(type.getName());
+		return FACTORIES.containsKey(type.getName());
 	}
 
 	/**
@@ -77,12 +77,12 @@ final class JdkContainers {
 	 * @param comparator its comparator, or {@code null}
 	 */
 	@SuppressWarnings("unchecked")
-	static Object make(String type, @Nullable Object comparator) {
-		Function<@Nullable Comparator<Object>, Object> maker = MAKERS.get(type);
-		if (maker == null || !(comparator == null || comparator instanceof Comparator)) {
+	static Object create(String type, @Nullable Object comparator) {
+		Function<@Nullable Comparator<Object>, Object> factory = FACTORIES.get(type);
+		if (factory == null || !(comparator == null || comparator instanceof Comparator)) {
 			throw new UnreadableValueException(type + " is not a collection type that this node knows", null);
 		}
-		return maker.apply((Comparator<Object>) comparator);
+		return factory.apply((Comparator<Object>) comparator);
 	}
 
 }

@@ -72,21 +72,21 @@ final class KotlinDefaults {
 	 * Return the number of fields that the generated constructor sets, or 0 if the
 	 * constructor is not needed because all these fields were received.
 	 */
-	int needed(IntPredicate come) {
+	int needed(IntPredicate received) {
 		for (int i = 0; i < this.count; i++) {
-			if (!come.test(i)) {
+			if (!received.test(i)) {
 				return this.count;
 			}
 		}
 		return 0;
 	}
 
-	Object make(@Nullable Object[] values, IntPredicate come) throws ReflectiveOperationException {
+	Object create(@Nullable Object[] values, IntPredicate received) throws ReflectiveOperationException {
 		@Nullable Object[] arguments = Arrays.copyOf(values, this.constructor.getParameterCount());
 		for (int i = 0; i < bits(this.count); i++) {
 			int missing = 0;
 			for (int bit = 0; bit < Integer.SIZE && i * Integer.SIZE + bit < this.count; bit++) {
-				missing |= come.test(i * Integer.SIZE + bit) ? 0 : 1 << bit;
+				missing |= received.test(i * Integer.SIZE + bit) ? 0 : 1 << bit;
 			}
 			arguments[this.count + i] = missing;
 		}

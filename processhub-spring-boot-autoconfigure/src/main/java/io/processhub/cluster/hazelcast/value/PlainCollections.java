@@ -84,8 +84,8 @@ final class PlainCollections {
 		}
 		return ClassTraits.ownFields(collection.getClass())
 			.filter((field) -> !field.isSynthetic() && !Modifier.isTransient(field.getModifiers()))
-			.filter((field) -> !field.trySetAccessible()
-					|| !Objects.equals(ReflectionUtils.getField(field, collection), TypeFit.fit(null, field.getType())))
+			.filter((field) -> !field.trySetAccessible() || !Objects.equals(ReflectionUtils.getField(field, collection),
+					ReceivedValueConverter.fit(null, field.getType())))
 			.findFirst()
 			.orElse(null);
 	}

@@ -29,7 +29,7 @@ final class SharedSchemas implements SchemaService {
 	 * How long the first writer of a class waits for the schema to be replicated, so that
 	 * a healthy cluster uses the Compact encoding from the first message.
 	 */
-	private static final long PATIENCE_MILLIS = 100;
+	private static final long REPLICATION_TIMEOUT_MILLIS = 100;
 
 	private final Function<Schema, CompletableFuture<?>> replicator;
 
@@ -42,11 +42,11 @@ final class SharedSchemas implements SchemaService {
 	@Override
 	public void put(Schema schema) {
 		long id = schema.getSchemaId();
-		long patience = this.replications.containsKey(id) ? 0 : PATIENCE_MILLIS;
+		long timeout = this.replications.containsKey(id) ? 0 : REPLICATION_TIMEOUT_MILLIS;
 		CompletableFuture<?> replication = this.replications.compute(id, (key,
 				known) -> (known != null && !known.isCompletedExceptionally()) ? known : this.replicator.apply(schema));
 		try {
-			replication.get(patience, TimeUnit.MILLISECONDS);
+			replication.get(timeout, TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

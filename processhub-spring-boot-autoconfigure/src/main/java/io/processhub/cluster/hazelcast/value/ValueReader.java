@@ -79,7 +79,7 @@ final class ValueReader {
 	}
 
 	private Object toObject(byte[] bytes) {
-		return TypeFit.unshared(this.serialization.toObject(bytes, this.classes));
+		return ReceivedValueConverter.unshared(this.serialization.toObject(bytes, this.classes));
 	}
 
 	private Object content(WireReader reader, int depth) {
@@ -132,24 +132,24 @@ final class ValueReader {
 	private Object parts(WireReader reader, int depth) {
 		ClassParts parts = this.classes.received(reader.readString());
 		@Nullable Object[] values = new @Nullable Object[parts.parts().size()];
-		boolean[] come = new boolean[values.length];
+		boolean[] received = new boolean[values.length];
 		int count = reader.readCount();
 		for (int i = 0; i < count; i++) {
-			int index = parts.indexOf(reader.readString(), come);
+			int index = parts.indexOf(reader.readString(), received);
 			if (index < 0) {
 				skip(reader, depth + 1);
 			}
 			else {
-				come[index] = true;
+				received[index] = true;
 				values[index] = parts.fit(index, () -> read(reader, depth + 1));
 			}
 		}
 		for (int i = 0; i < values.length; i++) {
-			if (!come[i]) {
+			if (!received[i]) {
 				values[i] = parts.fit(i, () -> null);
 			}
 		}
-		return parts.make(values, (index) -> come[index]);
+		return parts.create(values, (index) -> received[index]);
 	}
 
 	/**
@@ -220,14 +220,14 @@ final class ValueReader {
 		}
 		Object array = Array.newInstance(type, reader.readCount());
 		for (int i = 0; i < Array.getLength(array); i++) {
-			Array.set(array, i, TypeFit.fit(read(reader, depth + 1), type));
+			Array.set(array, i, ReceivedValueConverter.fit(read(reader, depth + 1), type));
 		}
 		return array;
 	}
 
 	@SuppressWarnings("unchecked")
 	private Object container(WireReader reader, int depth) {
-		Object container = JdkContainers.make(reader.readString(), read(reader, depth + 1));
+		Object container = JdkContainers.create(reader.readString(), read(reader, depth + 1));
 		return (container instanceof Map) ? readInto((Map<@Nullable Object, @Nullable Object>) container, reader, depth)
 				: readInto((Collection<@Nullable Object>) container, reader, depth);
 	}

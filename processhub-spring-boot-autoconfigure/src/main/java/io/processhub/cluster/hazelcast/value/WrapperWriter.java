@@ -82,7 +82,7 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 		int mark = this.out.visited().mark();
 		try {
 			if (content != null && ContainerViews.hasFixedOrder(content)
-					&& SortedContainers.isSorted(TypeFit.raw(parts.parts().get(index).type()))) {
+					&& SortedContainers.isSorted(ReceivedValueConverter.raw(parts.parts().get(index).type()))) {
 				// The declared type exposes the comparator, so preserving only the order
 				// is not enough
 				this.collections.writeSubstitute(content);
@@ -113,7 +113,7 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 		try {
 			@Nullable Object[] arguments = parts.parts().stream().map((part) -> part.of(owner)).toArray();
 			arguments[index] = parts.fit(index, () -> plainCopy(content));
-			Object created = parts.parts().get(index).of(parts.make(arguments, (each) -> true));
+			Object created = parts.parts().get(index).of(parts.create(arguments, (each) -> true));
 			Comparator<?> restored = SortedContainers.comparatorOf(created);
 			return created != null && restored != null && created.getClass() == content.getClass()
 					&& restored.getClass() == order.getClass() && keys(created).equals(keys(content));

@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.direct;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.processhub.wire.WireException;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * A group of packets that is sent through the fallback transport. The frame carries the
+ * incarnation ids of both hubs, because a hub that has restarted on the same member must
+ * not accept packets that were meant for its predecessor.
+ *
+ * @param from the incarnation id of the sending hub
+ * @param to the incarnation id of the receiving hub
+ * @param firstSequence the lowest sequence number that the sender may still send
+ * @param packets the packets
+ */
+record FallbackFrame(long from, long to, long firstSequence, List<Packet> packets) {
+
+	/**
+	 * The first byte of a frame. No ordinary message of a hub starts with this byte.
+	 */
+	private static final int MARKER = 0x7D;
+
+	static boolean isFrame(byte[] message) {
+		return message.length > 0 && message[0] == MARKER;
+	}
+
+	/**
+	 * Return whether this frame reports that its sender has rejected an earlier frame
+	 * because of unknown incarnation ids.
+	 */
+	boolean isRefusal() {
+		return this.packets.size() == 1 && this.packets.get(0).kind() == Packet.Kind.UNKNOWN;
+	}
+
+	/**
+	 * Return the reply of a hub that does not recognize the incarnation ids of this
+	 * frame.
+	 */
+	FallbackFrame refusedBy(long incarnation) {
+		return new FallbackFrame(incarnation, this.from, 0, List.of(Packet.of(Packet.Kind.UNKNOWN, 0, 0)));
+	}
+
+	byte[] toBytes() {
+		int size = this.packets.stream().mapToInt((packet) -> packet.body().length + Packet.HEADER_SIZE + 5).sum();
+		WireWriter writer = new WireWriter(size + 32).writeByte(MARKER).writeLong(this.from).writeLong(this.to);
+		return writer.writeLong(this.firstSequence)
+			.writeAll(this.packets, (to, packet) -> packet.writeTo(to))
+			.toByteArray();
+	}
+
+	static FallbackFrame fromBytes(byte[] message) {
+		WireReader reader = new WireReader(message);
+		if (reader.readByte() != MARKER) {
+			throw new WireException("Not a fallback frame");
+		}
+		return new FallbackFrame(reader.readLong(), reader.readLong(), reader.readLong(),
+				new ArrayList<>(reader.readAll(Packet::readFrom)));
+	}
+
+}

@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.core;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
+import io.processhub.client.ProcessAddress;
+import io.processhub.client.ReferenceTarget;
+import io.processhub.engine.HubEngine;
+import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.handler.MethodInvocation;
+
+/**
+ * The target of the clients and references that a template creates. Every message goes
+ * through the engine, so the target can be created before the hub is running, and remains
+ * valid when the hub is restarted.
+ *
+ * @param engine the hub
+ * @param address the process, without a replica number
+ */
+record EngineTarget(HubEngine engine, ProcessAddress address) implements ReferenceTarget {
+
+	@Override
+	public String hub() {
+		return this.engine.hubId();
+	}
+
+	@Override
+	public ReferenceTarget withAddress(ProcessAddress address) {
+		return new EngineTarget(this.engine, address);
+	}
+
+	@Override
+	public @Nullable ProcessType type() {
+		return this.engine.type(id(), this.address.creation());
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> replyType) {
+		ProcessSpec spec = this.address.creation();
+		return (spec != null) ? this.engine.call(spec, message, replyType, this.address.timeout())
+				: this.engine.call(id(), message, replyType, this.address.timeout());
+	}
+
+	@Override
+	public Flow.Publisher<Object> stream(MethodInvocation message) {
+		return this.engine.stream(id(), this.address.creation(), message, this.address.timeout());
+	}
+
+	@Override
+	public void send(Object message) {
+		ProcessSpec spec = this.address.creation();
+		if (spec != null) {
+			this.engine.send(spec, message);
+		}
+		else {
+			this.engine.send(id(), message);
+		}
+	}
+
+	@Override
+	public CompletableFuture<Void> sendDurable(@Nullable Class<?> type, Object message, SendOptions options) {
+		return this.engine.send(id(), type, message, options);
+	}
+
+}

@@ -1,0 +1,65 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.directory;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * Tombstones for the processes that were recently removed from a slot. They prevent a
+ * stale copy of the slot from bringing a removed process back. The number of tombstones
+ * is bounded, and the oldest are evicted first.
+ */
+final class SlotTombstones {
+
+	/**
+	 * The maximum number of tombstones in a slot.
+	 */
+	static final int CAPACITY = 512;
+
+	private final Set<Long> removed = new LinkedHashSet<>();
+
+	void add(String id, long incarnation) {
+		add(Slots.digest(id, incarnation));
+	}
+
+	private void add(Long removal) {
+		if (this.removed.add(removal) && this.removed.size() > CAPACITY) {
+			this.removed.remove(this.removed.iterator().next());
+		}
+	}
+
+	/**
+	 * Return whether the incarnation that a record belongs to is known to have been
+	 * removed. The removal of another process with the same id does not count.
+	 */
+	boolean contains(ProcessRecord record) {
+		return contains(record.process(), record.incarnation());
+	}
+
+	boolean contains(String id, long incarnation) {
+		return this.removed.contains(Slots.digest(id, incarnation));
+	}
+
+	/**
+	 * Add the tombstones of another copy of the slot.
+	 */
+	void addAll(SlotTombstones other) {
+		other.removed.forEach(this::add);
+	}
+
+	void writeTo(WireWriter writer) {
+		writer.writeAll(this.removed, WireWriter::writeLong);
+	}
+
+	void readFrom(WireReader reader) {
+		reader.readAll(WireReader::readLong).forEach(this::add);
+	}
+
+}

@@ -1,0 +1,248 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.control;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.Slots;
+import io.processhub.engine.lifecycle.InstanceRemoval;
+import io.processhub.engine.move.MoveRollback;
+import io.processhub.engine.persistence.FailoverStateWriter;
+import io.processhub.engine.routing.Router;
+import io.processhub.engine.store.PassivatedProcesses;
+import io.processhub.engine.store.StoredProcesses;
+import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.registry.Registry;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.SleepRequest;
+import io.processhub.supervisor.CapturedState;
+import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Passivates the processes of this node that have been idle for too long. A passivated
+ * process has no directory record and exists at most in the store. The next message finds
+ * the process missing and starts it again.
+ *
+ * @since 0.1.0
+ */
+public final class IdlePassivator {
+
+	private static final Log logger = LogFactory.getLog(IdlePassivator.class);
+
+	private static final int BATCH = 500;
+
+	private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+
+	private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
+
+	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final BusyIds busy;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Router router;
+
+	private final StoredProcesses stored;
+
+	private final FailoverStateWriter copies;
+
+	private final MoveRollback rollback;
+
+	private final InstanceRemoval removal;
+
+	private final NodeReadiness clearance;
+
+	private final PassivatedProcesses sleeping;
+
+	private final Duration interval;
+
+	private final boolean enabled;
+
+	public IdlePassivator(HubContext context, Registry registry, Nodes nodes, BusyIds busy,
+			ProcessSupervisor supervisor, Router router, StoredProcesses stored, FailoverStateWriter copies,
+			MoveRollback rollback, InstanceRemoval removal, NodeReadiness readiness, PassivatedProcesses sleeping) {
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.busy = busy;
+		this.supervisor = supervisor;
+		this.router = router;
+		this.stored = stored;
+		this.copies = copies;
+		this.rollback = rollback;
+		this.removal = removal;
+		this.clearance = readiness;
+		this.sleeping = sleeping;
+		Duration shortest = context.types()
+			.values()
+			.stream()
+			.map(ProcessType::onDemand)
+			.filter(Objects::nonNull)
+			.map(OnDemand::idle)
+			.filter(Objects::nonNull)
+			.min(Duration::compareTo)
+			.orElse(null);
+		this.enabled = shortest != null;
+		this.interval = (shortest != null) ? clamp(MIN_INTERVAL, shortest.dividedBy(4), MAX_INTERVAL) : MAX_INTERVAL;
+	}
+
+	private static Duration clamp(Duration least, Duration duration, Duration most) {
+		return (duration.compareTo(least) < 0) ? least : (duration.compareTo(most) > 0) ? most : duration;
+	}
+
+	/**
+	 * Start checking periodically for idle processes, until the hub stops.
+	 */
+	public void start() {
+		if (this.enabled) {
+			scheduleCheck();
+		}
+	}
+
+	private void scheduleCheck() {
+		this.context.later(this.interval, () -> {
+			if (this.clearance.isRunning()) {
+				passivate().whenComplete((done, failure) -> scheduleCheck());
+			}
+		});
+	}
+
+	private CompletionStage<Void> passivate() {
+		if (!this.clearance.mayAct() || !this.stored.isStoreResponsive()) {
+			return CompletableFuture.completedStage(null);
+		}
+		return passivate(List.copyOf(this.supervisor.idle()), 0);
+	}
+
+	private CompletionStage<Void> passivate(List<String> ids, int from) {
+		if (from >= ids.size()) {
+			return CompletableFuture.completedStage(null);
+		}
+		int to = Math.min(from + BATCH, ids.size());
+		String local = this.context.node().id();
+		Cluster cluster = this.nodes.cluster();
+		Map<String, ProcessRecord> records = new LinkedHashMap<>();
+		for (String id : ids.subList(from, to)) {
+			ProcessRecord record = this.registry.get(id);
+			if (record != null && record.node().equals(local) && mayPassivate(cluster, record.spec().type())
+					&& !this.copies.isStoreBehind(id) && this.busy.tryMark(id)) {
+				records.put(id, record);
+			}
+		}
+		return this.supervisor.suspend(records.keySet())
+			.thenCompose((suspended) -> passivate(records, suspended))
+			.whenComplete((done, failure) -> {
+				this.busy.unmark(records.keySet());
+				if (failure != null) {
+					logger.warn("Hub '%s' could not passivate idle processes".formatted(this.context.hubId()), failure);
+				}
+			})
+			.thenCompose((done) -> passivate(ids, to));
+	}
+
+	/**
+	 * Return whether every node could activate a passivated process of this type. A node
+	 * that does not start the type on demand could not, and a node without the store
+	 * would not find its state.
+	 */
+	private boolean mayPassivate(Cluster cluster, String type) {
+		ProcessType known = this.context.types().get(type);
+		return cluster.passivates(type) && (known == null || !cluster.isPartlyStored(known));
+	}
+
+	private CompletionStage<Void> passivate(Map<String, ProcessRecord> records, Map<String, CapturedState> suspended) {
+		List<SleepRequest> stored = new ArrayList<>();
+		List<ProcessRecord> stateless = new ArrayList<>();
+		Map<String, CapturedState> active = new HashMap<>();
+		suspended.forEach((id, process) -> {
+			ProcessRecord record = records.get(id);
+			if (record == null || this.supervisor.isSuspendedWithMessages(id, 0)) {
+				// A message arrived during the suspension, so the process stays active
+				active.put(id, process);
+			}
+			else if (this.stored.isStored(record.spec().type())) {
+				stored.add(new SleepRequest(id, process.epoch(), SnapshotFormat.read(process.state()).wakeAt()));
+			}
+			else {
+				stateless.add(record);
+			}
+		});
+		return this.sleeping.passivate(stored).exceptionally((failure) -> Set.of()).thenCompose((passivatedIds) -> {
+			List<ProcessRecord> gone = new ArrayList<>(stateless);
+			for (SleepRequest process : stored) {
+				ProcessRecord record = records.get(process.id());
+				CapturedState left = suspended.get(process.id());
+				if (record != null && passivatedIds.contains(process.id())) {
+					gone.add(record);
+				}
+				else if (left != null) {
+					active.put(process.id(), left);
+				}
+			}
+			return removeRecords(gone).thenCombine(resumeHere(active), (left, continued) -> null);
+		});
+	}
+
+	/**
+	 * Remove passivated processes from the directory. Each slot is updated separately, so
+	 * that a slot on an unresponsive node does not delay the others.
+	 */
+	private CompletionStage<Void> removeRecords(Collection<ProcessRecord> records) {
+		return CompletableFuture.allOf(records.stream()
+			.collect(Collectors.groupingBy((record) -> Slots.of(record.id())))
+			.values()
+			.stream()
+			.map((slot) -> removeRecordsOfSlot(slot).toCompletableFuture())
+			.toArray(CompletableFuture[]::new));
+	}
+
+	/**
+	 * Remove the processes of one slot, retrying until it succeeds, and reroute the
+	 * messages that have arrived in the meantime.
+	 */
+	private CompletionStage<Void> removeRecordsOfSlot(Collection<ProcessRecord> records) {
+		return this.removal.abandon(records).handle((gone, failure) -> {
+			if (failure != null) {
+				return this.context.after(RETRY_DELAY, () -> removeRecordsOfSlot(records));
+			}
+			records.forEach((record) -> this.router.reroute(record.id()));
+			return CompletableFuture.<Void>completedStage(null);
+		}).thenCompose((stage) -> stage);
+	}
+
+	private CompletionStage<?> resumeHere(Map<String, CapturedState> active) {
+		return active.isEmpty() ? CompletableFuture.completedStage(null) : this.rollback.resumeHere(active);
+	}
+
+}

@@ -1,0 +1,105 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.control;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.StartOptions;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.lifecycle.ProcessCommands;
+import io.processhub.engine.store.PassivatedProcesses;
+import io.processhub.engine.store.PassivatedProcesses.Due;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+
+/**
+ * Activates passivated processes whose reminders are due.
+ *
+ * @since 0.1.0
+ */
+public final class ReminderActivator {
+
+	private static final int BATCH = 500;
+
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final NodeReadiness clearance;
+
+	private final ProcessCommands commands;
+
+	private final PassivatedProcesses sleeping;
+
+	public ReminderActivator(HubContext context, Nodes nodes, NodeReadiness readiness, ProcessCommands commands,
+			PassivatedProcesses sleeping) {
+		this.context = context;
+		this.nodes = nodes;
+		this.clearance = readiness;
+		this.commands = commands;
+		this.sleeping = sleeping;
+	}
+
+	/**
+	 * Start polling the store for due reminders, until the hub stops.
+	 */
+	public void start() {
+		if (this.sleeping.isEnabled()) {
+			schedulePoll(INTERVAL);
+		}
+	}
+
+	private void schedulePoll(Duration delay) {
+		this.context.later(delay, () -> {
+			if (this.clearance.isRunning()) {
+				activateDue().whenComplete(
+						(more, failure) -> schedulePoll(Boolean.TRUE.equals(more) ? Duration.ZERO : INTERVAL));
+			}
+		});
+	}
+
+	/**
+	 * Activate one batch of processes whose reminders are due. Among the nodes that have
+	 * the same process types, only the first does this.
+	 * @return whether more processes may be due
+	 */
+	private CompletionStage<Boolean> activateDue() {
+		if (!this.clearance.mayAct() || !isFirst(this.nodes.cluster())) {
+			return CompletableFuture.completedStage(false);
+		}
+		return this.sleeping.due(BATCH).thenCompose((due) -> {
+			if (due.isEmpty()) {
+				return CompletableFuture.completedStage(false);
+			}
+			List<StoredSpec> specs = due.stream().map(Due::spec).toList();
+			long deadline = this.context.now() + StartOptions.defaults().timeout().toNanos();
+			return this.commands.activate(specs, deadline)
+				.thenCompose((started) -> this.sleeping
+					.postpone(due.stream().filter((each) -> !started.ids().contains(each.spec().id())).toList()))
+				.thenApply((postponed) -> due.size() == BATCH);
+		});
+	}
+
+	private boolean isFirst(Cluster cluster) {
+		return cluster.view()
+			.targets()
+			.stream()
+			.filter((node) -> this.sleeping.types()
+				.stream()
+				.anyMatch((type) -> cluster.knows(node, type) && !cluster.topology().lacksStore(node, type)))
+			.findFirst()
+			.filter(cluster::isHere)
+			.isPresent();
+	}
+
+}

@@ -1,0 +1,178 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.ProcessSpec;
+import io.processhub.ProcessState;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.routing.ProcessCreator;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.registry.Registry;
+import io.processhub.wire.WireWriter;
+
+/**
+ * Notifies the node of a process that durable messages are waiting for it, and starts
+ * on-demand processes that have waiting messages. A lost notification only causes a
+ * delay, because the {@link MessagePoller} repeats it.
+ *
+ * @since 0.1.0
+ */
+public final class MessageNotifier {
+
+	private static final Log logger = LogFactory.getLog(MessageNotifier.class);
+
+	private static final int MAX_STARTING = 2000;
+
+	/**
+	 * The delay before a failed start is retried.
+	 */
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+	private final Set<String> pending = new LinkedHashSet<>();
+
+	private final Set<String> starting = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> unstartable = ConcurrentHashMap.newKeySet();
+
+	private final RateLimitedLog warnings;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final Nodes nodes;
+
+	private final Requests requests;
+
+	private final NodeReadiness clearance;
+
+	private final ProcessCreator creator;
+
+	private final MessageReader reader;
+
+	public MessageNotifier(HubContext context, Registry registry, Nodes nodes, Requests requests,
+			NodeReadiness readiness, ProcessCreator creator, MessageReader reader) {
+		this.context = context;
+		this.registry = registry;
+		this.nodes = nodes;
+		this.requests = requests;
+		this.clearance = readiness;
+		this.creator = creator;
+		this.reader = reader;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
+	}
+
+	/**
+	 * Notify the node of a process asynchronously, batched with the notifications for
+	 * other messages of the same commit.
+	 */
+	void notifyRecipients(String processId) {
+		boolean first;
+		synchronized (this.pending) {
+			first = this.pending.isEmpty();
+			this.pending.add(processId);
+		}
+		if (first) {
+			this.context.background().execute(() -> notifyRecipients(takePending()));
+		}
+	}
+
+	private List<String> takePending() {
+		synchronized (this.pending) {
+			List<String> ids = List.copyOf(this.pending);
+			this.pending.clear();
+			return ids;
+		}
+	}
+
+	/**
+	 * Notify the nodes of processes that have waiting messages, and start the on-demand
+	 * processes that are not running.
+	 * @return a stage that completes when those starts have ended
+	 */
+	CompletionStage<Void> notifyRecipients(List<String> processIds) {
+		Map<String, List<String>> byNode = new LinkedHashMap<>();
+		List<CompletableFuture<?>> starts = new ArrayList<>();
+		for (String id : processIds) {
+			ProcessRecord record = this.registry.get(id);
+			if (record != null && record.state() != ProcessState.FAILED) {
+				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(id);
+			}
+			else {
+				starts.add(start(id).toCompletableFuture());
+			}
+		}
+		byNode.forEach(this::notifyNode);
+		return CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new));
+	}
+
+	private void notifyNode(String node, List<String> ids) {
+		Cluster cluster = this.nodes.cluster();
+		String member = cluster.member(node);
+		if (node.equals(this.context.node().id())) {
+			this.reader.read(ids);
+		}
+		else if (member != null) {
+			this.requests.sendOneWay(member, MessageKind.NOTICE, 32 * ids.size(),
+					(writer) -> writer.writeAll(ids, WireWriter::writeString));
+		}
+	}
+
+	private CompletionStage<?> start(String id) {
+		ProcessSpec spec = this.context.onDemand(id);
+		if (spec == null || !this.clearance.mayAct() || this.unstartable.contains(id)
+				|| this.starting.size() >= MAX_STARTING || !this.starting.add(id)) {
+			return CompletableFuture.completedStage(null);
+		}
+		return this.creator.create(spec).handle((started, failure) -> {
+			ProcessRecord record = this.registry.get(id);
+			if (failure != null) {
+				this.unstartable.add(id);
+				this.context.later(RETRY_DELAY, () -> this.unstartable.remove(id));
+				this.warnings.warn(() -> "Durable messages wait for process '%s' of hub '%s', which does not start: %s"
+					.formatted(id, this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
+			}
+			this.starting.remove(id);
+			if (record != null) {
+				notifyNode(record.node(), List.of(id));
+			}
+			return null;
+		});
+	}
+
+	/**
+	 * Return whether the messages of a process are undeliverable as far as this node
+	 * knows, because the process is not running and cannot be started on demand.
+	 */
+	boolean isStuck(String id) {
+		ProcessRecord record = this.registry.get(id);
+		return (record == null || record.state() == ProcessState.FAILED)
+				&& (this.context.onDemand(id) == null || this.unstartable.contains(id));
+	}
+
+}

@@ -1,0 +1,199 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.lifecycle;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.InvalidProcessException;
+import io.processhub.ProcessError;
+import io.processhub.ProcessSpec;
+import io.processhub.StartOptions;
+import io.processhub.StartResult;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.routing.ProcessCreator;
+import io.processhub.engine.store.PassivatedProcesses;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+
+/**
+ * Starts processes that receive a message while they do not exist or are passivated.
+ * Concurrent starts are combined into a limited number of batches, so that neither the
+ * store nor the directory is overloaded.
+ *
+ * @since 0.1.0
+ */
+public final class BatchingProcessCreator implements ProcessCreator {
+
+	private static final int BATCH = 256;
+
+	private static final int MAX_BATCHES = 4;
+
+	/**
+	 * The time after which a slow batch no longer counts against the limit of concurrent
+	 * batches. This prevents a deadlock when a starting process calls another process
+	 * that has to be started.
+	 */
+	private static final Duration SLOW_BATCH_THRESHOLD = Duration.ofMillis(100);
+
+	private static final StartOptions OPTIONS = StartOptions.defaults();
+
+	private final HubContext context;
+
+	private final NodeReadiness clearance;
+
+	private final SpecReader specs;
+
+	private final ProcessCommands commands;
+
+	private final PassivatedProcesses sleeping;
+
+	private final Queue<PendingStart> waiting = new ArrayDeque<>();
+
+	private int batchesInFlight;
+
+	public BatchingProcessCreator(HubContext context, NodeReadiness readiness, SpecReader specs,
+			ProcessCommands commands, PassivatedProcesses sleeping) {
+		this.context = context;
+		this.clearance = readiness;
+		this.specs = specs;
+		this.commands = commands;
+		this.sleeping = sleeping;
+	}
+
+	@Override
+	public CompletionStage<?> create(ProcessSpec spec) {
+		try {
+			this.specs.checkId(spec.id());
+		}
+		catch (InvalidProcessException ex) {
+			return CompletableFuture.failedStage(ex);
+		}
+		PendingStart pending = new PendingStart(spec, new CompletableFuture<>());
+		synchronized (this) {
+			this.waiting.add(pending);
+		}
+		startNext();
+		return pending.done();
+	}
+
+	private void startNext() {
+		Map<String, PendingStart> batch = new LinkedHashMap<>();
+		synchronized (this) {
+			if (this.batchesInFlight >= MAX_BATCHES) {
+				return;
+			}
+			while (!this.waiting.isEmpty() && batch.size() < BATCH
+					&& !batch.containsKey(this.waiting.element().spec().id())) {
+				PendingStart next = this.waiting.remove();
+				batch.put(next.spec().id(), next);
+			}
+			if (batch.isEmpty()) {
+				return;
+			}
+			this.batchesInFlight++;
+		}
+		AtomicBoolean released = new AtomicBoolean();
+		this.context.later(SLOW_BATCH_THRESHOLD, () -> releaseBatch(released));
+		start(batch).whenComplete((started, failure) -> {
+			if (failure != null) {
+				batch.values().forEach((pending) -> pending.done().completeExceptionally(FailureCode.unwrap(failure)));
+			}
+			releaseBatch(released);
+		});
+	}
+
+	private void releaseBatch(AtomicBoolean released) {
+		if (released.compareAndSet(false, true)) {
+			synchronized (this) {
+				this.batchesInFlight--;
+			}
+			startNext();
+		}
+	}
+
+	private CompletionStage<Void> start(Map<String, PendingStart> batch) {
+		return this.clearance.whenViewCurrent(OPTIONS.timeout())
+			.thenCompose((certain) -> this.sleeping.find(batch.keySet()))
+			.thenCompose((passivatedSpecs) -> specs(batch, passivatedSpecs))
+			.thenCompose((specs) -> specs.isEmpty() ? CompletableFuture.completedStage(null)
+					: this.commands.startMissing(specs, deadline()).thenAccept((result) -> finish(batch, result)));
+	}
+
+	/**
+	 * Return the deadline of a start that begins now. It is computed this late so that a
+	 * slow store lookup does not use up the timeout.
+	 */
+	private long deadline() {
+		return this.context.now() + OPTIONS.timeout().toNanos();
+	}
+
+	/**
+	 * Return the specs to start. A passivated process keeps its stored spec, regardless
+	 * of the spec that the caller has passed.
+	 */
+	private CompletionStage<List<StoredSpec>> specs(Map<String, PendingStart> batch, List<StoredSpec> passivatedSpecs) {
+		List<StoredSpec> specs = new ArrayList<>(passivatedSpecs);
+		Set<String> known = passivatedSpecs.stream().map(StoredSpec::id).collect(Collectors.toCollection(HashSet::new));
+		List<CompletableFuture<?>> parts = new ArrayList<>();
+		batch.forEach((id, pending) -> {
+			if (!known.contains(id)) {
+				parts.add(read(pending).thenAccept((read) -> {
+					synchronized (specs) {
+						specs.addAll(read);
+					}
+				}).toCompletableFuture());
+			}
+		});
+		return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply((all) -> specs);
+	}
+
+	private CompletionStage<List<StoredSpec>> read(PendingStart pending) {
+		CompletionStage<List<StoredSpec>> read;
+		try {
+			read = this.specs.read(List.of(pending.spec()), OPTIONS);
+		}
+		catch (RuntimeException ex) {
+			read = CompletableFuture.failedStage(ex);
+		}
+		return read.exceptionally((failure) -> {
+			pending.done().completeExceptionally(FailureCode.unwrap(failure));
+			return List.of();
+		});
+	}
+
+	private void finish(Map<String, PendingStart> batch, StartResult result) {
+		for (ProcessError error : result.errors()) {
+			PendingStart pending = batch.get(error.id());
+			if (pending != null) {
+				new StartResult(result.hub(), StartResult.Status.FAILED, Map.of(), List.of(error), false).failure()
+					.ifPresent(pending.done()::completeExceptionally);
+			}
+		}
+		batch.values().forEach((pending) -> pending.done().complete(null));
+	}
+
+	/**
+	 * A queued start, with the future that reports its outcome.
+	 */
+	private record PendingStart(ProcessSpec spec, CompletableFuture<@Nullable Void> done) {
+	}
+
+}

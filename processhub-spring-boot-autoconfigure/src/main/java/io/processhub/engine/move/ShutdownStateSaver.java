@@ -1,0 +1,158 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.move;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.StopReason;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.SlotOperation;
+import io.processhub.engine.persistence.MixedClusterCopies;
+import io.processhub.engine.placement.Replicas;
+import io.processhub.engine.placement.UnreadableStates;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.records.Synchronizer;
+import io.processhub.engine.routing.Router;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.Nodes;
+import io.processhub.registry.Registry;
+import io.processhub.registry.RegistryChange;
+import io.processhub.supervisor.CapturedState;
+import io.processhub.supervisor.ProcessSupervisor;
+
+/**
+ * Saves the state of processes in the directory when this node leaves and no other node
+ * can run them. This happens if a process may only run on this node, if no other node can
+ * read its state, or if all other nodes are starting or leaving. The processes resume
+ * when this node returns or another suitable node joins.
+ *
+ * @since 0.1.0
+ */
+public final class ShutdownStateSaver {
+
+	private static final Log logger = LogFactory.getLog(ShutdownStateSaver.class);
+
+	private static final int BATCH = 512;
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final DirectoryClient directory;
+
+	private final Synchronizer synchronizer;
+
+	private final Nodes nodes;
+
+	private final ProcessSupervisor supervisor;
+
+	private final Router router;
+
+	private final UnreadableStates unreadable;
+
+	private final Replicas replicas;
+
+	private final MixedClusterCopies copies;
+
+	public ShutdownStateSaver(HubContext context, Registry registry, DirectoryClient directory,
+			Synchronizer synchronizer, Nodes nodes, ProcessSupervisor supervisor, Router router,
+			UnreadableStates unreadable, Replicas replicas, MixedClusterCopies copies) {
+		this.context = context;
+		this.registry = registry;
+		this.directory = directory;
+		this.synchronizer = synchronizer;
+		this.nodes = nodes;
+		this.supervisor = supervisor;
+		this.router = router;
+		this.unreadable = unreadable;
+		this.replicas = replicas;
+		this.copies = copies;
+	}
+
+	/**
+	 * Stop the processes that still run here, and save their state in the directory.
+	 * @return a stage that completes when the state is saved or the timeout has elapsed
+	 */
+	public CompletionStage<Void> stopAndSave(Duration timeout) {
+		Cluster cluster = this.nodes.cluster();
+		boolean unbound = this.replicas.areUnbound();
+		if (unbound && !cluster.view().targets().stream().allMatch(cluster::isHere)) {
+			return CompletableFuture.completedStage(null);
+		}
+		// Report a shutdown if it is uncertain that the processes will resume: the
+		// cluster that holds the directory may or may not outlive the hub
+		StopReason reason = (unbound || cluster.others().isEmpty()) ? StopReason.SHUTDOWN : StopReason.MIGRATED;
+		List<String> ids = new ArrayList<>(this.supervisor.ids());
+		logUnreadable(ids);
+		CompletionStage<Void> saved = stopAndSave(ids, 0, reason).exceptionally((failure) -> {
+			logger.warn("Hub '%s' could not save the state of its processes on %s in the directory: %s"
+				.formatted(this.context.hubId(), this.context.node(), FailureCode.unwrap(failure)));
+			return null;
+		});
+		return TimeLimit.withTimeout(this.context, saved, timeout, () -> null);
+	}
+
+	private void logUnreadable(List<String> ids) {
+		List<String> unreadable = ids.stream().filter((id) -> this.unreadable.reason(id) != null).toList();
+		if (!unreadable.isEmpty()) {
+			String first = unreadable.get(0);
+			logger.error(("Hub '%s' stops %d processes on %s whose state no other node can read. They wait "
+					+ "until a node joins that can, and unless they are in a store, they are lost when the last node "
+					+ "stops. The first is '%s': %s")
+				.formatted(this.context.hubId(), unreadable.size(), this.context.node(), first,
+						this.unreadable.reason(first)));
+		}
+	}
+
+	private CompletionStage<Void> stopAndSave(List<String> ids, int from, StopReason reason) {
+		if (from >= ids.size()) {
+			return CompletableFuture.completedStage(null);
+		}
+		int to = Math.min(from + BATCH, ids.size());
+		return this.supervisor.suspend(ids.subList(from, to), reason)
+			.thenCompose(this::saveState)
+			.thenCompose((left) -> stopAndSave(ids, to, reason));
+	}
+
+	private CompletionStage<Void> saveState(Map<String, CapturedState> suspended) {
+		long token = this.context.token();
+		List<SlotOperation> assignments = new ArrayList<>();
+		suspended.forEach((id, process) -> {
+			ProcessRecord here = this.registry.on(this.context.node().id(), id);
+			if (process.state() != null && here != null) {
+				assignments.add(new SlotOperation.Assign(here.id(), process.epoch(), this.context.node().id(), token,
+						this.copies.handover(id, process.state())));
+			}
+		});
+		return this.directory.change(assignments).thenAccept((replies) -> {
+			announce(replies);
+			suspended.keySet().forEach(this.router::reroute);
+		});
+	}
+
+	private void announce(Map<String, DirectoryClient.RecordReply> replies) {
+		List<RegistryChange> changes = new ArrayList<>();
+		replies.values().forEach((reply) -> {
+			ProcessRecord current = reply.outcome().present();
+			if (reply.done() && current != null) {
+				changes.add(RegistryChange.of(current.withoutHandover()));
+			}
+		});
+		this.synchronizer.applyAndPublish(changes);
+	}
+
+}

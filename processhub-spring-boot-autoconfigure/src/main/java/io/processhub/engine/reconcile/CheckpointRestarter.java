@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.reconcile;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.support.BusyIds;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+import io.processhub.registry.Registry;
+
+/**
+ * Restarts local processes from their last checkpoint after they have crashed and lost
+ * their state. Only the directory has the checkpoint, and it returns the checkpoint with
+ * a new assignment, so this node claims the process as in a takeover.
+ *
+ * @since 0.1.0
+ */
+public final class CheckpointRestarter {
+
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final BusyIds busy;
+
+	private final NodeReadiness readiness;
+
+	private final Takeover takeover;
+
+	public CheckpointRestarter(HubContext context, Registry registry, BusyIds busy, NodeReadiness readiness,
+			Takeover takeover) {
+		this.context = context;
+		this.registry = registry;
+		this.busy = busy;
+		this.readiness = readiness;
+		this.takeover = takeover;
+	}
+
+	/**
+	 * Restart a process from its last checkpoint after a backoff.
+	 * @param epoch the epoch of the instance that has crashed
+	 */
+	public void restart(String id, long epoch, Duration backoff) {
+		// Mark the process as busy, or a sweep would start it without its state in the
+		// meantime
+		this.busy.mark(Set.of(id));
+		this.context.later(backoff, () -> {
+			ProcessRecord record = this.registry.on(this.context.node().id(), id);
+			if (record == null || record.epoch() != epoch || !this.readiness.isRunning()) {
+				this.busy.unmark(Set.of(id));
+				return;
+			}
+			this.takeover.claim(Map.of(id, record)).whenComplete((claimed, failure) -> {
+				if (failure != null) {
+					restart(id, epoch, RETRY_DELAY);
+				}
+			});
+		});
+	}
+
+}

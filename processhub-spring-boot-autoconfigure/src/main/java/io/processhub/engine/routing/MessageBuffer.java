@@ -1,0 +1,539 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.routing;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessHubException;
+import io.processhub.ProcessNotFoundException;
+import io.processhub.ProcessSpec;
+import io.processhub.ProcessState;
+import io.processhub.ProcessUnavailableException;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.ReplicaId;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.records.AbsenceCheck;
+import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.routing.Router.Attempt;
+import io.processhub.engine.store.DirectoryRestorer;
+import io.processhub.engine.support.HubContext;
+import io.processhub.memory.KeyedQueues;
+import io.processhub.registry.Registry;
+import io.processhub.registry.RegistryChange;
+
+/**
+ * Queues messages for processes that cannot be reached now, in order for each process. A
+ * queue is retried when the record of its process changes, and at regular intervals.
+ */
+final class MessageBuffer {
+
+	private static final int CAPACITY = 100_000;
+
+	private static final long PURGE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+	/**
+	 * How long messages wait for the outcome of a start before they are delivered to a
+	 * process that is already in the registry.
+	 */
+	private static final Duration START_TIMEOUT = Duration.ofMillis(500);
+
+	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(5);
+
+	private static final Duration MAX_BACKOFF = Duration.ofMillis(100);
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final DirectoryClient directory;
+
+	private final DirectoryRestorer lost;
+
+	private final AbsenceCheck absence;
+
+	private final ProcessCreator creator;
+
+	private final KeyedQueues memory;
+
+	/**
+	 * Creates the exception for a message that exceeds the memory budget.
+	 */
+	private final Function<RoutedMessage, ProcessHubException> rejection;
+
+	private final Function<RoutedMessage, Attempt> attempt;
+
+	private final Map<String, Queue> queues = new ConcurrentHashMap<>();
+
+	private final AtomicInteger size = new AtomicInteger();
+
+	private final AtomicLong purgedAt;
+
+	private volatile @Nullable ProcessHubException closed;
+
+	MessageBuffer(HubContext context, Registry registry, DirectoryClient directory, DirectoryRestorer lost,
+			AbsenceCheck absence, ProcessCreator creator, KeyedQueues memory,
+			Function<RoutedMessage, ProcessHubException> rejection, Function<RoutedMessage, Attempt> attempt) {
+		this.memory = memory;
+		this.rejection = rejection;
+		this.context = context;
+		this.registry = registry;
+		this.directory = directory;
+		this.lost = lost;
+		this.absence = absence;
+		this.creator = creator;
+		this.attempt = attempt;
+		this.purgedAt = new AtomicLong(context.now() - PURGE_INTERVAL_NANOS);
+	}
+
+	/**
+	 * Queue a message if its process already has a queue.
+	 * @return whether the message was queued
+	 */
+	boolean addIfQueued(RoutedMessage message) {
+		if (this.queues.isEmpty() || !this.queues.containsKey(message.recordId())) {
+			return false;
+		}
+		message.beforeQueueing();
+		return this.queues.computeIfPresent(message.recordId(), (id, queue) -> {
+			enqueue(queue, message);
+			return queue;
+		}) != null;
+	}
+
+	/**
+	 * Queue a message, and schedule a retry if it is the first for its process.
+	 * @param why the result of the failed delivery attempt
+	 */
+	void add(RoutedMessage message, Attempt why) {
+		ProcessHubException reason = this.closed;
+		if (reason != null) {
+			message.returnToSender(reason);
+			return;
+		}
+		message.beforeQueueing();
+		boolean[] first = new boolean[1];
+		Queue queue = this.queues.compute(message.recordId(), (id, current) -> {
+			first[0] = current == null;
+			Queue target = (current != null) ? current : new Queue();
+			enqueue(target, message);
+			return target;
+		});
+		if (first[0]) {
+			scheduleRetry(message.recordId(), queue, why);
+		}
+	}
+
+	private void enqueue(Queue queue, RoutedMessage message) {
+		if (this.size.incrementAndGet() > CAPACITY && !purgeObsolete()) {
+			this.size.decrementAndGet();
+			this.context.background()
+				.execute(() -> message.fail(new ProcessUnavailableException(this.context.hubId(), message.processId(),
+						"Too many messages wait for processes of hub '%s' that are moving. Try again later"
+							.formatted(this.context.hubId()))));
+			return;
+		}
+		if (!reserve(message) && !(purgeObsolete() && reserve(message))) {
+			this.size.decrementAndGet();
+			this.context.background().execute(() -> message.fail(this.rejection.apply(message)));
+			return;
+		}
+		synchronized (queue) {
+			queue.messages.add(message);
+		}
+	}
+
+	private boolean reserve(RoutedMessage message) {
+		return this.memory.tryAdd(message.recordId(), message.size(), message.isCall());
+	}
+
+	private void removed(RoutedMessage message) {
+		this.size.decrementAndGet();
+		this.memory.change(message.recordId(), -message.size());
+	}
+
+	/**
+	 * Drop expired and obsolete messages, at most once a second. Such messages can pile
+	 * up because a queue is not drained while its process is starting, which lasts as
+	 * long as the store is unavailable.
+	 * @return whether the number of queued messages is within the capacity
+	 */
+	private boolean purgeObsolete() {
+		long now = this.context.now();
+		long last = this.purgedAt.get();
+		if (now - last > PURGE_INTERVAL_NANOS && this.purgedAt.compareAndSet(last, now)) {
+			this.queues.values().forEach((queue) -> queue.dropObsolete(now).forEach(this::removed));
+		}
+		return this.size.get() <= CAPACITY;
+	}
+
+	/**
+	 * Hold back all messages for a process until {@link #release}, even if the process is
+	 * reachable.
+	 */
+	void hold(String id) {
+		this.queues.compute(id, (key, current) -> {
+			Queue queue = (current != null) ? current : new Queue();
+			queue.held = true;
+			return queue;
+		});
+	}
+
+	/**
+	 * Return whether the messages for a process are being {@linkplain #hold held back}.
+	 */
+	boolean isHeld(String id) {
+		Queue queue = this.queues.get(id);
+		return queue != null && queue.held;
+	}
+
+	/**
+	 * Release the messages that are held for a process.
+	 */
+	void release(String id) {
+		Queue queue = this.queues.get(id);
+		if (queue != null) {
+			queue.held = false;
+			retry(id);
+		}
+	}
+
+	/**
+	 * Retry the queue of a process, because its record has changed.
+	 */
+	void retry(String id) {
+		if (!this.queues.isEmpty() && this.queues.containsKey(id)) {
+			this.context.background().execute(() -> drain(id));
+		}
+	}
+
+	/**
+	 * Retry all queues.
+	 */
+	void retryAll() {
+		this.queues.keySet().forEach(this::retry);
+	}
+
+	private void drain(String id) {
+		Queue queue = this.queues.get(id);
+		if (queue == null || (mustWait(id, queue) && queue.delivery == null) || !queue.tryBeginDrain()) {
+			return;
+		}
+		Attempt result = Attempt.DONE;
+		while (result == Attempt.DONE) {
+			RoutedMessage head = queue.peek();
+			if (head == null) {
+				if (remove(id, queue)) {
+					return;
+				}
+				continue;
+			}
+			result = settle(queue, head);
+			if (result == Attempt.DONE) {
+				queue.poll();
+				removed(head);
+			}
+		}
+		if (queue.endDrain()) {
+			this.context.background().execute(() -> drain(id));
+		}
+		else {
+			scheduleRetry(id, queue, result);
+		}
+	}
+
+	/**
+	 * Return whether a queue must not be drained yet, because it is held back or its
+	 * process is starting. After a short timeout, a registered process gets its messages
+	 * even though the start has not completed: an unresponsive node can delay the other
+	 * processes of the same start batch for much longer.
+	 */
+	private boolean mustWait(String id, Queue queue) {
+		if (queue.held || !queue.creating) {
+			return queue.held;
+		}
+		ProcessRecord known = this.registry.get(ReplicaId.process(id));
+		return known == null || known.state() == ProcessState.FAILED
+				|| this.context.now() - queue.creatingSince < START_TIMEOUT.toNanos();
+	}
+
+	private Attempt settle(Queue queue, RoutedMessage head) {
+		try {
+			Consumer<RoutedMessage> delivery = queue.delivery;
+			if (delivery == null) {
+				Attempt result = this.attempt.apply(head);
+				if (result != Attempt.UNKNOWN || !queue.undeliverable.contains(head)) {
+					return result;
+				}
+				head.fail(notFound(head.processId()));
+			}
+			else {
+				delivery.accept(head);
+			}
+		}
+		catch (RuntimeException ex) {
+			head.fail(ex);
+		}
+		return Attempt.DONE;
+	}
+
+	private boolean remove(String id, Queue queue) {
+		return this.queues.computeIfPresent(id,
+				(key, current) -> (current == queue && queue.peek() == null) ? null : current) != queue;
+	}
+
+	private void scheduleRetry(String id, Queue queue, Attempt why) {
+		if (why == Attempt.UNKNOWN && !queue.searching) {
+			resolve(id);
+		}
+		this.context.scheduler().schedule(queue.nextDelay(), () -> retry(id));
+	}
+
+	private void resolve(String id) {
+		String process = ReplicaId.process(id);
+		this.directory.read(List.of(process)).whenComplete((replies, failure) -> {
+			if (failure != null) {
+				return;
+			}
+			for (DirectoryClient.RecordReply reply : replies.values()) {
+				if (reply.outcome().present() != null) {
+					this.registry.apply(RegistryChange.of(reply.outcome().present()));
+				}
+			}
+			DirectoryClient.RecordReply reply = replies.get(process);
+			ProcessRecord known = this.registry.get(process);
+			CompletionStage<?> search = (known == null && reply != null) ? this.lost.search(process, reply) : null;
+			if (search != null) {
+				retryAfter(id, search);
+				return;
+			}
+			boolean missing = known == null || known.state() == ProcessState.FAILED;
+			if (missing && !create(id) && known == null) {
+				failIfAbsent(id, process);
+			}
+		});
+	}
+
+	/**
+	 * Fail the waiting messages once it is confirmed that their process does not exist.
+	 * Later messages need a confirmation of their own, because the process may have been
+	 * started in between.
+	 */
+	private void failIfAbsent(String id, String process) {
+		Queue queue = this.queues.get(id);
+		Set<RoutedMessage> waiting = (queue != null) ? queue.beginAbsenceCheck() : null;
+		if (queue == null || waiting == null) {
+			return;
+		}
+		this.absence.isAbsent(process).thenAccept((absent) -> {
+			queue.endAbsenceCheck(absent ? waiting : Set.of());
+			if (absent) {
+				retry(id);
+			}
+		});
+	}
+
+	/**
+	 * Retry the queue of a process when the search for it in the store has ended. Until
+	 * then, retries skip the directory lookup.
+	 */
+	private void retryAfter(String id, CompletionStage<?> search) {
+		Queue queue = this.queues.get(id);
+		if (queue != null && !queue.searching) {
+			queue.searching = true;
+			search.whenComplete((found, failure) -> {
+				queue.searching = false;
+				retry(id);
+			});
+		}
+	}
+
+	private ProcessNotFoundException notFound(String process) {
+		return new ProcessNotFoundException(this.context.hubId(), process,
+				"There is no process '%s' in hub '%s'. Start it first".formatted(process, this.context.hubId()));
+	}
+
+	/**
+	 * Start a missing process if a queued message carries a spec, or if the process is
+	 * started on demand.
+	 * @return whether the process is being started
+	 */
+	private boolean create(String id) {
+		Queue queue = this.queues.get(id);
+		ProcessSpec wanted = (queue != null) ? queue.creation() : null;
+		boolean demanded = queue != null && queue.hasDemand();
+		ProcessSpec onDemand = (wanted == null && demanded && !ReplicaId.isAdditionalReplica(id))
+				? this.context.onDemand(id) : null;
+		ProcessSpec spec = (wanted != null) ? wanted : onDemand;
+		if (queue == null || spec == null) {
+			return false;
+		}
+		synchronized (queue) {
+			if (queue.creating) {
+				return true;
+			}
+			queue.creatingSince = this.context.now();
+			queue.creating = true;
+		}
+		this.context.scheduler().schedule(START_TIMEOUT, () -> retry(id));
+		this.creator.create(spec).whenComplete((created, failure) -> {
+			if (failure != null) {
+				failAll(id, (message) -> message.fail((onDemand != null || message.creation() != null)
+						? FailureCode.unwrap(failure) : notFound(spec.id())));
+			}
+			queue.creating = false;
+			retry(id);
+		});
+		return true;
+	}
+
+	private void failAll(String id, Consumer<RoutedMessage> end) {
+		Queue queue = this.queues.get(id);
+		if (queue != null) {
+			queue.delivery = end;
+			retry(id);
+		}
+	}
+
+	void close(ProcessHubException why) {
+		this.closed = why;
+		this.queues.keySet().forEach((id) -> failAll(id, (message) -> message.returnToSender(why)));
+	}
+
+	/**
+	 * The messages that wait for one process.
+	 */
+	private static final class Queue {
+
+		private final Deque<RoutedMessage> messages = new ArrayDeque<>();
+
+		private volatile @Nullable Consumer<RoutedMessage> delivery;
+
+		private volatile boolean held;
+
+		/**
+		 * Whether the process is being started.
+		 */
+		private volatile boolean creating;
+
+		private volatile long creatingSince;
+
+		/**
+		 * Whether the store is being searched for the process.
+		 */
+		private volatile boolean searching;
+
+		/**
+		 * The messages whose process is confirmed not to exist.
+		 */
+		private volatile Set<RoutedMessage> undeliverable = Set.of();
+
+		private boolean checkingAbsence;
+
+		private Duration delay = INITIAL_BACKOFF;
+
+		private boolean draining;
+
+		private boolean drainRequested;
+
+		synchronized @Nullable RoutedMessage peek() {
+			return this.messages.peek();
+		}
+
+		/**
+		 * Return the first spec that a live message carries for starting the process, if
+		 * any.
+		 */
+		synchronized @Nullable ProcessSpec creation() {
+			return this.messages.stream()
+				.filter((message) -> !message.isObsolete())
+				.map(RoutedMessage::creation)
+				.filter(Objects::nonNull)
+				.findFirst()
+				.orElse(null);
+		}
+
+		synchronized boolean hasDemand() {
+			return this.messages.isEmpty() || this.messages.stream().anyMatch(RoutedMessage::startsOnDemand);
+		}
+
+		/**
+		 * Return the messages that a new check covers, or {@code null} if a check is in
+		 * flight.
+		 */
+		synchronized @Nullable Set<RoutedMessage> beginAbsenceCheck() {
+			if (this.checkingAbsence) {
+				return null;
+			}
+			this.checkingAbsence = true;
+			Set<RoutedMessage> covered = Collections.newSetFromMap(new IdentityHashMap<>());
+			this.messages.stream().filter((message) -> message.creation() == null).forEach(covered::add);
+			return covered;
+		}
+
+		synchronized void endAbsenceCheck(Set<RoutedMessage> undeliverable) {
+			this.checkingAbsence = false;
+			if (!undeliverable.isEmpty()) {
+				this.undeliverable = undeliverable;
+			}
+		}
+
+		synchronized @Nullable RoutedMessage poll() {
+			return this.messages.poll();
+		}
+
+		/**
+		 * Drop the expired and obsolete messages, unless the queue is being drained.
+		 * @return the dropped messages
+		 */
+		synchronized List<RoutedMessage> dropObsolete(long now) {
+			List<RoutedMessage> dropped = new ArrayList<>();
+			if (!this.draining) {
+				this.messages
+					.removeIf((message) -> (message.isObsolete() || message.isExpired(now)) && dropped.add(message));
+			}
+			return dropped;
+		}
+
+		synchronized boolean tryBeginDrain() {
+			this.drainRequested = this.draining;
+			boolean entered = !this.draining;
+			this.draining = true;
+			return entered;
+		}
+
+		synchronized boolean endDrain() {
+			this.draining = false;
+			boolean again = this.drainRequested;
+			this.drainRequested = false;
+			return again;
+		}
+
+		synchronized Duration nextDelay() {
+			Duration next = this.delay;
+			this.delay = (next.compareTo(MAX_BACKOFF) < 0) ? next.multipliedBy(2) : next;
+			return next;
+		}
+
+	}
+
+}

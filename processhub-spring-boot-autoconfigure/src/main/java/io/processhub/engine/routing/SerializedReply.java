@@ -1,0 +1,83 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.routing;
+
+import java.util.concurrent.Executor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.ProcessCallException;
+
+/**
+ * A reply from another node that has not been deserialized yet. Deserialization can be
+ * slow and would delay later replies on the network thread that receives them, so it is
+ * done by the thread that waits for the reply, or else by a worker. Thread-safe.
+ */
+final class SerializedReply {
+
+	private byte @Nullable [] bytes;
+
+	/**
+	 * The thread that received the reply, while it is handing the reply over. This can be
+	 * the thread that is making the call.
+	 */
+	private @Nullable Thread receivingThread = Thread.currentThread();
+
+	/**
+	 * The failure without its cause if the handler threw an exception, or {@code null} if
+	 * the handler returned normally.
+	 */
+	private final @Nullable ProcessCallException failure;
+
+	SerializedReply(byte[] bytes, @Nullable ProcessCallException failure) {
+		this.bytes = bytes;
+		this.failure = failure;
+	}
+
+	@Nullable ProcessCallException failure() {
+		return this.failure;
+	}
+
+	/**
+	 * Record that the receiving thread has finished handing the reply over. From now on,
+	 * that thread may deserialize the reply like any other thread.
+	 */
+	void handedOver() {
+		this.receivingThread = null;
+	}
+
+	/**
+	 * Delegate deserialization to a worker if the calling thread is the one that is
+	 * handing the reply over.
+	 * @param read the task that deserializes the reply
+	 * @return whether a worker has accepted the task; {@code false} on any other thread,
+	 * or if the hub has stopped
+	 */
+	boolean delegateTo(Executor workers, Runnable read) {
+		if (this.receivingThread != Thread.currentThread()) {
+			return false;
+		}
+		this.receivingThread = null;
+		try {
+			workers.execute(read);
+			return true;
+		}
+		catch (RuntimeException | Error ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Claim the serialized reply, so that only one thread deserializes it.
+	 * @return the bytes, or {@code null} if another thread has claimed them
+	 */
+	synchronized byte @Nullable [] take() {
+		byte[] taken = this.bytes;
+		this.bytes = null;
+		return taken;
+	}
+
+}

@@ -1,0 +1,257 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.support.HubContext;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredState;
+import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.ProcessType;
+
+/**
+ * Manages passivated processes, which have been idle for a while and exist only in the
+ * store.
+ *
+ * @since 0.1.0
+ */
+public final class PassivatedProcesses {
+
+	/**
+	 * The delay before the next attempt to activate a process that failed to start for a
+	 * due reminder.
+	 */
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+	private final HubContext context;
+
+	private final Map<String, ProcessType> types;
+
+	private final StoreRequests store;
+
+	private final StoredSpecSerializer specs;
+
+	private final boolean used;
+
+	/**
+	 * The processes that are being activated and have not started yet.
+	 */
+	private final Map<String, PendingActivation> activating = new ConcurrentHashMap<>();
+
+	public PassivatedProcesses(HubContext context, Map<String, ProcessType> types, StoreRequests store) {
+		this.context = context;
+		this.types = types;
+		this.store = store;
+		this.specs = new StoredSpecSerializer(types);
+		this.used = store.isUsed() && types.values().stream().anyMatch(PassivatedProcesses::isStoredWhenIdle);
+	}
+
+	private static boolean isStoredWhenIdle(ProcessType type) {
+		return type.isStored() && type.onDemand() != null && type.onDemand().idle() != null;
+	}
+
+	/**
+	 * Return whether any process type is passivated to the store when it is idle.
+	 */
+	public boolean isEnabled() {
+		return this.used;
+	}
+
+	/**
+	 * Return the names of the types whose processes are passivated to the store.
+	 */
+	public List<String> types() {
+		return this.types.values()
+			.stream()
+			.filter(PassivatedProcesses::isStoredWhenIdle)
+			.map(ProcessType::name)
+			.toList();
+	}
+
+	private boolean mayPassivate(String id) {
+		return this.types.values().stream().anyMatch((type) -> isStoredWhenIdle(type) && type.idle(id) != null);
+	}
+
+	/**
+	 * Passivate processes whose final state has been saved.
+	 * @return completes with the ids of the passivated processes; fails if the store does
+	 * not respond, in which case some of them may have been passivated
+	 */
+	public CompletionStage<Set<String>> passivate(List<SleepRequest> requests) {
+		return this.store.attempt(requests, this::passivate, (request, refusal) -> List.of(false))
+			.thenApply((asleep) -> {
+				Set<String> ids = new HashSet<>();
+				for (int i = 0; i < requests.size(); i++) {
+					if (asleep.get(i)) {
+						ids.add(requests.get(i).id());
+					}
+				}
+				return ids;
+			});
+	}
+
+	private List<Boolean> passivate(ProcessStore store, List<SleepRequest> requests) {
+		return store.sleep(this.context.hubId(), requests);
+	}
+
+	/**
+	 * Return the specs of those of the given processes that are passivated.
+	 */
+	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
+		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
+		return this.store
+			.retryForCaller(RequestKind.READ, wanted, (store, some) -> store.asleep(this.context.hubId(), some),
+					List.of())
+			.thenApply(this::read);
+	}
+
+	/**
+	 * Return whether a process that may be passivated is in the store, active or not.
+	 * @param id the process id
+	 * @return completes with {@code false} at once if the process is never passivated
+	 */
+	public CompletionStage<Boolean> isStored(String id) {
+		List<String> wanted = (this.used && mayPassivate(id)) ? List.of(id) : List.of();
+		return this.store
+			.retryForCaller(RequestKind.READ, wanted,
+					(store, some) -> List.of(store.contains(this.context.hubId(), id)), List.<Boolean>of())
+			.thenApply((found) -> found.contains(true));
+	}
+
+	/**
+	 * Return up to {@code limit} passivated processes whose reminders are due.
+	 * @return completes with the processes; fails if the store does not respond
+	 */
+	public CompletionStage<List<Due>> due(int limit) {
+		Instant now = now();
+		return this.store.attempt((store) -> store.due(this.context.hubId(), now, limit))
+			.thenApply((processes) -> processes.stream()
+				.map((process) -> new Due(this.specs.read(process.id(), process.spec()), process.epoch()))
+				.toList());
+	}
+
+	/**
+	 * Postpone the activation of processes that could not be activated, so that they do
+	 * not block other due processes.
+	 */
+	public CompletionStage<?> postpone(List<Due> processes) {
+		Instant later = retryTime();
+		List<SleepRequest> requests = processes.stream()
+			.map((process) -> new SleepRequest(process.spec().id(), process.epoch(), later))
+			.toList();
+		return passivate(requests);
+	}
+
+	/**
+	 * Passivate a process again that this node has taken from the store but should no
+	 * longer run.
+	 */
+	void passivateUnwanted(Activation activation, StoredState state) {
+		if (activation.type().idle(activation.spec().id()) != null) {
+			SleepRequest request = new SleepRequest(activation.spec().id(), activation.epoch(),
+					SnapshotFormat.fromColumns(state).wakeAt());
+			this.store.retryUntilDone(List.of(request), this::passivate, List.of(false));
+		}
+	}
+
+	private List<StoredSpec> read(List<io.processhub.store.StoredProcess> processes) {
+		return processes.stream().map((process) -> this.specs.read(process.id(), process.spec())).toList();
+	}
+
+	/**
+	 * Remove those of the given processes that are passivated.
+	 * @return completes with the ids of the removed processes
+	 */
+	public CompletionStage<Set<String>> remove(Collection<String> ids) {
+		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
+		return this.store
+			.retryForCaller(RequestKind.CONDITIONAL_WRITE, wanted,
+					(store, some) -> store.removeAsleep(this.context.hubId(), some), List.of())
+			.thenApply(Set::copyOf);
+	}
+
+	/**
+	 * Record that a process is being activated, so that it can be passivated again if it
+	 * fails to start.
+	 * @return {@code false} if the process is never passivated
+	 */
+	boolean activationBegan(Activation activation, StoredState state) {
+		String id = activation.spec().id();
+		boolean asleep = activation.type().idle(id) != null;
+		if (asleep) {
+			this.activating.put(id,
+					new PendingActivation(activation.epoch(), SnapshotFormat.fromColumns(state).wakeAt()));
+		}
+		return asleep;
+	}
+
+	/**
+	 * Record that processes have started.
+	 */
+	void started(Collection<String> ids) {
+		if (!this.activating.isEmpty()) {
+			this.activating.keySet().removeAll(Set.copyOf(ids));
+		}
+	}
+
+	/**
+	 * Passivate the processes again that were being activated and failed to start.
+	 */
+	CompletionStage<?> passivateAgain(Collection<ProcessRecord> records) {
+		List<SleepRequest> requests = new ArrayList<>();
+		Instant later = retryTime();
+		records.forEach((record) -> {
+			PendingActivation before = this.activating.remove(record.id());
+			if (before != null && before.epoch() == record.epoch()) {
+				Instant due = before.wakeAt();
+				requests.add(new SleepRequest(record.id(), record.epoch(),
+						(due != null && due.isBefore(later)) ? later : due));
+			}
+		});
+		return this.store.retryUntilDone(requests, this::passivate, List.of(false));
+	}
+
+	private Instant now() {
+		return Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+	}
+
+	private Instant retryTime() {
+		return now().plus(RETRY_DELAY);
+	}
+
+	/**
+	 * A passivated process whose reminder is due.
+	 *
+	 * @param spec the spec of the process
+	 * @param epoch the epoch of its row
+	 */
+	public record Due(StoredSpec spec, long epoch) {
+	}
+
+	/**
+	 * An activation in progress, with the time at which the next reminder of the process
+	 * is due.
+	 */
+	private record PendingActivation(long epoch, @Nullable Instant wakeAt) {
+	}
+
+}

@@ -1,0 +1,66 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.support.HubContext;
+import io.processhub.store.RemoveRequest;
+
+/**
+ * Removes the rows of processes that have ended on a node that does not store their type.
+ */
+final class StaleRowCleaner {
+
+	private final HubContext context;
+
+	private final StoreRequests store;
+
+	private final List<RemoveRequest> waiting = new ArrayList<>();
+
+	private CompletableFuture<?> removed = CompletableFuture.completedFuture(null);
+
+	StaleRowCleaner(HubContext context, StoreRequests store) {
+		this.context = context;
+		this.store = store;
+	}
+
+	/**
+	 * Queue the row of a process for removal. Rows that are queued at about the same time
+	 * are removed in one request.
+	 * @param process the record of the process, with the revision of its removal
+	 */
+	void add(ProcessRecord process) {
+		synchronized (this.waiting) {
+			this.waiting.add(new RemoveRequest(process.id(), process.incarnation(), 0, process.revision()));
+			if (this.waiting.size() > 1) {
+				return;
+			}
+		}
+		this.context.background().execute(this::remove);
+	}
+
+	/**
+	 * Remove all queued rows now, so that a process that is started again does not find
+	 * its old row.
+	 * @return completes when these and all earlier removals are done
+	 */
+	CompletionStage<?> remove() {
+		synchronized (this.waiting) {
+			if (!this.waiting.isEmpty()) {
+				List<RemoveRequest> requests = List.copyOf(this.waiting);
+				this.waiting.clear();
+				this.removed = CompletableFuture.allOf(this.removed, this.store.remove(requests).toCompletableFuture());
+			}
+			return this.removed;
+		}
+	}
+
+}

@@ -1,0 +1,123 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jackson;
+
+import java.lang.annotation.Annotation;
+import java.util.Arrays;
+import java.util.Set;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonGetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonView;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.ObjectIdInfo;
+import tools.jackson.databind.introspect.VisibilityChecker;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * The annotation introspector for the current format. Like its superclass, it disregards
+ * Jackson annotations that hide parts of a value. It also disregards those that format a
+ * value for the web and may lose data, such as a date without its time or a masked card
+ * number.
+ */
+class StateIntrospector extends LegacyStateIntrospector {
+
+	private static final long serialVersionUID = 1L;
+
+	/**
+	 * The annotations of a getter that affect only web output, unless a setter reads the
+	 * value back. Other Jackson annotations determine how the field is read.
+	 */
+	private static final Set<Class<?>> WEB_ONLY_ANNOTATIONS = Set.of(JsonProperty.class, JsonGetter.class,
+			JsonFormat.class, JsonInclude.class, JsonView.class);
+
+	@Override
+	public @Nullable PropertyName findNameForSerialization(MapperConfig<?> config, Annotated annotated) {
+		PropertyName name = super.findNameForSerialization(config, annotated);
+		return (name != null && annotated instanceof AnnotatedMethod getter && isWebOnlyGetter(getter, name)) ? null
+				: name;
+	}
+
+	/**
+	 * Return whether a getter provides a web representation under the name of a field,
+	 * with no annotated setter to convert it back.
+	 */
+	private static boolean isWebOnlyGetter(AnnotatedMethod getter, PropertyName name) {
+		String property = name(getter, name);
+		return Arrays.stream(getter.getAnnotated().getAnnotations())
+			.map(Annotation::annotationType)
+			.allMatch((type) -> WEB_ONLY_ANNOTATIONS.contains(type) || !type.getName().contains(".jackson."))
+				&& DataTypes.fields(getter.getDeclaringClass())
+					.anyMatch(
+							(field) -> field.getName().equals(property) && field.getType() == getter.getRawReturnType())
+				&& Arrays.stream(getter.getDeclaringClass().getDeclaredMethods())
+					.noneMatch((method) -> method.getParameterCount() == 1
+							&& (method.isAnnotationPresent(JsonProperty.class)
+									|| method.isAnnotationPresent(JsonSetter.class)));
+	}
+
+	private static String name(AnnotatedMethod getter, PropertyName name) {
+		String method = getter.getName();
+		return name.hasSimpleName() ? name.getSimpleName()
+				: method.matches("get[A-Z].*") ? StringUtils.uncapitalize(method.substring(3)) : method;
+	}
+
+	@Override
+	public JsonFormat.@Nullable Value findFormat(MapperConfig<?> config, Annotated annotated) {
+		return null;
+	}
+
+	@Override
+	public @Nullable Object findSerializer(MapperConfig<?> config, Annotated annotated) {
+		return unlessWebOnly(annotated, super.findSerializer(config, annotated));
+	}
+
+	@Override
+	public @Nullable Object findContentSerializer(MapperConfig<?> config, Annotated annotated) {
+		return unlessWebOnly(annotated, super.findContentSerializer(config, annotated));
+	}
+
+	@Override
+	public @Nullable Object findSerializationConverter(MapperConfig<?> config, Annotated annotated) {
+		return unlessWebOnly(annotated, super.findSerializationConverter(config, annotated));
+	}
+
+	/**
+	 * Return the custom serializer of a property only if the property also has a custom
+	 * deserializer. That of a class is always returned.
+	 */
+	private @Nullable Object unlessWebOnly(Annotated annotated, @Nullable Object serializer) {
+		return (annotated instanceof AnnotatedMember && !annotated.hasAnnotation(JsonDeserialize.class)) ? null
+				: serializer;
+	}
+
+	@Override
+	public @Nullable ObjectIdInfo findObjectReferenceInfo(MapperConfig<?> config, Annotated annotated,
+			@Nullable ObjectIdInfo info) {
+		return info;
+	}
+
+	@Override
+	public VisibilityChecker findAutoDetectVisibility(MapperConfig<?> config, AnnotatedClass type,
+			VisibilityChecker checker) {
+		return super.findAutoDetectVisibility(config, type, checker).withGetterVisibility(Visibility.NONE)
+			.withIsGetterVisibility(Visibility.NONE)
+			.withSetterVisibility(Visibility.NONE);
+	}
+
+}

@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
+
+import io.processhub.store.MessageTransaction;
+import io.processhub.store.NewMessage;
+
+/**
+ * {@link MessageTransaction} for the Spring transaction in which the application sends a
+ * durable message.
+ */
+final class JdbcMessageTransaction implements MessageTransaction {
+
+	private final DataSource bound;
+
+	private final JdbcTemplate jdbc;
+
+	private final MessageRows rows;
+
+	private final TransactionMarkers markers;
+
+	private JdbcMessageTransaction(DataSource bound, MessageRows rows, TransactionMarkers markers) {
+		this.bound = bound;
+		this.jdbc = new JdbcTemplate(bound);
+		this.rows = rows;
+		this.markers = markers;
+	}
+
+	/**
+	 * Join the current transaction, and fail if that is not possible. Sending the message
+	 * outside the transaction would break the guarantee that a rollback discards it.
+	 */
+	static JdbcMessageTransaction on(DataSource database, MessageRows rows, TransactionMarkers markers) {
+		DataSource bound = JdbcStoreTransaction.bound(database);
+		// Require a single transaction. With transactions on two data sources, the
+		// synchronizations would report the outcome of the inner one
+		List<DataSource> open = TransactionSynchronizationManager.getResourceMap()
+			.keySet()
+			.stream()
+			.filter(DataSource.class::isInstance)
+			.map(DataSource.class::cast)
+			.filter((each) -> new Inspector(each).hasTransaction())
+			.toList();
+		Assert.state(bound != null && open.equals(List.of(bound)),
+				() -> ("A durable message cannot be part of the transaction '%s', which is not on the DataSource of the "
+						+ "process store alone. That is the primary DataSource bean, %s. Send the message in a JDBC or JPA "
+						+ "transaction on that DataSource, or outside of any transaction")
+					.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), database));
+		Assert.state(!TransactionSynchronizationManager.isCurrentTransactionReadOnly(),
+				"A durable message cannot be part of a read-only transaction");
+		return new JdbcMessageTransaction(bound, rows, markers);
+	}
+
+	@Override
+	public CompletionStage<Boolean> add(String hub, NewMessage message) {
+		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
+		watch.beforeWrite();
+		UncommittedMessages.of(watch, this.jdbc, this.rows).insert(hub, message);
+		return watch.end();
+	}
+
+	@Override
+	public @Nullable String name() {
+		return TransactionSynchronizationManager.getCurrentTransactionName();
+	}
+
+	@Override
+	@Deprecated(forRemoval = true)
+	@SuppressWarnings("removal")
+	public void unlessCommitted(Runnable action) {
+		// The watch turns a silent rollback into a failed commit
+		TransactionWatch.of(this.bound, this.markers).end();
+		TransactionEnd.unlessCommitted(action);
+	}
+
+	/**
+	 * Distinguishes a connection with a transaction from one that Spring merely keeps
+	 * bound until a transaction on another database has ended. It extends a transaction
+	 * manager because the methods for that check are protected.
+	 */
+	private static final class Inspector extends DataSourceTransactionManager {
+
+		Inspector(DataSource dataSource) {
+			super(dataSource);
+		}
+
+		boolean hasTransaction() {
+			// The connection holder of a JPA transaction is neither marked as active nor
+			// synchronized
+			return isExistingTransaction(doGetTransaction()) || (TransactionSynchronizationManager
+				.getResource(obtainDataSource()) instanceof ConnectionHolder holder
+					&& !holder.isSynchronizedWithTransaction());
+		}
+
+	}
+
+}

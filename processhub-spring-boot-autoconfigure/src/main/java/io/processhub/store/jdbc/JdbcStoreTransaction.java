@@ -1,0 +1,109 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
+
+import io.processhub.store.StateCommit;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoreTransaction;
+
+/**
+ * {@link StoreTransaction} for the Spring transaction that the calling thread has open on
+ * the store's database.
+ */
+final class JdbcStoreTransaction implements StoreTransaction {
+
+	private final DataSource bound;
+
+	private final JdbcTemplate jdbc;
+
+	private final StateRows states;
+
+	private final MessageRows messages;
+
+	private final TransactionMarkers markers;
+
+	private JdbcStoreTransaction(DataSource bound, StateRows states, MessageRows messages, TransactionMarkers markers) {
+		this.markers = markers;
+		this.messages = messages;
+		this.bound = bound;
+		this.jdbc = new StoreTemplate(bound);
+		this.states = states;
+	}
+
+	/**
+	 * Find the current transaction. Its connection may be bound to the given data source,
+	 * to another proxy of the same target, or to the target itself.
+	 * @return the transaction, or {@code null} if there is none
+	 */
+	static @Nullable JdbcStoreTransaction on(DataSource database, StateRows states, MessageRows messages,
+			TransactionMarkers markers) {
+		DataSource bound = TransactionEnd.isOpen() ? bound(database) : null;
+		return (bound != null) ? new JdbcStoreTransaction(bound, states, messages, markers) : null;
+	}
+
+	/**
+	 * Return the data source under which the calling thread has bound a connection to the
+	 * given database, or {@code null} if there is none.
+	 */
+	static @Nullable DataSource bound(DataSource database) {
+		Object target = target(database);
+		for (Object resource : TransactionSynchronizationManager.getResourceMap().keySet()) {
+			if (resource instanceof DataSource bound && target(bound) == target) {
+				return bound;
+			}
+		}
+		return null;
+	}
+
+	private static Object target(DataSource dataSource) {
+		Object target = TransactionSynchronizationUtils.unwrapResourceIfNecessary(dataSource);
+		DataSource next = (target instanceof DelegatingDataSource proxy) ? proxy.getTargetDataSource() : null;
+		return (next != null) ? target(next) : target;
+	}
+
+	@Override
+	public void begin() {
+		TransactionWatch.of(this.bound, this.markers).begin();
+	}
+
+	@Override
+	public boolean save(String hub, StateSave save) {
+		return write(hub, save, () -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
+	}
+
+	@Override
+	public boolean saveWithMessages(String hub, StateCommit commit) {
+		return write(hub, commit.save(), () -> this.messages.save(this.jdbc, hub, List.of(commit)).get(0));
+	}
+
+	private boolean write(String hub, StateSave save, BooleanSupplier write) {
+		TransactionWatch.of(this.bound, this.markers).beforeWrite();
+		boolean accepted = write.getAsBoolean();
+		if (accepted) {
+			this.states.acknowledged().addIfCommitted(hub, save, end());
+		}
+		return accepted;
+	}
+
+	@Override
+	public CompletionStage<Boolean> end() {
+		return TransactionWatch.of(this.bound, this.markers).end();
+	}
+
+}

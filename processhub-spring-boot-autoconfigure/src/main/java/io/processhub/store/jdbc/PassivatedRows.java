@@ -1,0 +1,107 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredProcess;
+
+/**
+ * Reads and changes the rows of passivated processes.
+ */
+final class PassivatedRows {
+
+	private final JdbcTemplate jdbc;
+
+	private final TransactionTemplate transaction;
+
+	private final String table;
+
+	private final Clock clock;
+
+	PassivatedRows(JdbcTemplate jdbc, TransactionTemplate transaction, String table, Clock clock) {
+		this.jdbc = jdbc;
+		this.transaction = transaction;
+		this.table = table;
+		this.clock = clock;
+	}
+
+	List<Boolean> passivate(String hub, List<SleepRequest> requests) {
+		List<SleepRequest> sorted = requests.stream().sorted(Comparator.comparing(SleepRequest::id)).toList();
+		long now = this.clock.millis();
+		Map<String, Long> passivated = new HashMap<>();
+		this.transaction.executeWithoutResult((status) -> {
+			this.jdbc.batchUpdate("UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.PASSIVATED
+					+ ", WAKE_AT = ?, CHANGED_AT = ? " + "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> "
+					+ JdbcProcessStore.REMOVED + " AND EPOCH = ?", sorted.stream().map((request) -> {
+						Instant wakeAt = request.wakeAt();
+						return new @Nullable Object[] { (wakeAt != null) ? wakeAt.toEpochMilli() : null, now,
+								request.id(), hub, request.epoch() };
+					}).toList());
+			find(hub, sorted.stream().map(SleepRequest::id).toList())
+				.forEach((process) -> passivated.put(process.id(), process.epoch()));
+		});
+		return requests.stream()
+			.map((request) -> Objects.equals(passivated.get(request.id()), request.epoch()))
+			.toList();
+	}
+
+	List<StoredProcess> find(String hub, Collection<String> ids) {
+		List<StoredProcess> found = new ArrayList<>();
+		RowsById.query(this.jdbc, JdbcProcessStore.SELECT + this.table, "AND PHASE = " + JdbcProcessStore.PASSIVATED,
+				hub, ids, (row) -> found.add(JdbcProcessStore.process(row, 0)));
+		return found;
+	}
+
+	List<StoredProcess> due(String hub, Instant until, int limit) {
+		return this.jdbc.query(
+				JdbcProcessStore.SELECT + this.table + " WHERE WAKE_AT <= ? AND HUB_ID = ? AND PHASE = "
+						+ JdbcProcessStore.PASSIVATED + " ORDER BY WAKE_AT LIMIT " + limit,
+				JdbcProcessStore::process, until.toEpochMilli(), hub);
+	}
+
+	Set<String> remove(String hub, Collection<String> ids) {
+		if (ids.isEmpty()) {
+			return Set.of();
+		}
+		long now = this.clock.millis();
+		return Objects.requireNonNull(this.transaction.execute((status) -> {
+			// Lock the rows in the order of their ids, like all other transactions, to
+			// avoid deadlocks
+			Set<String> passivated = new TreeSet<>();
+			RowsById.query(this.jdbc, "SELECT PROCESS_ID FROM " + RowsById.forLocking(this.jdbc, this.table),
+					"AND PHASE = " + JdbcProcessStore.PASSIVATED + " ORDER BY PROCESS_ID FOR UPDATE", hub,
+					new TreeSet<>(ids), (row) -> passivated.add(row.getString(1)));
+			if (!passivated.isEmpty()) {
+				this.jdbc.batchUpdate(
+						"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.REMOVED
+								+ ", STATE = NULL, BOOK = NULL, WAKE_AT = ?, CHANGED_AT = ? "
+								+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.PASSIVATED,
+						passivated.stream()
+							.map((id) -> new Object[] { RemovedRows.wakeAtOf(now), now, id, hub })
+							.toList());
+			}
+			return passivated;
+		}));
+	}
+
+}

@@ -1,0 +1,160 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionCallback;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * The store's own transactions, which run at {@code READ COMMITTED}. On PostgreSQL all
+ * their settings end with the transaction, because a pooler such as PgBouncer passes the
+ * session on to other clients.
+ */
+final class ReadCommittedTransactions extends TransactionTemplate {
+
+	private static final long serialVersionUID = 1L;
+
+	/**
+	 * The maximum time for which PostgreSQL keeps the locks of a transaction whose client
+	 * is unresponsive.
+	 */
+	private static final int MAX_IDLE_MILLIS = 20_000;
+
+	private static final String LOCAL_SETTINGS = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ";
+
+	private final transient JdbcTemplate jdbc;
+
+	private volatile boolean initialized;
+
+	private volatile boolean postgresql;
+
+	private volatile boolean readCommitted;
+
+	private volatile boolean readsNeedTransaction;
+
+	private volatile long idleMillis;
+
+	ReadCommittedTransactions(DataSource dataSource) {
+		super(new JdbcTransactionManager(dataSource));
+		this.jdbc = new JdbcTemplate(dataSource);
+		// Never join a transaction that the application has open on this thread
+		setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+
+	}
+
+	@Override
+	public <T extends @Nullable Object> T execute(TransactionCallback<T> action) {
+		return execute("", action);
+	}
+
+	/**
+	 * Run a transaction with further settings.
+	 * @param settings statements for PostgreSQL, each preceded by a semicolon
+	 */
+	<T extends @Nullable Object> T execute(String settings, TransactionCallback<T> action) {
+		boolean local = isPostgresql();
+		return executeKeepingFirstFailure((status) -> {
+			if (local) {
+				this.jdbc.execute(LOCAL_SETTINGS + this.idleMillis + settings);
+			}
+			return action.doInTransaction(status);
+		});
+	}
+
+	/**
+	 * Run a transaction that takes its locks with a single kind of {@code UPDATE}. Where
+	 * possible, that statement applies the settings itself, which saves a round trip.
+	 * @param update receives the text to append to its {@code WHERE} clause
+	 */
+	<T> T update(Function<String, T> update) {
+		if (!isPostgresql() || !this.readCommitted) {
+			return Objects.requireNonNull(execute((status) -> update.apply("")));
+		}
+		return Objects.requireNonNull(executeKeepingFirstFailure(
+				(status) -> update.apply(" AND SET_CONFIG('idle_in_transaction_session_timeout', '" + this.idleMillis
+						+ "', TRUE) IS NOT NULL")));
+	}
+
+	private static long idleMillis(Connection connection) throws SQLException {
+		long timeout = connection.getNetworkTimeout();
+		return (timeout > 0) ? Math.min(2 * timeout, MAX_IDLE_MILLIS) : MAX_IDLE_MILLIS;
+	}
+
+	/**
+	 * Run queries that need not see a consistent snapshot. They run without a transaction
+	 * if the default settings of the connections allow it.
+	 */
+	<T> T read(Supplier<T> action) {
+		initialize();
+		return this.readsNeedTransaction ? Objects.requireNonNull(execute((status) -> action.get())) : action.get();
+	}
+
+	boolean isPostgresql() {
+		initialize();
+		return this.postgresql;
+	}
+
+	private void initialize() {
+		if (!this.initialized) {
+			this.initialized = Boolean.TRUE.equals(this.jdbc.execute(this::detectDefaults));
+		}
+	}
+
+	private boolean detectDefaults(Connection connection) throws SQLException {
+		this.readCommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED;
+		this.postgresql = "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
+		this.readsNeedTransaction = !connection.getAutoCommit() || (this.postgresql && !this.readCommitted);
+		if (this.postgresql) {
+			this.idleMillis = idleMillis(connection);
+		}
+		else if (!this.readCommitted) {
+			setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+		}
+		return true;
+	}
+
+	/**
+	 * Run a transaction and throw its first failure. If the connection is lost, the
+	 * rollback fails too, and its exception would hide the real cause.
+	 */
+	private <T extends @Nullable Object> T executeKeepingFirstFailure(TransactionCallback<T> action) {
+		AtomicReference<@Nullable RuntimeException> first = new AtomicReference<>();
+		try {
+			return super.<Supplier<T>>execute((status) -> {
+				try {
+					T result = action.doInTransaction(status);
+					return () -> result;
+				}
+				catch (RuntimeException ex) {
+					first.set(ex);
+					status.setRollbackOnly();
+					return () -> {
+						throw ex;
+					};
+				}
+			}).get();
+		}
+		catch (RuntimeException ex) {
+			RuntimeException failure = first.get();
+			throw (failure != null) ? failure : ex;
+		}
+	}
+
+}

@@ -1,0 +1,417 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.MessageSerializationException;
+import io.processhub.ProcessCallException;
+import io.processhub.annotation.ErrorPolicy;
+import io.processhub.diagnostics.Histogram;
+import io.processhub.diagnostics.MethodStatistics;
+import io.processhub.logging.ErrorText;
+import io.processhub.observation.HubObservation;
+import io.processhub.observation.ObservationOutcome;
+import io.processhub.propagation.Propagation;
+import io.processhub.state.CallDeduplicationTable.RecordedReply;
+import io.processhub.supervisor.handler.MessageHandler;
+import io.processhub.supervisor.handler.Publishers;
+import io.processhub.supervisor.persistence.StatePersistence;
+import io.processhub.supervisor.persistence.TransactionResult;
+import io.processhub.work.WorkerFuture;
+
+/**
+ * Handles one message: finds and invokes the handler, applies the error policy and passes
+ * the output to the persistence. Used by the thread that has the turn.
+ */
+final class HandlerInvocation {
+
+	/**
+	 * The maximum number of handlers that run nested on the thread of a caller.
+	 */
+	static final int MAX_NESTING = 8;
+
+	private final Turn turn;
+
+	private final Cell cell;
+
+	private final SupervisorContext context;
+
+	private final StatePersistence persistence;
+
+	private final Instance instance;
+
+	private final Envelope envelope;
+
+	private HubObservation observation = HubObservation.NONE;
+
+	private boolean readOnly;
+
+	private boolean asynchronous;
+
+	/**
+	 * The current call, if it invokes a streaming method.
+	 */
+	private @Nullable StreamCall stream;
+
+	private @Nullable MethodStatistics statistics;
+
+	HandlerInvocation(Turn turn) {
+		this.turn = turn;
+		this.cell = turn.cell();
+		this.context = this.cell.context;
+		this.persistence = this.cell.persistence();
+		this.instance = this.cell.requiredInstance();
+		Envelope current = turn.current();
+		Assert.state(current != null, "There is nothing to handle");
+		this.envelope = current;
+	}
+
+	/**
+	 * Handle the current message of the turn. On the thread of the sender, the message is
+	 * passed on to a worker unless its handler is known to be quick.
+	 * @return the outcome, or {@code null} if the message was put back or its handler
+	 * completes asynchronously, in which case the caller must not use the turn any more
+	 */
+	@Nullable Outcome run() {
+		if (this.envelope instanceof DurableDelivery delivery && !delivery.isFor(this.instance)) {
+			delivery.leaveInStore();
+			return Outcome.dropped(this.envelope);
+		}
+		if (this.envelope instanceof StreamTask task) {
+			return run(task);
+		}
+		Object message;
+		MessageHandler handler;
+		try {
+			message = message();
+			handler = (message instanceof StateOffer.OtherState) ? StateOffer.OtherState.HANDLER
+					: this.cell.type().handlers().find(this.cell.id, message);
+		}
+		catch (Throwable ex) {
+			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex));
+		}
+		if (this.turn.isOnCallersThread() && !handler.isQuick()) {
+			this.turn.continueOnWorker();
+			return null;
+		}
+		return handle(message, handler);
+	}
+
+	private @Nullable Outcome run(StreamTask task) {
+		if (!this.context.pauseDetector.mayHandleMessages(this.context.scheduler.nanoTime())) {
+			this.turn.putBackAndRelease();
+			return null;
+		}
+		this.readOnly = task.readOnly();
+		this.turn.collectSent(this.persistence.beforeMessage());
+		task.task().run();
+		return persist(Outcome.handled(task, null));
+	}
+
+	private Object message() {
+		Object message = this.envelope.message();
+		if (message instanceof StreamCall call) {
+			this.stream = call;
+			return call.call().decode(this.context.codec);
+		}
+		if (message instanceof StateOffer offer) {
+			return offer.decode(this.cell.type(), this.context.codec);
+		}
+		return this.cell.type()
+			.handlers()
+			.unwrap((message instanceof MethodCall call) ? call.decode(this.context.codec) : message);
+	}
+
+	private @Nullable Outcome handle(Object message, MessageHandler handler) {
+		long startedAt = this.context.scheduler.nanoTime();
+		if (!this.context.pauseDetector.mayHandleMessages(startedAt)) {
+			this.turn.putBackAndRelease();
+			return null;
+		}
+		if (this.envelope.shouldDrop()) {
+			return Outcome.dropped(this.envelope);
+		}
+		MethodStatistics method = this.cell.load.statisticsOf(message);
+		// A state to merge exists nowhere else, so it never expires
+		if (!(message instanceof StateOffer.OtherState)
+				&& this.cell.load.isTooLate(this.envelope, startedAt, method.recentNanos())) {
+			return Outcome.undeliverable(this.context, this.cell.id, this.envelope,
+					this.context.expired.drop(this.cell));
+		}
+		if (!handler.isReadOnly() && !(this.envelope instanceof Tick)
+				&& this.context.stateMonitor.isRefused(this.cell.id, method)) {
+			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope,
+					this.context.stateMonitor.refuse(this.instance)));
+		}
+		RecordedReply recorded = this.persistence.findReply(this.envelope.callId(), this.envelope.isRetried());
+		if (recorded != null) {
+			HandlerOutput output = new HandlerOutput(this.cell, replay(recorded), List.of(), 0);
+			return output.proceed(this.persistence.afterDuplicate(output));
+		}
+		this.readOnly = handler.isReadOnly();
+		this.asynchronous = handler.isAsynchronous();
+		this.observation = this.context.observe(this.cell, this.envelope, message);
+		if (this.observation.enter()) {
+			// Exclude the overhead of the observation, so that it does not make the
+			// handler count as slow
+			startedAt = this.context.scheduler.nanoTime();
+		}
+		if (!(this.envelope instanceof InstanceTimer)) {
+			this.cell.recordActivity(startedAt);
+		}
+		this.turn.collectSent(this.persistence.beforeMessage());
+		if (this.envelope instanceof ReminderTick reminder) {
+			reminder.begin();
+		}
+		this.statistics = method;
+		this.turn.method(method, startedAt);
+		Outcome outcome = call(handler, message);
+		long now = this.context.scheduler.nanoTime();
+		long nanos = now - startedAt;
+		handler.recordDuration(nanos);
+		this.cell.type().monitor().handled(nanos);
+		this.observation.leave();
+		if (outcome.kind() == Outcome.Kind.PENDING && outcome.value() instanceof CompletionStage<?> stage) {
+			await(stage);
+			return null;
+		}
+		this.observation.end(outcome.error());
+		recordEnd(now);
+		return finishMessage(outcome);
+	}
+
+	private void recordEnd(long now) {
+		if (this.statistics != null) {
+			this.statistics.handled(now, now - this.turn.methodStartedAt());
+		}
+		this.turn.method(null, now);
+		this.cell.load.handled(this.envelope, now);
+	}
+
+	/**
+	 * Return the recorded outcome of a retried call that has already been handled.
+	 */
+	private Outcome replay(RecordedReply recorded) {
+		if (recorded.exceptionType() != null) {
+			return Outcome.failed(this.envelope, new ProcessCallException(this.context.hub, this.cell.id,
+					recorded.exceptionType(), recorded.text(), null));
+		}
+		byte[] value = recorded.value();
+		return (value != null) ? Outcome.handled(this.envelope, this.context.codec.decode(value)) : Outcome.failed(
+				this.envelope,
+				this.context.persistence.unavailable(this.cell.id, "a call was repeated: " + recorded.reason(), null));
+	}
+
+	private Outcome call(MessageHandler handler, Object message) {
+		Propagation.Scope scope;
+		try {
+			scope = this.context.propagation.open(this.envelope.context());
+		}
+		catch (Throwable ex) {
+			return Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex);
+		}
+		try (scope) {
+			if (this.envelope instanceof DurableDelivery delivery) {
+				delivery.begin(this.cell);
+			}
+			Object result = invoke(handler, message);
+			if (this.stream != null) {
+				result = this.context.listener.stream(this.stream, new StreamSource(Publishers.from(result),
+						handler.overflow(), this.readOnly, this.instance.streams()));
+			}
+			return Outcome.handled(this.envelope, result);
+		}
+		catch (Throwable ex) {
+			InstanceCallbacks.restoreInterrupt(ex);
+			return Outcome.failed(this.envelope, ex);
+		}
+	}
+
+	private @Nullable Object invoke(MessageHandler handler, Object message) throws Throwable {
+		this.turn.handler(this.instance.isRunnable() ? null : handler);
+		try {
+			return handler.handle(this.instance.requiredTarget(), message, this.instance);
+		}
+		finally {
+			this.turn.handler(null);
+		}
+	}
+
+	/**
+	 * Release the thread, and finish the message when the stage that the handler has
+	 * returned completes.
+	 */
+	private void await(CompletionStage<?> stage) {
+		// The stage may depend on the buffered messages, so send them now
+		this.turn.flushMessages();
+		this.turn.observeAsync(this.observation);
+		if (stage instanceof WorkerFuture<?> future) {
+			// Only this process waits, not the calling processes that the thread returns
+			// to
+			this.turn.callingTurn(null);
+			future.onWaitBegin();
+		}
+		if (!this.turn.park()) {
+			this.observation.end(ObservationOutcome.UNKNOWN, null);
+			return;
+		}
+		// Guard against a stage that invokes the callback more than once, or invokes it
+		// and throws
+		AtomicBoolean done = new AtomicBoolean();
+		BiConsumer<@Nullable Object, @Nullable Throwable> completion = (value, error) -> {
+			if (done.compareAndSet(false, true)) {
+				complete(value, error);
+			}
+		};
+		try {
+			stage.whenComplete(completion);
+		}
+		catch (Throwable ex) {
+			completion.accept(null, ex);
+		}
+	}
+
+	private void complete(@Nullable Object value, @Nullable Throwable error) {
+		Outcome outcome = Outcome.completed(this.envelope, value, error);
+		this.observation.end(outcome.error());
+		this.turn.observeAsync(HubObservation.NONE);
+		this.context.waits.end(this.cell);
+		recordEnd(this.context.scheduler.nanoTime());
+		this.turn.releaseAndReply(finishMessage(outcome));
+	}
+
+	private Outcome finishMessage(Outcome handled) {
+		TransactionResult transaction = this.persistence.takeTransactionResult(isRedelivered(this.envelope),
+				handled.error() != null, this.asynchronous && !this.readOnly);
+		this.instance.completeReversal();
+		Outcome outcome = withResult(handled, transaction);
+		Throwable error = outcome.error();
+		if (error != null && outcome.kind() == Outcome.Kind.FAILED) {
+			this.cell.type().monitor().failed();
+			if (this.statistics != null) {
+				this.statistics.failed(this.context.scheduler.nanoTime(), Histogram.Failure.ERROR);
+			}
+			if (transaction == TransactionResult.ROLLED_BACK || transaction == TransactionResult.DISCARDED) {
+				rolledBack(error);
+			}
+			else {
+				failed(error);
+			}
+		}
+		if (this.envelope instanceof Tick tick) {
+			tick.handled(error != null && transaction != TransactionResult.COMMITTED);
+		}
+		if (error == null) {
+			this.instance.handledSuccessfully();
+		}
+		return persist(outcome);
+	}
+
+	/**
+	 * Return whether a message is delivered again if its handler fails.
+	 */
+	static boolean isRedelivered(@Nullable Envelope envelope) {
+		return envelope instanceof DurableDelivery || envelope instanceof ReminderTick;
+	}
+
+	private Outcome withResult(Outcome outcome, TransactionResult transaction) {
+		if (transaction == TransactionResult.UNKNOWN) {
+			Throwable cause = outcome.error();
+			String reason = "the outcome of its transaction is unknown; state, tables and messages were either all "
+					+ "committed or all rolled back" + ((cause != null) ? ": " + ErrorText.of(cause) : "");
+			return Outcome.failed(this.envelope, this.context.persistence.unavailable(this.cell.id, reason, cause));
+		}
+		if (transaction == TransactionResult.DISCARDED && outcome.error() == null) {
+			return Outcome.failed(this.envelope, new IllegalStateException(this.context.describe(this.cell.id,
+					"the transaction of its handler was rolled back, and all changes of the message were discarded")));
+		}
+		return outcome;
+	}
+
+	/**
+	 * Buffer the output of the handler until the state has been persisted, if the
+	 * durability mode requires that.
+	 * @return the outcome to reply with now
+	 */
+	private Outcome persist(Outcome handled) {
+		Outcome outcome = (this.context.listener.verifiesSerialization() ? verify(handled) : handled)
+			.withPreparedReply();
+		if (!this.readOnly) {
+			this.persistence.onStateChanged();
+			this.context.stateMonitor.afterChange(this.instance, this.statistics);
+		}
+		HandlerOutput output = new HandlerOutput(this.cell, outcome, this.turn.takeSent(), this.turn.sentBytes());
+		return output.proceed(outcome.isFromHandler() && this.persistence.afterMessage(output, this.readOnly));
+	}
+
+	/**
+	 * Serialize and read back the state after a message, and report values that cannot be
+	 * serialized.
+	 * @return the outcome for the caller
+	 */
+	private Outcome verify(Outcome outcome) {
+		if (!outcome.isFromHandler()) {
+			if (!this.envelope.isCall() && outcome.error() instanceof MessageSerializationException failure) {
+				this.context.listener.serializationFailed(failure);
+			}
+			return outcome;
+		}
+		StateCapture copy = (this.readOnly || this.instance.isRunnable()) ? null : StateCapture.of(this.instance, true);
+		if (copy == null || copy.snapshot() != null) {
+			return outcome;
+		}
+		MessageSerializationException failure = new MessageSerializationException(this.context.hub, this.cell.id,
+				this.context.describe(this.cell.id, "its state cannot be copied: " + copy.reason()), copy.failure());
+		this.context.listener.serializationFailed(failure);
+		return this.envelope.isCall() ? Outcome.failed(this.envelope, failure) : outcome;
+	}
+
+	/**
+	 * Apply the error policy to an exception from the handler, which either crashes the
+	 * instance or lets it continue.
+	 */
+	private void failed(Throwable error) {
+		ErrorPolicy policy = this.cell.type().onError();
+		if (this.envelope instanceof DurableDelivery delivery && delivery.isPartOfState()) {
+			// The message is redelivered, so all of its changes must be discarded
+			this.instance.rollBack(error);
+		}
+		else if (policy == ErrorPolicy.RESTART || (policy == ErrorPolicy.REPLY && !this.envelope.isCall())) {
+			if (!(this.envelope instanceof InstanceTimer)) {
+				this.instance.crashedOverMessage();
+			}
+			this.instance.crash(error);
+		}
+		else if (!this.envelope.isCall()) {
+			this.context.handlerErrors.log(this.cell, error);
+		}
+	}
+
+	/**
+	 * Continue after an exception whose changes the transaction has rolled back. This
+	 * does not count as a crash under any error policy.
+	 */
+	private void rolledBack(Throwable error) {
+		if (this.envelope instanceof DurableDelivery delivery) {
+			delivery.rollBack();
+		}
+		else if (!this.envelope.isCall()) {
+			this.context.handlerErrors.log(this.cell, error);
+		}
+		if (this.cell.type().onError() == ErrorPolicy.RESTART) {
+			this.instance.replace();
+		}
+	}
+
+}

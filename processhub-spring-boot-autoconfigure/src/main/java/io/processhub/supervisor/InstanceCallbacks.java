@@ -1,0 +1,239 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.ProcessHubException;
+import io.processhub.ProcessRole;
+import io.processhub.StopReason;
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.SafeLog;
+import io.processhub.process.HandoverAware;
+import io.processhub.process.MoveAware;
+import io.processhub.process.ProcessLifecycle;
+import io.processhub.process.RoleAware;
+import io.processhub.state.EncodedState;
+import io.processhub.state.StateAccess;
+import io.processhub.state.StateSerializer;
+import io.processhub.state.UnreadableStateException;
+
+/**
+ * Invokes the lifecycle callbacks of an instance and accesses its state. Exceptions from
+ * lifecycle callbacks are returned or logged rather than thrown.
+ */
+final class InstanceCallbacks {
+
+	private InstanceCallbacks() {
+	}
+
+	/**
+	 * Create the application's object for an instance, restore its state and start it.
+	 * @param state the serialized state to restore, or {@code null}
+	 * @param retained a state that takes precedence over the serialized one, or
+	 * {@code null}
+	 * @param role the role to notify the instance of, or {@code null} for no notification
+	 * @return the exception if the start failed, otherwise {@code null}
+	 */
+	static @Nullable Throwable start(Instance instance, ProcessType type, @Nullable EncodedState state,
+			@Nullable RetainedState retained, @Nullable ProcessRole role) {
+		try {
+			Object prepared = instance.cell().context.preparedInstances.take(instance.id(), type);
+			Object target = (prepared != null) ? prepared : type.factory().create(instance);
+			Assert.state(target != null, "The instance factory returned null");
+			instance.target(target);
+			StateAccess access = type.states().access();
+			if (access != null) {
+				access.check(target);
+			}
+			HandoverAware<?> handoverAware = type.stateOf(target);
+			if (retained == null) {
+				instance.cell().context.stateMonitor.forgetUnserializable(instance.id());
+			}
+			if (handoverAware != null && retained != null) {
+				retained.restore(handoverAware, type, instance.cell().context.codec);
+				instance.restored();
+			}
+			else if (handoverAware != null) {
+				if (state != null && restore(handoverAware, type, instance.cell().context.codec, state)) {
+					instance.restored();
+				}
+				instance.lacksState(state == null);
+			}
+			instance.cell().context.stateMonitor.forgetUnreadable(instance.id());
+			if (target instanceof ProcessLifecycle lifecycle) {
+				lifecycle.started(instance);
+			}
+			if (access != null) {
+				verifyFirstInstance(instance, type);
+			}
+			if (role != null && target instanceof RoleAware aware) {
+				aware.roleChanged(role);
+			}
+			instance.startLoop();
+			return null;
+		}
+		catch (Throwable ex) {
+			restoreInterrupt(ex);
+			return ex;
+		}
+	}
+
+	/**
+	 * Check on the first instance of a type that its state can be serialized and read
+	 * back. A failed check prevents the start only if the replies of the process wait for
+	 * persistence. For other processes it is logged.
+	 */
+	private static void verifyFirstInstance(Instance instance, ProcessType type) {
+		SupervisorContext context = instance.cell().context;
+		if (context.checkedTypes.contains(type.name())) {
+			return;
+		}
+		if (instance.cell().persistence().gatesOutput()) {
+			EncodedState state = serialize(instance);
+			if (state != null) {
+				check(instance, state);
+			}
+		}
+		else if (context.stateMonitor.capture(instance, true).snapshot() == null) {
+			return;
+		}
+		context.checkedTypes.add(type.name());
+	}
+
+	/**
+	 * Notify an instance that its role has changed.
+	 * @return the exception from the callback, or {@code null} if there was none
+	 */
+	static @Nullable Throwable roleChanged(Instance instance, ProcessRole role) {
+		try {
+			if (instance.target() instanceof RoleAware aware) {
+				aware.roleChanged(role);
+			}
+			return null;
+		}
+		catch (Throwable ex) {
+			restoreInterrupt(ex);
+			return ex;
+		}
+	}
+
+	/**
+	 * Ask an instance whether it may move. An exception is logged and counts as consent,
+	 * so that a broken callback cannot pin the process to this node.
+	 */
+	static boolean mayMove(Instance instance) {
+		try {
+			return !(instance.target() instanceof MoveAware aware) || aware.mayMove();
+		}
+		catch (Throwable ex) {
+			restoreInterrupt(ex);
+			warn(instance, "mayMove() threw an exception, so the move proceeds", ex);
+			return true;
+		}
+	}
+
+	@SuppressWarnings("unchecked")
+	static <S> boolean restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec, EncodedState state) {
+		try {
+			Object restored = type.serializer(codec).decode(state);
+			if (restored != null) {
+				target.restoreState((S) restored);
+			}
+			return restored != null;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			throw new UnreadableStateException(
+					(ex instanceof ProcessHubException) ? ErrorText.message(ex) : ErrorText.of(ex), ex);
+		}
+	}
+
+	static @Nullable Object state(Instance instance) {
+		ProcessType type = instance.cell().type();
+		Object target = instance.target();
+		// Bypass proxies, because @Transactional on the class would open a transaction
+		// just to read the state
+		HandoverAware<?> handoverAware = type.stateOf((target != null) ? type.factory().unwrap(target) : null);
+		return (handoverAware != null) ? handoverAware.handoverState() : null;
+	}
+
+	/**
+	 * Serialize the state of an instance. If a rollback could not be applied in place,
+	 * the result is the state to roll back to.
+	 * @return the serialized state, or {@code null} if there is none
+	 */
+	static @Nullable EncodedState serialize(Instance instance) {
+		Reversal reversal = instance.incompleteReversal();
+		return (reversal != null) ? reversal.state() : serializeTarget(instance);
+	}
+
+	static @Nullable EncodedState serializeTarget(Instance instance) {
+		Object state = state(instance);
+		return (state != null) ? serializer(instance).encode(state) : null;
+	}
+
+	/**
+	 * Verify that a state that is about to be persisted can be deserialized.
+	 * @throws RuntimeException if the verification fails
+	 */
+	static void check(Instance instance, EncodedState state) {
+		StateSerializer serializer = serializer(instance);
+		if (serializer.isVerifying()) {
+			serializer.verify(state, instance.isThoroughCheckDue());
+		}
+	}
+
+	private static StateSerializer serializer(Instance instance) {
+		return instance.cell().type().serializer(instance.cell().context.codec);
+	}
+
+	/**
+	 * Record the stop in the metrics and invoke the {@code stopping} callback.
+	 */
+	static void stopping(Instance instance, StopReason reason) {
+		instance.cell().type().monitor().stopped(reason);
+		try {
+			if (instance.target() instanceof ProcessLifecycle lifecycle) {
+				lifecycle.stopping(reason);
+			}
+		}
+		catch (Throwable ex) {
+			restoreInterrupt(ex);
+			warn(instance, "stopping failed", ex);
+		}
+	}
+
+	/**
+	 * Destroy the application's object of an instance, if it has been created.
+	 */
+	static void destroy(Instance instance, ProcessType type) {
+		Object target = instance.target();
+		if (target == null) {
+			return;
+		}
+		try {
+			type.factory().destroy(target);
+		}
+		catch (Throwable ex) {
+			restoreInterrupt(ex);
+			warn(instance, "its instance could not be destroyed", ex);
+		}
+	}
+
+	static void restoreInterrupt(Throwable error) {
+		if (error instanceof InterruptedException) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	static void warn(Instance instance, String problem, Throwable cause) {
+		SafeLog.warn(SupervisorContext.logger, instance.cell().context.describe(instance.id(), problem), cause);
+	}
+
+}

@@ -1,0 +1,282 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.StopReason;
+import io.processhub.logging.SafeLog;
+import io.processhub.memory.SizeLimitException;
+import io.processhub.process.ConflictAware;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.supervisor.StopBatch.Retention;
+import io.processhub.supervisor.persistence.StatePersistence;
+
+/**
+ * Carries out a requested suspension or stop of an instance, and captures its state where
+ * necessary. Used by the thread that has the turn.
+ */
+final class InstanceDeactivation {
+
+	private final Cell cell;
+
+	private final StatePersistence persistence;
+
+	private final @Nullable Instance instance;
+
+	InstanceDeactivation(Cell cell) {
+		this.cell = cell;
+		this.persistence = cell.persistence();
+		this.instance = cell.instance();
+	}
+
+	void suspend() {
+		StopBatch batch;
+		boolean closed;
+		synchronized (this.cell) {
+			batch = this.cell.suspendBatch();
+			if (batch == null) {
+				// The suspension has just been cancelled
+				return;
+			}
+			closed = this.instance == null || this.instance.isClosed();
+			if (this.instance != null && this.instance.isRunnable()) {
+				// The loop may have started after the suspension was requested
+				this.instance.close();
+			}
+		}
+		if (this.instance == null) {
+			releasePending(batch);
+		}
+		else if (closed) {
+			releaseClosed(this.instance, batch);
+		}
+		else if (this.instance.isRunnable()) {
+			batch.enforceTimeoutNow(this.cell);
+		}
+		else if (batch.retention() == Retention.STATE) {
+			releaseRunning(this.instance, batch);
+		}
+		else {
+			pause(this.instance, batch);
+		}
+	}
+
+	/**
+	 * Suspend the process, but keep its instance alive so that it can be resumed.
+	 */
+	private void pause(Instance running, StopBatch batch) {
+		Snapshot snapshot = (batch.retention() != Retention.INSTANCE) ? captureOrRefuse(running, batch, false)
+				: Snapshot.EMPTY;
+		if (snapshot != null) {
+			suspended(batch, snapshot, null, false);
+		}
+	}
+
+	/**
+	 * Destroy a running instance, but only after its state has been serialized and read
+	 * back successfully.
+	 */
+	private void releaseRunning(Instance running, StopBatch batch) {
+		Snapshot snapshot = captureOrRefuse(running, batch, true);
+		if (snapshot == null) {
+			return;
+		}
+		boolean streaming;
+		synchronized (this.cell) {
+			streaming = running.hasSubscribers();
+			running.close();
+		}
+		running.endStreams(false);
+		// Cancelling a subscription runs application code, which may change the state
+		Snapshot latest = streaming ? StateCapture.of(running, false).snapshot() : null;
+		release(running, batch, (latest != null) ? latest : snapshot, null);
+	}
+
+	private @Nullable Snapshot captureOrRefuse(Instance running, StopBatch batch, boolean readBack) {
+		StateCapture capture = this.cell.context.stateMonitor.capture(running, readBack);
+		if (capture.snapshot() == null) {
+			refuse(batch, capture.reason());
+		}
+		return capture.snapshot();
+	}
+
+	/**
+	 * Destroy an instance that is closed and cannot continue. If its state cannot be
+	 * serialized and the move can be postponed, the state is passed to a new instance on
+	 * this node.
+	 */
+	private void releaseClosed(Instance closed, StopBatch batch) {
+		closed.endStreams(false);
+		StateCapture capture = StateCapture.of(closed, batch.canPostpone());
+		Snapshot snapshot = capture.snapshot();
+		if (snapshot != null) {
+			release(closed, batch, snapshot, null);
+			return;
+		}
+		// A write-through process would restart from its last save anyway
+		boolean oversized = batch.acceptsOversized() && SizeLimitException.isCauseOf(capture.failure());
+		RetainedState retained = ((batch.canPostpone() || oversized) && !this.persistence.gatesOutput())
+				? RetainedState.of(closed, capture.reason()) : null;
+		if (retained == null) {
+			reportLoss(capture.reason(), capture.failure());
+			release(closed, batch, fallback(), null);
+			return;
+		}
+		if (!batch.canPostpone()) {
+			release(closed, batch, fallback(), captureOversized(retained));
+			return;
+		}
+		this.cell.context.stateMonitor.failed(this.cell, retained.reason(), capture.failure());
+		this.cell.setNextStart(NextStart.after(retained, this.persistence.snapshot(null)));
+		InstanceCallbacks.stopping(closed, batch.reason());
+		InstanceCallbacks.destroy(closed, this.cell.type());
+		this.cell.restartAfter(this.cell.restartHistory(), Duration.ZERO);
+		refuse(batch, retained.reason());
+	}
+
+	/**
+	 * Suspend a process that has no instance because it is waiting for a restart.
+	 */
+	private void releasePending(StopBatch batch) {
+		NextStart next = this.cell.nextStart();
+		RetainedState retained = (next != null) ? next.retained() : null;
+		if (retained == null) {
+			suspended(batch,
+					this.persistence.stateForHandover(SnapshotFormat.read((next != null) ? next.state() : null)), null,
+					true);
+		}
+		else if (batch.canPostpone()) {
+			refuse(batch, retained.reason());
+		}
+		else if (batch.acceptsOversized()) {
+			suspended(batch, fallback(), captureOversized(retained), true);
+		}
+		else {
+			reportLoss(retained.reason(), null);
+			suspended(batch, fallback(), null, true);
+		}
+	}
+
+	private @Nullable Snapshot captureOversized(RetainedState retained) {
+		StateCapture capture = this.cell.context.oversized.capture(this.cell, retained);
+		if (capture.snapshot() == null) {
+			reportLoss(capture.reason(), capture.failure());
+		}
+		return capture.snapshot();
+	}
+
+	private void release(Instance ended, StopBatch batch, Snapshot snapshot, @Nullable Snapshot oversized) {
+		InstanceCallbacks.stopping(ended, batch.reason());
+		InstanceCallbacks.destroy(ended, this.cell.type());
+		suspended(batch, snapshot, oversized, true);
+	}
+
+	private void refuse(StopBatch batch, String reason) {
+		if (this.cell.endSuspending(batch, false, false)) {
+			batch.refused(this.cell.id, reason);
+		}
+	}
+
+	/**
+	 * Return the snapshot to write to the directory if the state of the instance cannot
+	 * be written there.
+	 */
+	private Snapshot fallback() {
+		Snapshot persisted;
+		synchronized (this.cell) {
+			persisted = this.persistence.stateAfterCrash();
+		}
+		if (persisted != null) {
+			return persisted;
+		}
+		// An empty handover leaves the checkpoint and its reminders in place
+		return this.persistence.canFallBackToCheckpoint() ? Snapshot.EMPTY : this.persistence.snapshot(null);
+	}
+
+	private void reportLoss(String reason, @Nullable Throwable cause) {
+		SafeLog.error(SupervisorContext.logger, this.cell.context.describe(this.cell.id,
+				"its state could not be handed over and is lost. The process continues from its last copy, if there is one: "
+						+ reason),
+				cause);
+	}
+
+	private void suspended(StopBatch batch, Snapshot snapshot, @Nullable Snapshot oversized, boolean released) {
+		if (released) {
+			this.cell.context.stateMonitor.forget(this.cell.id);
+		}
+		// Read the epoch first, because a suspended process may be resumed with another
+		// epoch at any time
+		CapturedState captured = new CapturedState(this.cell.epoch(), SnapshotFormat.write(snapshot), oversized);
+		if (this.cell.endSuspending(batch, true, released)) {
+			batch.suspended(this.cell.id, captured);
+		}
+	}
+
+	void stop() {
+		StopReason reason = this.cell.stopReason();
+		if (reason != null) {
+			boolean crashed = this.instance != null && this.instance.crash() != null;
+			if (this.instance != null) {
+				this.instance.endStreams(reason == StopReason.STOPPED);
+			}
+			if (this.persistence.retainsStateWhenDisplaced(crashed)) {
+				retainUnmergedState(reason);
+			}
+			if (this.instance != null && !crashed) {
+				InstanceCallbacks.stopping(this.instance, reason);
+			}
+			if (this.instance != null) {
+				InstanceCallbacks.destroy(this.instance, this.cell.type());
+			}
+		}
+		CellFinalizer.terminate(this.cell, reason == StopReason.STOPPED, null);
+	}
+
+	/**
+	 * Keep the state of a process that is stopped by a network partition, or that was
+	 * fenced and can merge its state into the surviving instance.
+	 */
+	private void retainUnmergedState(StopReason reason) {
+
+		Instance up = this.cell.wasUp() ? this.instance : null;
+		boolean mergeable = up != null && up.target() instanceof ConflictAware;
+		if (reason != StopReason.PARTITIONED && !(reason == StopReason.FENCED && mergeable)) {
+			return;
+		}
+		byte[] state = (up != null) ? export(up) : pendingState();
+		if (state != null) {
+			this.cell.context.unmergedStates.put(this.cell.id,
+					new UnmergedState(this.cell.assignment(), state, mergeable));
+			if (reason == StopReason.FENCED) {
+				this.cell.context.notifyListener(this.cell.id,
+						(listener) -> listener.unmergedStateRetained(this.cell.id));
+			}
+		}
+	}
+
+	private byte @Nullable [] export(Instance up) {
+		StateCapture capture = StateCapture.of(up, false);
+		Snapshot snapshot = capture.snapshot();
+		if (snapshot == null) {
+			reportLoss(capture.reason(), capture.failure());
+		}
+		return (snapshot != null && snapshot.state() != null) ? SnapshotFormat.write(snapshot) : null;
+	}
+
+	private byte @Nullable [] pendingState() {
+		NextStart next = this.cell.nextStart();
+		RetainedState retained = (next != null) ? next.retained() : null;
+		if (retained != null) {
+			reportLoss(retained.reason(), null);
+		}
+		return (next != null && retained == null) ? next.state() : null;
+	}
+
+}

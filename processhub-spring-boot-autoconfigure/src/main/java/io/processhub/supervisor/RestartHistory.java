@@ -1,0 +1,176 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.supervisor.SupervisorSettings.Backoff;
+import io.processhub.time.HubScheduler.Cancellable;
+
+/**
+ * The restart history of one process, which enforces the restart limit and computes the
+ * backoff. Used by the thread that has the turn.
+ */
+final class RestartHistory {
+
+	/**
+	 * A crash within this time after a restart always counts as a consecutive one.
+	 */
+	private static final long MIN_UPTIME = Duration.ofMillis(100).toNanos();
+
+	/**
+	 * The maximum backoff after a crash that a message has caused. Each such crash
+	 * consumes a message, and a series of bad messages must not delay the good ones
+	 * behind them for long.
+	 */
+	private static final Duration MAX_BACKOFF_AFTER_MESSAGE = Duration.ofSeconds(1);
+
+	/**
+	 * The window in which crashes count as one incident. Identical crashes within it are
+	 * logged with a single stack trace, and a crash counts as consecutive if no message
+	 * has succeeded since the last restart.
+	 */
+	private static final long INCIDENT_WINDOW = Duration.ofMinutes(1).toNanos();
+
+	private final Deque<Long> recent = new ArrayDeque<>(2);
+
+	private volatile @Nullable Cancellable pending;
+
+	private int total;
+
+	/**
+	 * The number of consecutive restarts before the latest one. A restart is consecutive
+	 * if the previous instance ran only briefly or handled no message successfully.
+	 */
+	private int consecutive;
+
+	private long last;
+
+	private long due;
+
+	private @Nullable Class<?> error;
+
+	private @Nullable StackTraceElement topFrame;
+
+	private long lastTraceAt;
+
+	/**
+	 * Create a history.
+	 * @param before the number of earlier restarts on other nodes
+	 */
+	RestartHistory(int before) {
+		this.total = before;
+	}
+
+	/**
+	 * Count a restart, unless it exceeds the restart limit.
+	 * @param worked whether the process has handled a message successfully since the last
+	 * restart
+	 * @return whether the restart is allowed
+	 */
+	boolean admit(long nowNanos, boolean worked, SupervisorSettings settings) {
+		long windowNanos = settings.restartWindow().toNanos();
+		while (!this.recent.isEmpty() && nowNanos - this.recent.getFirst() > windowNanos) {
+			this.recent.removeFirst();
+		}
+		if (this.recent.size() >= settings.maxRestarts()) {
+			return false;
+		}
+		this.recent.addLast(nowNanos);
+		long minUptime = Math.max(worked ? MIN_UPTIME : INCIDENT_WINDOW, this.due - this.last);
+		boolean again = this.due != 0 && nowNanos - this.due <= minUptime;
+		this.consecutive = again ? this.consecutive + 1 : 0;
+		this.last = nowNanos;
+		this.total++;
+		return true;
+	}
+
+	/**
+	 * Return the backoff for the restart that was just counted. It grows with the number
+	 * of restarts within the window, or of consecutive restarts if that is higher,
+	 * because a dependency of the process is then probably unavailable.
+	 * @param random a random number from 0 to 1 for the jitter
+	 * @param causedByMessage whether the crash was caused by a message other than a
+	 * timer's
+	 */
+	Duration delay(Backoff backoff, double random, boolean causedByMessage) {
+		double grown = backoff.initialDelay().toNanos() * Math.pow(backoff.multiplier(), steps());
+		double nanos = Math.min(grown, backoff.maxDelay().toNanos());
+		if (causedByMessage) {
+			nanos = Math.min(nanos, MAX_BACKOFF_AFTER_MESSAGE.toNanos());
+		}
+		long delay = (long) (nanos * (1 - backoff.jitter() * random));
+		this.due = this.last + delay;
+		return Duration.ofNanos(delay);
+	}
+
+	private int steps() {
+		return Math.max(this.consecutive, this.recent.size() - 1);
+	}
+
+	/**
+	 * Return whether the stack trace of a crash should be logged. This is the case if the
+	 * cause differs from the previous one, or if the crash is not a consecutive one and
+	 * the last stack trace was logged long ago.
+	 */
+	boolean shouldLogStackTrace(Throwable crash) {
+		StackTraceElement[] stack = crash.getStackTrace();
+		StackTraceElement topFrame = (stack.length > 0) ? stack[0] : null;
+		boolean different = crash.getClass() != this.error || !Objects.equals(topFrame, this.topFrame)
+				|| (this.consecutive == 0 && this.last - this.lastTraceAt > INCIDENT_WINDOW);
+		if (different) {
+			this.lastTraceAt = this.last;
+		}
+		this.error = crash.getClass();
+		this.topFrame = topFrame;
+		return different;
+	}
+
+	/**
+	 * Return whether the backoff has reached its maximum with the latest restart.
+	 */
+	boolean isAtLimit(Backoff backoff) {
+		double nanos = backoff.initialDelay().toNanos() * Math.pow(backoff.multiplier(), steps());
+		return nanos >= backoff.maxDelay().toNanos() && nanos / backoff.multiplier() < backoff.maxDelay().toNanos();
+	}
+
+	/**
+	 * Return the number of consecutive restarts, including the latest one.
+	 */
+	int consecutiveCount() {
+		return this.consecutive + 1;
+	}
+
+	int total() {
+		return this.total;
+	}
+
+	/**
+	 * Return whether the last restart was due so long ago that the next one would not
+	 * count as consecutive.
+	 */
+	boolean isExpired(long nowNanos) {
+		return nowNanos - this.due > INCIDENT_WINDOW;
+	}
+
+	void pending(Cancellable restart) {
+		this.pending = restart;
+	}
+
+	void cancelPending() {
+		Cancellable restart = this.pending;
+		if (restart != null) {
+			restart.cancel();
+			this.pending = null;
+		}
+	}
+
+}

@@ -1,0 +1,121 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.supervisor.CellPhase.Phase;
+import io.processhub.supervisor.persistence.SaveStatistics;
+import io.processhub.time.HubScheduler;
+
+/**
+ * A batch of snapshots of processes that keep running.
+ */
+final class SnapshotBatch {
+
+	/**
+	 * The total size beyond which the remaining processes are deferred to another batch.
+	 */
+	private static final int MAX_BYTES = 4 << 20;
+
+	private final BatchResults<CapturedState> copies = new BatchResults<>();
+
+	private final AtomicLong bytes = new AtomicLong();
+
+	private final Consumer<String> deferred;
+
+	/**
+	 * Create a batch.
+	 * @param deferred receives the processes that do not fit into this batch, on any
+	 * thread
+	 */
+	SnapshotBatch(Consumer<String> deferred) {
+		this.deferred = deferred;
+	}
+
+	/**
+	 * Request a snapshot of a process.
+	 * @return {@code false} if no snapshot can be taken at the moment
+	 */
+	boolean request(Cell cell) {
+		CapturedState[] waiting = new CapturedState[1];
+		boolean possible = cell.change(() -> {
+			if (cell.isEnding() || cell.suspendBatch() != null || cell.isRunnable()) {
+				return false;
+			}
+			if (cell.phase() == Phase.UP) {
+				cell.requestSnapshot(this);
+			}
+			else {
+				NextStart next = (cell.phase() == Phase.WAITING) ? cell.nextStart() : null;
+				if (next == null || next.isUnverified()) {
+					return false;
+				}
+				waiting[0] = new CapturedState(cell.epoch(), next.state());
+			}
+			this.copies.expect();
+			return true;
+		});
+		if (waiting[0] != null) {
+			this.copies.add(cell.id, waiting[0]);
+		}
+		return possible;
+	}
+
+	/**
+	 * Take the snapshot of a process between two of its messages. Called by the thread
+	 * that has the turn.
+	 */
+	static void copy(Cell cell) {
+		long epoch;
+		SnapshotBatch copies;
+		synchronized (cell) {
+			epoch = cell.epoch();
+			copies = cell.takeSnapshotBatch();
+		}
+		if (copies == null) {
+			return;
+		}
+		// Reserve the size of the previous snapshot in advance, so that concurrent
+		// snapshots respect the limit
+		SaveStatistics last = cell.persistence().saved();
+		int expected = (last != null) ? last.size() : 0;
+		if (copies.bytes.getAndAdd(expected) >= MAX_BYTES) {
+			cell.persistence().onStateChanged();
+			copies.deferred.accept(cell.id);
+			copies.copies.skip();
+			return;
+		}
+		Snapshot taken = cell.requiredInstance().copyState();
+		if (taken == null) {
+			// The state cannot be serialized, so keep the previous checkpoint
+			copies.copies.skip();
+			return;
+		}
+		byte[] snapshot = SnapshotFormat.write(taken);
+		copies.bytes.addAndGet(((snapshot != null) ? snapshot.length : 0) - expected);
+		if (!copies.copies.add(cell.id, new CapturedState(epoch, snapshot))) {
+			// The batch has timed out, so leave the process for the next checkpoint
+			cell.persistence().onStateChanged();
+		}
+	}
+
+	/**
+	 * Declare that no more processes will be added.
+	 * @param timeout the timeout for busy processes
+	 * @return a future that completes with the snapshots by process id
+	 */
+	CompletableFuture<Map<String, CapturedState>> seal(HubScheduler scheduler, Duration timeout) {
+		return this.copies.seal(scheduler, timeout);
+	}
+
+}

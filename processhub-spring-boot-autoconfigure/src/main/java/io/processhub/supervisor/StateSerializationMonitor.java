@@ -1,0 +1,275 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.MailboxFullException;
+import io.processhub.diagnostics.MethodStatistics;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.memory.ObjectSize;
+import io.processhub.memory.SizeLimitException;
+import io.processhub.state.Snapshot;
+
+/**
+ * Tracks the processes of this node whose state cannot be serialized or restored, and
+ * looks for such processes before a move needs their state. Thread-safe.
+ */
+final class StateSerializationMonitor {
+
+	private static final Duration RECHECK_DELAY = Duration.ofSeconds(5);
+
+	/**
+	 * The minimum interval between two measurements of a state, as a multiple of the
+	 * duration of a measurement.
+	 */
+	private static final int MEASUREMENT_INTERVAL_FACTOR = 10;
+
+	private final SupervisorContext context;
+
+	private final RateLimitedLog warnings;
+
+	private final Map<String, String> reasons = new ConcurrentHashMap<>();
+
+	private final Map<String, String> unreadable = new ConcurrentHashMap<>();
+
+	/**
+	 * The heap size of each state that is too large for a snapshot, by process id.
+	 */
+	private final Map<String, Measurement> oversized = new ConcurrentHashMap<>();
+
+	private final Set<String> rechecking = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Sampler> samplers = new ConcurrentHashMap<>();
+
+	StateSerializationMonitor(SupervisorContext context) {
+		this.context = context;
+		this.warnings = new RateLimitedLog(SupervisorContext.logger, context.scheduler::nanoTime);
+	}
+
+	/**
+	 * Return why state cannot be serialized, by process id.
+	 */
+	Map<String, String> reasons() {
+		return Collections.unmodifiableMap(this.reasons);
+	}
+
+	/**
+	 * Serialize the state of an instance that keeps running, and record the result.
+	 * Called by the thread that has the turn.
+	 * @param readBack whether the state must also be deserialized
+	 */
+	StateCapture capture(Instance instance, boolean readBack) {
+		StateCapture capture = StateCapture.of(instance, readBack || isFailing(instance.id()));
+		if (capture.snapshot() != null) {
+			forgetUnserializable(instance.id());
+		}
+		else {
+			failed(instance.cell(), capture.reason(), capture.failure());
+			measureIfOversized(instance, capture);
+		}
+		return capture;
+	}
+
+	private void measureIfOversized(Instance instance, StateCapture capture) {
+		if (instance.cell().persistence().writesState() && SizeLimitException.isCauseOf(capture.failure())) {
+			measure(instance, null);
+		}
+		else {
+			this.oversized.remove(instance.id());
+		}
+	}
+
+	/**
+	 * Measure an oversized state.
+	 * @param suspect the method to refuse from now on if the state has grown since the
+	 * last measurement
+	 */
+	private void measure(Instance instance, @Nullable MethodStatistics suspect) {
+		try {
+			long began = this.context.scheduler.nanoTime();
+			long size = ObjectSize.measure(InstanceCallbacks.state(instance), this.context.memory.limit());
+			long now = this.context.scheduler.nanoTime();
+			synchronized (instance.cell()) {
+				if (isFailing(instance.id())) {
+					Measurement last = this.oversized.get(instance.id());
+					Set<MethodStatistics> growing = new HashSet<>();
+					if (last != null && isAtGrowthLimit()) {
+						growing.addAll(last.growing());
+						if (suspect != null && size > last.size()) {
+							growing.add(suspect);
+						}
+					}
+					this.oversized.put(instance.id(),
+							new Measurement(size, now + MEASUREMENT_INTERVAL_FACTOR * (now - began), growing));
+				}
+			}
+		}
+		catch (RuntimeException ex) {
+			// Application code has failed. The next capture reports the failure
+			this.oversized.remove(instance.id());
+		}
+	}
+
+	/**
+	 * Return whether a method is refused so that the state of its process can still be
+	 * handed over. Methods that read or shrink the state remain available.
+	 */
+	boolean isRefused(String id, MethodStatistics method) {
+		Measurement last = this.oversized.isEmpty() ? null : this.oversized.get(id);
+		return last != null && last.growing().contains(method) && isAtGrowthLimit();
+	}
+
+	private boolean isAtGrowthLimit() {
+		long total = this.oversized.values().stream().mapToLong(Measurement::size).sum();
+		return total >= this.context.oversized.growthLimit();
+	}
+
+	/**
+	 * Create the exception for a message whose method is {@linkplain #isRefused refused}.
+	 */
+	MailboxFullException refuse(Instance instance) {
+		recheckLater(instance);
+		return new MailboxFullException(this.context.hub, instance.id(), this.context.describe(instance.id(),
+				"its state is too large to be copied, so methods that have enlarged the state are refused. "
+						+ "Shrink or split the state, raise processhub.messages.memory-limit, or use durable = NONE"));
+	}
+
+	/**
+	 * Take a snapshot for a periodic checkpoint. A sample of the snapshots of each type
+	 * is also read back.
+	 * @return the snapshot, or {@code null} if the state cannot be serialized
+	 */
+	@Nullable Snapshot copy(Instance instance) {
+		return capture(instance, isSampled(instance.cell().type())).snapshot();
+	}
+
+	/**
+	 * Check the state after a handler that may have changed it.
+	 */
+	void afterChange(Instance instance, @Nullable MethodStatistics method) {
+		Cell cell = instance.cell();
+		if (isFailing(cell.id)) {
+			Measurement last = this.oversized.get(cell.id);
+			if (last != null && !instance.isRunnable()) {
+				boolean atLimit = isAtGrowthLimit();
+				if (atLimit || this.context.scheduler.nanoTime() - last.nextAt() >= 0) {
+					measure(instance, atLimit ? method : null);
+				}
+			}
+			recheckLater(instance);
+		}
+		// Unlike handoverState(), reading fields has no side effects
+		else if (!cell.persistence().writesState() && cell.type().states().access() != null && isSampled(cell.type())
+				&& !instance.isRunnable()) {
+			capture(instance, true);
+		}
+	}
+
+	private void recheckLater(Instance instance) {
+		if (!instance.isRunnable() && this.rechecking.add(instance.id())) {
+			this.context.scheduler.schedule(RECHECK_DELAY, () -> {
+				this.rechecking.remove(instance.id());
+				instance.streams().execute(() -> recheck(instance), true);
+			});
+		}
+	}
+
+	private void recheck(Instance instance) {
+		boolean running;
+		synchronized (instance.cell()) {
+			running = instance.cell().instance() == instance && instance.cell().phase() == CellPhase.Phase.UP
+					&& !instance.isClosed();
+		}
+		if (running && isFailing(instance.id())) {
+			capture(instance, true);
+		}
+	}
+
+	/**
+	 * Record that the state of a process cannot be serialized, and warn unless that is
+	 * known already.
+	 */
+	void failed(Cell cell, String reason, @Nullable Throwable cause) {
+		boolean first;
+		synchronized (cell) {
+			first = cell.phase() != CellPhase.Phase.GONE && this.reasons.put(cell.id, reason) == null;
+		}
+		if (first) {
+			String consequence = SizeLimitException.isCauseOf(cause)
+					? "it moves only when this node shuts down, and its changes are lost if this node fails"
+					: "it cannot move, and its changes are lost when this node stops";
+			this.warnings.warn(() -> this.context.describe(cell.id,
+					"its state cannot be copied. The process keeps running, but %s: %s".formatted(consequence, reason)),
+					cause);
+		}
+	}
+
+	/**
+	 * Return why restarts fail to restore state, by process id.
+	 */
+	Map<String, String> unreadable() {
+		return Collections.unmodifiableMap(this.unreadable);
+	}
+
+	/**
+	 * Record that a new instance of a process could not restore its state.
+	 */
+	void restoreFailed(Cell cell, String reason) {
+		synchronized (cell) {
+			if (cell.phase() != CellPhase.Phase.GONE) {
+				this.unreadable.put(cell.id, reason);
+			}
+		}
+	}
+
+	void forget(String id) {
+		forgetUnserializable(id);
+		forgetUnreadable(id);
+	}
+
+	void forgetUnreadable(String id) {
+		if (!this.unreadable.isEmpty()) {
+			this.unreadable.remove(id);
+		}
+	}
+
+	void forgetUnserializable(String id) {
+		if (!this.reasons.isEmpty()) {
+			this.reasons.remove(id);
+			this.oversized.remove(id);
+		}
+	}
+
+	private boolean isFailing(String id) {
+		return !this.reasons.isEmpty() && this.reasons.containsKey(id);
+	}
+
+	private boolean isSampled(ProcessType type) {
+		Sampler sampler = this.samplers.get(type.name());
+		return ((sampler != null) ? sampler : this.samplers.computeIfAbsent(type.name(), (name) -> new Sampler()))
+			.next();
+	}
+
+	/**
+	 * The heap that an oversized state takes.
+	 *
+	 * @param size the size in bytes
+	 * @param nextAt the time from which a change causes another measurement
+	 * @param growing the methods that have enlarged the state beyond the growth limit
+	 */
+	private record Measurement(long size, long nextAt, Set<MethodStatistics> growing) {
+
+	}
+
+}

@@ -1,0 +1,73 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.persistence;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.state.Reminder;
+import io.processhub.state.Reminders;
+
+/**
+ * The reminders that the next instance starts with after a crash. These are the reminders
+ * of the last persisted snapshot, with overrides for those that would cause the same
+ * crash again. Guarded by the monitor of the cell.
+ */
+final class PersistedReminders {
+
+	private Reminders current = Reminders.NONE;
+
+	/**
+	 * The overrides by reminder name, or {@code null} if there are none. They apply to
+	 * all snapshots up to {@link #until}.
+	 */
+	private @Nullable Map<String, @Nullable Reminder> overrides;
+
+	/**
+	 * The sequence number of the last snapshot that the overrides apply to.
+	 */
+	private long until;
+
+	void begin(Reminders reminders) {
+		this.current = reminders;
+		this.overrides = null;
+	}
+
+	Reminders get() {
+		return this.current;
+	}
+
+	/**
+	 * Record the reminders of a snapshot that has been persisted.
+	 * @param number the sequence number of the snapshot
+	 */
+	void saved(long number, Reminders reminders) {
+		this.current = reminders;
+		Map<String, @Nullable Reminder> others = this.overrides;
+		if (others != null && number <= this.until) {
+			others.forEach((name, reminder) -> this.current = this.current.with(name, reminder));
+		}
+		else {
+			this.overrides = null;
+		}
+	}
+
+	/**
+	 * Override a reminder in all snapshots that have been taken so far.
+	 * @param reminder the replacement, or {@code null} to remove the reminder
+	 * @param until the sequence number of the latest snapshot
+	 */
+	void replace(String name, @Nullable Reminder reminder, long until) {
+		Map<String, @Nullable Reminder> others = (this.overrides != null) ? this.overrides : new HashMap<>(2);
+		others.put(name, reminder);
+		this.overrides = others;
+		this.until = until;
+		this.current = this.current.with(name, reminder);
+	}
+
+}
