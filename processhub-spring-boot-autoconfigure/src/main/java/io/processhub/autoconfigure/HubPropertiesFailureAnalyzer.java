@@ -61,7 +61,7 @@ class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException
 			return invalid(cause, property, expected(notFound.getTargetType()));
 		}
 		return new FailureAnalysis("The properties under '%s' are not valid: %s.%s".formatted(name, reason(cause),
-				(property != null) ? origin(property) : ""), "Correct them.", cause);
+				(property != null) ? PropertyChecks.origin(property) : ""), "Correct them.", cause);
 	}
 
 	private FailureAnalysis unknown(BindException cause, UnboundConfigurationPropertiesException unbound) {
@@ -71,7 +71,7 @@ class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException
 			PropertyNames names = PropertyNames.alternativesTo(cause.getName(), cause.getTarget().getType(),
 					property.getName());
 			descriptions.add("There is no property '%s', which has the value '%s'.%s".formatted(property.getName(),
-					property.getValue(), origin(property)));
+					property.getValue(), PropertyChecks.origin(property)));
 			actions.add(suggestAlternative(property.getName(), names));
 		}
 		return new FailureAnalysis(String.join("\n\n", descriptions),
@@ -94,10 +94,9 @@ class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException
 
 	private static FailureAnalysis invalid(BindException cause, ConfigurationProperty property,
 			@Nullable String action) {
-		return new FailureAnalysis(
-				"The value '%s' of the property '%s' is not valid%s.%s".formatted(property.getValue(),
-						property.getName(), (action != null) ? "" : ": " + reason(cause), origin(property)),
-				(action != null) ? action : "Correct it.", cause);
+		return new FailureAnalysis("The value '%s' of the property '%s' is not valid%s.%s".formatted(
+				property.getValue(), property.getName(), (action != null) ? "" : ": " + reason(cause),
+				PropertyChecks.origin(property)), (action != null) ? action : "Correct it.", cause);
 	}
 
 	private static @Nullable String expected(@Nullable TypeDescriptor descriptor) {
@@ -134,10 +133,6 @@ class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException
 		Throwable root = NestedExceptionUtils.getMostSpecificCause(cause);
 		String message = String.valueOf(root.getMessage());
 		return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
-	}
-
-	static String origin(ConfigurationProperty property) {
-		return (property.getOrigin() != null) ? "\n\n    Origin: %s".formatted(property.getOrigin()) : "";
 	}
 
 }

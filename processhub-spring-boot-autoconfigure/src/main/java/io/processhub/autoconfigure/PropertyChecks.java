@@ -9,6 +9,7 @@ import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.StringUtils;
 
@@ -92,6 +93,13 @@ final class PropertyChecks {
 					"Give it one.", null);
 		}
 		return value;
+	}
+
+	/**
+	 * Describe where a property was set, as a suffix for an error message.
+	 */
+	static String origin(ConfigurationProperty property) {
+		return (property.getOrigin() != null) ? "\n\n    Origin: %s".formatted(property.getOrigin()) : "";
 	}
 
 }

@@ -69,7 +69,7 @@ final class StrategyOptions {
 				ConfigurationProperty property = find(hub, kind, option);
 				if (property != null) {
 					unused.add("The property '%s' is set, but has no effect with the strategy '%s'.%s"
-						.formatted(prefix + option, strategy, HubPropertiesFailureAnalyzer.origin(property)));
+						.formatted(prefix + option, strategy, PropertyChecks.origin(property)));
 					actions.add(custom
 							? "Leave '%s' out: options of a bean belong in '%sproperties'.".formatted(option, prefix)
 							: "Choose %s as '%sstrategy', or leave '%s' out.".formatted(group.choices(), prefix,

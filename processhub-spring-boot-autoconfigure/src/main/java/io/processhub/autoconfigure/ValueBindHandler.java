@@ -33,7 +33,7 @@ import org.springframework.core.convert.ConverterNotFoundException;
  */
 final class ValueBindHandler extends AbstractBindHandler {
 
-	private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of(ProcessHubProperties.PREFIX);
+	private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("processhub");
 
 	/**
 	 * Matches the value of the environment variable, ending in {@code _PORT}, that
@@ -82,8 +82,7 @@ final class ValueBindHandler extends AbstractBindHandler {
 			throw new InvalidHubPropertyException(property.getName().toString(),
 					("The property '%s' has the value '%s' of an environment variable that Kubernetes makes for the service "
 							+ "'%s'.%s")
-						.formatted(property.getName(), property.getValue(), service,
-								HubPropertiesFailureAnalyzer.origin(property)),
+						.formatted(property.getName(), property.getValue(), service, PropertyChecks.origin(property)),
 					"Set 'enableServiceLinks: false' in the specification of the pod, so that there are no such variables, "
 							+ "or give the service another name.",
 					failure);
@@ -95,9 +94,9 @@ final class ValueBindHandler extends AbstractBindHandler {
 	}
 
 	private static InvalidHubPropertyException invalid(ConfigurationProperty property, String action) {
-		return new InvalidHubPropertyException(
-				property.getName().toString(), "The value '%s' of the property '%s' is not valid.%s"
-					.formatted(property.getValue(), property.getName(), HubPropertiesFailureAnalyzer.origin(property)),
+		return new InvalidHubPropertyException(property.getName().toString(),
+				"The value '%s' of the property '%s' is not valid.%s".formatted(property.getValue(), property.getName(),
+						PropertyChecks.origin(property)),
 				action, null);
 	}
 

@@ -64,7 +64,7 @@ final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastIn
 		if (inbox instanceof Inbox hubInbox) {
 			return hubInbox.receiveBatch(received);
 		}
-		if (inbox instanceof MemberContacts.ContactReply contactReply) {
+		if (inbox instanceof ContactReply contactReply) {
 			return contactReply.bytes();
 		}
 		if (logger.isDebugEnabled()) {

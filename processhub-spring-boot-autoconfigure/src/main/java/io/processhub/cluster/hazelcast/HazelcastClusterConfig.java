@@ -40,8 +40,6 @@ public final class HazelcastClusterConfig {
 	 */
 	static final String APPLICATION = "processhub.application";
 
-	static final String LOOPBACK = "127.0.0.1";
-
 	/**
 	 * The delay between two attempts of an operation. It is short because changes of the
 	 * directory are delayed by it when a member has died.
@@ -147,7 +145,7 @@ public final class HazelcastClusterConfig {
 		network.setMemberEndpointConfig(endpoint);
 		String networkInterface = networkInterface(settings);
 		if (networkInterface != null) {
-			listen(config, endpoint, networkInterface);
+			MemberAddresses.listen(config, endpoint, networkInterface);
 		}
 		else if (settings.discovery() == Discovery.KUBERNETES) {
 			PodAddress.bind(config, endpoint);
@@ -187,17 +185,6 @@ public final class HazelcastClusterConfig {
 		return (int) Math.min(MAX_CONNECT_TIMEOUT_SECONDS, Math.max(MIN_CONNECT_TIMEOUT_SECONDS, share));
 	}
 
-	/**
-	 * Bind a member to an address. For an IPv6 address this also turns off Hazelcast's
-	 * preference for IPv4, which would make it ignore the address.
-	 */
-	static void listen(Config config, EndpointConfig endpoint, String address) {
-		endpoint.getInterfaces().setEnabled(true).addInterface(address.replaceAll("[\\[\\]]", ""));
-		if (address.indexOf(':') >= 0) {
-			config.setProperty("hazelcast.prefer.ipv4.stack", "false");
-		}
-	}
-
 	private static void discover(Config config, OpenPortDiscovery discovery) {
 		config.getAdvancedNetworkConfig()
 			.getJoin()
@@ -220,10 +207,10 @@ public final class HazelcastClusterConfig {
 		}
 		for (String member : settings.members()) {
 			Assert.isTrue(isLoopback(member),
-					() -> "Member '" + member + "' is on another host, but this node binds to " + LOOPBACK
-							+ " only; set the interface to bind to");
+					() -> "Member '" + member + "' is on another host, but this node binds to "
+							+ MemberAddresses.LOOPBACK + " only; set the interface to bind to");
 		}
-		return LOOPBACK;
+		return MemberAddresses.LOOPBACK;
 	}
 
 	/**

@@ -154,7 +154,7 @@ public final class HazelcastClusterMember {
 		List<String> others = cluster.getMembers()
 			.stream()
 			.filter((member) -> !member.localMember())
-			.map((member) -> InstanceMembership.format(member.getAddress()))
+			.map((member) -> MemberAddresses.format(member.getAddress()))
 			.toList();
 		String found = switch (others.size()) {
 			case 0 -> "no other node yet";
@@ -162,7 +162,7 @@ public final class HazelcastClusterMember {
 			default -> others.size() + " other nodes, at " + String.join(", ", others);
 		};
 		return "This node listens at %s and has found %s"
-			.formatted(InstanceMembership.format(cluster.getLocalMember().getAddress()), found);
+			.formatted(MemberAddresses.format(cluster.getLocalMember().getAddress()), found);
 	}
 
 }

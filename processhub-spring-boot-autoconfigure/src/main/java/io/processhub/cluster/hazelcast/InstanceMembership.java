@@ -6,16 +6,13 @@
 package io.processhub.cluster.hazelcast;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
@@ -154,18 +151,7 @@ final class InstanceMembership implements Membership {
 	@Override
 	public String address(String member) {
 		Member current = member(member);
-		return (current != null) ? format(current.getAddress()) : member;
-	}
-
-	/**
-	 * Format an address as {@code host:port}.
-	 */
-	static String format(Address address) {
-		return address.getHost() + ":" + address.getPort();
-	}
-
-	static String format(Collection<Address> addresses) {
-		return addresses.stream().map(InstanceMembership::format).sorted().collect(Collectors.joining(", "));
+		return (current != null) ? MemberAddresses.format(current.getAddress()) : member;
 	}
 
 	/**

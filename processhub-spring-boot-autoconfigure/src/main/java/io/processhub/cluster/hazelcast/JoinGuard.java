@@ -116,14 +116,14 @@ final class JoinGuard {
 		if (result == PortProbe.Result.OTHER_PROGRAM) {
 			if (skip(address)) {
 				logger.info("This node ignores %s in its search for other nodes, because another program listens there"
-					.formatted(InstanceMembership.format(address)));
+					.formatted(MemberAddresses.format(address)));
 			}
 		}
 		else if (result == PortProbe.Result.SILENT && probe.age().compareTo(this.silentPortTimeout) >= 0
 				&& !isExpected(address) && skip(address)) {
 			logger.warn(("This node no longer waits for %s, which accepts connections but has not replied for %d s. "
 					+ "If that is a suspended node, the two join when it resumes")
-				.formatted(InstanceMembership.format(address), this.silentPortTimeout.toSeconds()));
+				.formatted(MemberAddresses.format(address), this.silentPortTimeout.toSeconds()));
 		}
 	}
 

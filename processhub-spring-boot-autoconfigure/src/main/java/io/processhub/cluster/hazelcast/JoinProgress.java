@@ -54,15 +54,14 @@ final class JoinProgress implements HazelcastInstanceAware, LifecycleListener {
 	private String describeJoin(HazelcastInstance instance, ClusterServiceImpl cluster) {
 		Address oldest = cluster.getMasterAddress();
 		if (oldest != null) {
-			return "the oldest member of the cluster, at %s, to accept it".formatted(InstanceMembership.format(oldest));
+			return "the oldest member of the cluster, at %s, to accept it".formatted(MemberAddresses.format(oldest));
 		}
 		List<Address> open = OpenPortDiscovery.of(instance.getConfig())
 			.stream()
 			.flatMap((discovery) -> discovery.openAddresses(cluster.getThisAddress()).stream())
 			.toList();
 		return open.isEmpty() ? "the discovery of other members"
-				: "a reply to its join request from %s, where a port is open"
-					.formatted(InstanceMembership.format(open));
+				: "a reply to its join request from %s, where a port is open".formatted(MemberAddresses.format(open));
 	}
 
 	private String describeConnections(ClusterServiceImpl cluster) {
@@ -77,7 +76,7 @@ final class JoinProgress implements HazelcastInstanceAware, LifecycleListener {
 			.filter((address) -> connections.get(address) == null)
 			.toList();
 		return missing.isEmpty() ? "its Hazelcast member, which has joined the cluster, to complete its start"
-				: "a connection to the cluster members at " + InstanceMembership.format(missing);
+				: "a connection to the cluster members at " + MemberAddresses.format(missing);
 	}
 
 }

@@ -86,7 +86,7 @@ final class JoinRejectionDetector implements HazelcastInstanceAware, LifecycleLi
 
 	private static @Nullable String master(HazelcastInstance instance) {
 		Address master = (instance.getCluster() instanceof ClusterService service) ? service.getMasterAddress() : null;
-		return (master != null) ? InstanceMembership.format(master) : null;
+		return (master != null) ? MemberAddresses.format(master) : null;
 	}
 
 	private record Versions(String clusterName, @Nullable String address, String member, String cluster) {

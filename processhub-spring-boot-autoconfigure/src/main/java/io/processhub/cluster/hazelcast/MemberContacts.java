@@ -98,13 +98,4 @@ final class MemberContacts implements Contacts {
 		return new Contact(member.getAddress().getHost(), reader.readInt(), reader.readBytes());
 	}
 
-	/**
-	 * The prepared reply to requests for the connection details.
-	 *
-	 * @param bytes the serialized reply
-	 */
-	record ContactReply(byte[] bytes) {
-
-	}
-
 }

@@ -187,7 +187,7 @@ final class MergePrecheck {
 		if (!unreachable.isEmpty() && !unreachable.equals(this.lastUnreachable)) {
 			logger.warn(("This node stays apart from the rest of the cluster because it cannot reach %s. It rejoins "
 					+ "when it reaches all nodes")
-				.formatted(InstanceMembership.format(unreachable)));
+				.formatted(MemberAddresses.format(unreachable)));
 		}
 		this.lastUnreachable = unreachable;
 	}

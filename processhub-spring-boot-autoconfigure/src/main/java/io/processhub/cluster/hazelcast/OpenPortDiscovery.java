@@ -241,7 +241,7 @@ final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 
 		@Override
 		public Iterable<DiscoveryNode> discoverNodes() {
-			String host = (this.local != null) ? this.local.getHost() : HazelcastClusterConfig.LOOPBACK;
+			String host = (this.local != null) ? this.local.getHost() : MemberAddresses.LOOPBACK;
 			Set<Address> candidates = OpenPortDiscovery.this.hosts.candidates(host);
 			if (this.local != null) {
 				candidates.remove(this.local);

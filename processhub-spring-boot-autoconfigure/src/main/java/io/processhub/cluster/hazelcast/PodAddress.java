@@ -42,7 +42,7 @@ final class PodAddress {
 		try {
 			InetAddress address = find(HOSTS, InetAddress.getLocalHost());
 			if (address != null) {
-				HazelcastClusterConfig.listen(config, endpoint, address.getHostAddress());
+				MemberAddresses.listen(config, endpoint, address.getHostAddress());
 			}
 		}
 		catch (IOException ex) {

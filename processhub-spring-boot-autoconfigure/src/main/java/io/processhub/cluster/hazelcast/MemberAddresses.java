@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.EndpointConfig;
+
+/**
+ * Utilities for the network addresses of members.
+ */
+final class MemberAddresses {
+
+	static final String LOOPBACK = "127.0.0.1";
+
+	private MemberAddresses() {
+	}
+
+	/**
+	 * Format an address as {@code host:port}.
+	 */
+	static String format(Address address) {
+		return address.getHost() + ":" + address.getPort();
+	}
+
+	static String format(Collection<Address> addresses) {
+		return addresses.stream().map(MemberAddresses::format).sorted().collect(Collectors.joining(", "));
+	}
+
+	/**
+	 * Bind a member to an address. For an IPv6 address this also turns off Hazelcast's
+	 * preference for IPv4, which would make it ignore the address.
+	 */
+	static void listen(Config config, EndpointConfig endpoint, String address) {
+		endpoint.getInterfaces().setEnabled(true).addInterface(address.replaceAll("[\\[\\]]", ""));
+		if (address.indexOf(':') >= 0) {
+			config.setProperty("hazelcast.prefer.ipv4.stack", "false");
+		}
+	}
+
+}
