@@ -25,6 +25,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslStoreBundle;
 
 import io.processhub.autoconfigure.ClusterProperties.Ssl;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.cluster.tls.NodeCredentials;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.cluster.tls.PeerNameTrustManager;

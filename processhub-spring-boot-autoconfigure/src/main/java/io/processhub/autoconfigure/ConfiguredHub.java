@@ -22,8 +22,8 @@ import io.processhub.core.ProcessHubTemplate;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.engine.HubEngine;
 import io.processhub.strategy.HubView;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.TransactionListener;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
 
 /**

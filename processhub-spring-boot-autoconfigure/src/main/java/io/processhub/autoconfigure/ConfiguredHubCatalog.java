@@ -15,6 +15,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 
 import io.processhub.actuate.endpoint.HubCatalog;
+import io.processhub.autoconfigure.bind.TypedBinder;
 import io.processhub.context.HubProcessScanner;
 import io.processhub.context.HubProcesses;
 

@@ -15,6 +15,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.bind.Suggestions;
 import io.processhub.context.HubConfigurationException;
 
 /**

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.threads.HubExecutors;
 import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.netty.NettyLinks;
 import io.processhub.cluster.tls.NodeTls;

@@ -16,6 +16,7 @@ import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 import io.processhub.RestartPolicy;
+import io.processhub.autoconfigure.strategy.StrategyNames;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.ReplicationModel;
 

@@ -29,6 +29,10 @@ import org.springframework.core.convert.ConverterNotFoundException;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.util.ClassUtils;
 
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.bind.PropertyNames;
+import io.processhub.autoconfigure.bind.Suggestions;
+
 /**
  * Explains a failure to bind a {@code processhub} property and lists the valid names or
  * values. Ordered before Spring Boot's analyzers, which do not suggest what would be

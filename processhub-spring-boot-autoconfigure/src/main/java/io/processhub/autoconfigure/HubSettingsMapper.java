@@ -18,6 +18,11 @@ import org.springframework.util.StringUtils;
 
 import io.processhub.ProcessSpec;
 import io.processhub.autoconfigure.DurabilityProperties.WhenStoreFails;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.bind.StaticArguments;
+import io.processhub.autoconfigure.bind.Suggestions;
+import io.processhub.autoconfigure.threads.HubExecutors;
 import io.processhub.context.HubProcesses;
 import io.processhub.directory.Labels;
 import io.processhub.engine.HubEngineDurability;

@@ -11,6 +11,9 @@ import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.threads.HubExecutors;
+import io.processhub.autoconfigure.threads.SystemHubScheduler;
 import io.processhub.time.HubScheduler;
 
 /**

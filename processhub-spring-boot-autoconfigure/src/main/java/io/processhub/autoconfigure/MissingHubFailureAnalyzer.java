@@ -20,6 +20,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 import io.processhub.ProcessHubOperations;
+import io.processhub.autoconfigure.bind.Suggestions;
 import io.processhub.core.ProcessHubs;
 
 /**

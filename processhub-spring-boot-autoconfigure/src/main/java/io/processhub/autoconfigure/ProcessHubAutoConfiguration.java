@@ -35,6 +35,15 @@ import org.springframework.util.StringUtils;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.autoconfigure.ProcessHubProperties.AcceptProcesses;
+import io.processhub.autoconfigure.bind.EnvironmentVariableHubCheck;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.MapKeyWarnings;
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.bind.StaticArguments;
+import io.processhub.autoconfigure.bind.TypedBinder;
+import io.processhub.autoconfigure.bind.ValueBindHandler;
+import io.processhub.autoconfigure.strategy.StrategyBeans;
+import io.processhub.autoconfigure.strategy.StrategyOptions;
 import io.processhub.context.HookEventPublisher;
 import io.processhub.context.HookRegistrar;
 import io.processhub.context.HubBeanOrder;
@@ -53,7 +62,7 @@ import io.processhub.propagation.ThreadPropagation;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Durations;
 import io.processhub.time.HubScheduler;
 

@@ -18,6 +18,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.ResolvableType;
 
 import io.processhub.annotation.Durability;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.context.HubProcesses;
 import io.processhub.engine.HubEngineStrategies;
@@ -27,7 +28,7 @@ import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.NamedValues;
 import io.processhub.store.StoreCodec;
 import io.processhub.strategy.redundancy.Replication;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.value.ValueRefusedException;
 
 /**

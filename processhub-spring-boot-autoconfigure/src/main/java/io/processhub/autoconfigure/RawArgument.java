@@ -13,7 +13,8 @@ import org.springframework.core.convert.converter.Converter;
 /**
  * Placeholder for the argument of a configured process. It accepts any content, so that
  * the binder does not report unknown properties while the argument class is not yet
- * known. {@link StaticArguments} later binds the real argument from the property source.
+ * known. {@link io.processhub.autoconfigure.bind.StaticArguments} later binds the real
+ * argument from the property source.
  *
  * @since 0.1.0
  */

@@ -22,6 +22,9 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
 
+import io.processhub.autoconfigure.bind.StaticArguments;
+import io.processhub.autoconfigure.bind.TypedBinder;
+
 /**
  * The argument of a process that is started through the actuator endpoint. The text is
  * converted to properties and bound like the argument of a configured process, in an

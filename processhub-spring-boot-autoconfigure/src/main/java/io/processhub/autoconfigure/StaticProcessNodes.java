@@ -13,6 +13,8 @@ import java.util.Map;
 import org.springframework.util.StringUtils;
 
 import io.processhub.autoconfigure.HubProperties.StaticProcess;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.PropertyChecks;
 import io.processhub.context.HubProcesses;
 
 /**

@@ -14,6 +14,10 @@ import org.apache.commons.logging.LogFactory;
 
 import org.springframework.boot.convert.DurationStyle;
 
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.strategy.StrategyBeans;
+import io.processhub.autoconfigure.strategy.StrategyOptions;
 import io.processhub.engine.HubEngineStrategies;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.MigrationStrategy;

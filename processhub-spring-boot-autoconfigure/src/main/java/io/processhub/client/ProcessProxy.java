@@ -29,7 +29,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.DeclaredCollections;
 import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.supervisor.handler.OnMessageHandlers;

@@ -30,8 +30,8 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.directory.Ids;
 import io.processhub.directory.Labels;
 import io.processhub.state.PersistenceSettings;
-import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Finds the {@link HubProcess} bean definitions of an application, validates them and

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.processhub.ProcessSpec;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * The result of scanning the process beans for one hub.

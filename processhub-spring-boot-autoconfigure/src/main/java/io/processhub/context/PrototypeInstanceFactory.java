@@ -14,7 +14,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 import io.processhub.context.InjectedContext.MissingContextException;
 import io.processhub.process.ProcessContext;
-import io.processhub.supervisor.ProcessType.InstanceFactory;
+import io.processhub.supervisor.definition.ProcessType.InstanceFactory;
 import io.processhub.supervisor.handler.DeclaredValue;
 
 /**

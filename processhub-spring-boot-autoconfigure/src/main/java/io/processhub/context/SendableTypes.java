@@ -20,7 +20,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.store.NamedValues;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.DeclaredValue;
 import io.processhub.value.ValueRefusedException;
 

@@ -57,8 +57,8 @@ import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.streams.Inlets;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.strategy.HubView;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.TransactionListener;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**

@@ -7,7 +7,7 @@ package io.processhub.engine;
 
 import java.util.Map;
 
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Creates hub engines and connects them to their ports.

@@ -22,10 +22,10 @@ import io.processhub.observation.MethodFigures;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.Envelope;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
 import io.processhub.supervisor.SupervisorListener;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**

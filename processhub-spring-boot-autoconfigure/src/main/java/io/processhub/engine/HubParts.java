@@ -147,9 +147,9 @@ import io.processhub.engine.view.SharedSettings;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.registry.Registry;
 import io.processhub.store.StateSave;
-import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.value.PeerVersions;
 

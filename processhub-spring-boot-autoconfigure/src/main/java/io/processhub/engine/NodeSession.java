@@ -28,7 +28,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.strategy.HubView;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Manages one run of a hub on this node: joining the cluster, handing processes over to

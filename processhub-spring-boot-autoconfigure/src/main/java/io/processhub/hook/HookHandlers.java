@@ -24,7 +24,7 @@ import io.processhub.logging.RateLimitedLog;
 /**
  * The hook handlers of one hub on this node, in calling order. Thread-safe.
  */
-class HookHandlers implements HookOperations {
+public class HookHandlers implements HookOperations {
 
 	private static final Log logger = LogFactory.getLog(HookDispatcher.class);
 

@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.work.GroupedTask;
 
 /**

@@ -18,6 +18,9 @@ import io.processhub.StopReason;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.Turn.Work;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.CellDescriptor;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.MessageOutput;
 import io.processhub.supervisor.persistence.StatePersistence;
 

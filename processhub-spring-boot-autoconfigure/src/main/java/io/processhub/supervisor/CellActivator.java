@@ -8,6 +8,7 @@ package io.processhub.supervisor;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
+import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**

@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor;
 
+import io.processhub.supervisor.definition.ProcessType;
+
 /**
  * The layer of a {@link Cell} that implements its lifecycle as a state machine. Only the
  * methods of this class change the phase, and they are called under the monitor of the

@@ -30,6 +30,7 @@ import io.processhub.process.When;
 import io.processhub.state.EncodedState;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.Snapshot;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.InstanceHandle;
 
 /**

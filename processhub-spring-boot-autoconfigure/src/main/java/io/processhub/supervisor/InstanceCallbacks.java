@@ -23,6 +23,7 @@ import io.processhub.state.EncodedState;
 import io.processhub.state.StateAccess;
 import io.processhub.state.StateSerializer;
 import io.processhub.state.UnreadableStateException;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Invokes the lifecycle callbacks of an instance and accesses its state. Exceptions from

@@ -13,6 +13,7 @@ import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.CellPhase.Phase;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.diagnostics.ProcessLoad;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandler;
 
 /**

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.ProcessMonitor;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * The layer of a {@link Cell} that queues the messages of the process. Guarded by the

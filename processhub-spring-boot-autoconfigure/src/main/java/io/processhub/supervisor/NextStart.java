@@ -13,6 +13,7 @@ import io.processhub.process.ProcessStart;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnreadableStateException;
+import io.processhub.supervisor.definition.Activation;
 
 /**
  * The initial state of the next instance of a process, and the batch that waits for its

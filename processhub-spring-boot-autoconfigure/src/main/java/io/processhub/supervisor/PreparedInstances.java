@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.logging.SafeLog;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**

@@ -40,6 +40,8 @@ import io.processhub.process.MoveAware;
 import io.processhub.propagation.Propagation;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.StopBatch.Retention;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;

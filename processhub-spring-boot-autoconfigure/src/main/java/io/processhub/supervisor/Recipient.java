@@ -8,6 +8,7 @@ package io.processhub.supervisor;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.logging.SafeLog;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * The instance that durable messages are read for. The messages are never delivered to

@@ -13,6 +13,7 @@ import io.processhub.process.HandoverAware;
 import io.processhub.state.EncodedState;
 import io.processhub.state.StateSerializer;
 import io.processhub.state.UnreadableStateException;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * A state that cannot be serialized, and is passed by reference to the next instance of

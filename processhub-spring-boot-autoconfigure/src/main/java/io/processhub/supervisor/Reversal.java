@@ -16,6 +16,7 @@ import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.state.StateAccess;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * The attempt to bring a running instance back to an earlier state after a rollback.

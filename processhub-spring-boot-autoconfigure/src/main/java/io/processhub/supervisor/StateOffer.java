@@ -9,6 +9,7 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.process.ConflictAware;
 import io.processhub.state.EncodedState;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.wire.WireException;
 

@@ -20,6 +20,7 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.memory.ObjectSize;
 import io.processhub.memory.SizeLimitException;
 import io.processhub.state.Snapshot;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Tracks the processes of this node whose state cannot be serialized or restored, and

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
 import io.processhub.supervisor.CellPhase.Phase;
+import io.processhub.supervisor.definition.CellDescriptor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**

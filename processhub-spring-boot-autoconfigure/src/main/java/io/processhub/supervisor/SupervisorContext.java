@@ -33,6 +33,7 @@ import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.persistence.PersistenceContext;
 import io.processhub.time.HubScheduler;

@@ -10,6 +10,7 @@ import java.util.List;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.observation.MethodFigures;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.diagnostics.MethodStatistics;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.handler.MethodInvocation;
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.HubNotFoundException;
 import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.PayloadCodec;
-import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 import io.processhub.context.SendableArguments;
 import io.processhub.context.SendableTypes;
 import io.processhub.engine.HubEngine;
@@ -37,7 +37,7 @@ import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
 import io.processhub.work.WorkerThreads;
 

@@ -20,7 +20,7 @@ import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStrategies;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * A hub under test, which consists of the application's node and any nodes that the test

@@ -42,8 +42,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 /**
- * The walls between the rooms. The rules of one base package are found by name, and the
- * name in lower case is the package of the fixture that breaks the rule.
+ * The rules for the dependencies between packages. The rules of one base package are
+ * found by name, and the name in lower case is the package of the fixture that breaks the
+ * rule.
  */
 final class ArchitectureRules {
 
@@ -53,45 +54,57 @@ final class ArchitectureRules {
 	static final List<String> KNOWN_PACKAGES = List.of("", "annotation", "process", "hook", "strategy",
 			"strategy.distribution", "strategy.redundancy", "strategy.migration", "strategy.synchronization",
 			"strategy.partition", "time", "logging", "memory", "diagnostics", "value", "wire", "directory", "registry",
-			"cluster", "cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast", "cluster.hazelcast.value",
-			"observation", "propagation", "work", "store", "store.jackson", "store.jdbc", "client", "supervisor",
-			"supervisor.handler", "supervisor.persistence", "state", "engine", "engine.support", "engine.protocol",
-			"engine.view", "engine.records", "engine.store", "engine.persistence", "engine.replication",
-			"engine.placement", "engine.events", "engine.routing", "engine.lifecycle", "engine.move",
-			"engine.reconcile", "engine.heal", "engine.control", "engine.durable", "engine.streams", "core", "health",
-			"metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure", "autoconfigure.dashboard",
-			"autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics", "autoconfigure.store",
-			"autoconfigure.web", "test");
+			"cluster", "cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast",
+			"cluster.hazelcast.bootstrap", "cluster.hazelcast.discovery", "cluster.hazelcast.membership",
+			"cluster.hazelcast.serialization", "cluster.hazelcast.tls", "cluster.hazelcast.transport", "observation",
+			"propagation", "work", "store", "store.jackson", "store.jdbc", "client", "supervisor",
+			"supervisor.definition", "supervisor.handler", "supervisor.persistence", "state", "engine",
+			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.store", "engine.persistence",
+			"engine.replication", "engine.placement", "engine.events", "engine.routing", "engine.lifecycle",
+			"engine.move", "engine.reconcile", "engine.heal", "engine.control", "engine.durable", "engine.streams",
+			"core", "health", "metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure",
+			"autoconfigure.bind", "autoconfigure.hazelcast", "autoconfigure.strategy", "autoconfigure.threads",
+			"autoconfigure.yaml", "autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health",
+			"autoconfigure.metrics", "autoconfigure.store", "autoconfigure.web", "test");
 
 	/**
-	 * The rooms that run without Spring Boot, from the root through {@code core}.
+	 * The packages that run without Spring Boot, from the root through {@code core}.
 	 */
-	private static final List<String> LOWER_ROOMS = List.of("", "annotation..", "process..", "hook..", "strategy..",
+	private static final List<String> CORE_PACKAGES = List.of("", "annotation..", "process..", "hook..", "strategy..",
 			"time..", "logging..", "memory..", "diagnostics..", "value..", "wire..", "directory..", "registry..",
 			"cluster..", "observation..", "propagation..", "work..", "store", "client..", "state..", "supervisor..",
 			"engine..", "core..");
 
 	/**
-	 * The rooms whose public types applications and extensions see.
+	 * The packages whose public types applications and extensions see.
 	 */
-	private static final List<String> API_ROOMS = List.of("", "annotation..", "process..", "hook..", "strategy..",
+	private static final List<String> API_PACKAGES = List.of("", "annotation..", "process..", "hook..", "strategy..",
 			"registry..", "cluster", "core..", "observation..", "store..", "value..");
 
 	/**
-	 * The rooms of the engine, from the bottom to the top. Above them is the engine's own
-	 * package, which puts them together.
+	 * The packages of the engine, from the bottom to the top. Above them is the engine's
+	 * own package, which puts them together.
 	 */
-	private static final List<String> ENGINE_ROOMS = List.of("support", "protocol", "view", "records", "store",
+	private static final List<String> ENGINE_PACKAGES = List.of("support", "protocol", "view", "records", "store",
 			"persistence", "replication", "placement", "events", "routing", "lifecycle", "move", "reconcile", "heal",
 			"control", "durable", "streams");
 
 	/**
-	 * What the names of the public types of a closed room start with.
+	 * What the names of the public types of a closed package start with.
 	 */
 	private static final Map<String, List<String>> PUBLIC_TYPES = Map.of("engine", List.of("HubEngine"),
-			"cluster.hazelcast", List.of("HazelcastCluster"), "cluster.hazelcast.value",
-			List.of("InstancePayloadCodec"), "cluster.netty", List.of("NettyLinks"), "cluster.tls",
+			"cluster.netty", List.of("NettyLinks"), "cluster.tls",
 			List.of("NodeTls", "NodeCredentials", "PeerNameTrustManager", "TlsMode"));
+
+	/**
+	 * The classes that may use the internals of Hazelcast. Review each of them when
+	 * Hazelcast is upgraded.
+	 */
+	private static final Set<String> HAZELCAST_INTERNALS_USERS = Set.of("BackedUpSubmitter", "CompactValueReader",
+			"CompletionThreads", "ConfiguredTypes", "HazelcastClusterRuntimeHints", "InstanceSerialization",
+			"JoinGuard", "JoinProgress", "JoinRejectionDetector", "KubernetesApi", "KubernetesJson",
+			"MastershipWatchdog", "MemberPortCheck", "MemberRejoin", "MemberZones", "MergePrecheck", "PromotionGuard",
+			"SharedSchemas", "TlsInbound", "TlsLink", "TlsMember", "TlsNodeContext", "TlsOutbound");
 
 	private static final Set<String> AMBIENT_CLOCK_CONSTRUCTORS = Set.of(Date.class.getName(), "java.util.Timer",
 			"java.util.GregorianCalendar");
@@ -110,20 +123,22 @@ final class ArchitectureRules {
 
 	/**
 	 * Return every rule by its name.
-	 * @param base the package that the rooms are in
+	 * @param base the package that the packages are in
 	 * @return the rules
 	 */
 	static Map<String, ArchRule> of(String base) {
 		ArchitectureRules rules = new ArchitectureRules(base);
 		Map<String, ArchRule> named = new LinkedHashMap<>();
 		named.put("packagesAreFreeOfCycles", rules.packagesAreFreeOfCycles());
-		named.put("roomsAreFreeOfCycles", rules.roomsAreFreeOfCycles());
-		named.put("engineRoomsKnowOnlyThoseBeneath", rules.engineRoomsKnowOnlyThoseBeneath());
-		named.put("engineRoomsAreClosed", rules.engineRoomsAreClosed());
+		named.put("modulesAreFreeOfCycles", rules.modulesAreFreeOfCycles());
+		named.put("enginePackagesDependDownwards", rules.enginePackagesDependDownwards());
+		named.put("enginePackagesAreClosed", rules.enginePackagesAreClosed());
 		named.put("hazelcastStaysInItsPackage", rules.hazelcastStaysInItsPackage());
+		named.put("hazelcastAdapterIsClosed", rules.hazelcastAdapterIsClosed());
+		named.put("hazelcastInternalsAreListed", rules.hazelcastInternalsAreListed());
 		named.put("nettyStaysInItsPackage", rules.nettyStaysInItsPackage());
-		named.put("lowerRoomsKnowNoBoot", rules.lowerRoomsKnowNoBoot());
-		named.put("lowerRoomsKnowNoContainer", rules.lowerRoomsKnowNoContainer());
+		named.put("coreDoesNotUseBoot", rules.coreDoesNotUseBoot());
+		named.put("coreDoesNotUseContainer", rules.coreDoesNotUseContainer());
 		named.put("nothingDependsOnAutoconfigure", rules.nothingDependsOnAutoconfigure());
 		named.put("nothingDependsOnTestSupport", rules.nothingDependsOnTestSupport());
 		named.put("apiShowsNoInternals", rules.apiShowsNoInternals());
@@ -142,14 +157,14 @@ final class ArchitectureRules {
 		return slices().matching("(**)").should().beFreeOfCycles();
 	}
 
-	private ArchRule roomsAreFreeOfCycles() {
+	private ArchRule modulesAreFreeOfCycles() {
 		return slices().matching(this.base + ".(*)..").should().beFreeOfCycles();
 	}
 
-	private ArchRule engineRoomsKnowOnlyThoseBeneath() {
+	private ArchRule enginePackagesDependDownwards() {
 		return classes().that()
-			.resideInAPackage(room("engine.."))
-			.should(new ArchCondition<>("know only the rooms beneath theirs") {
+			.resideInAPackage(qualify("engine.."))
+			.should(new ArchCondition<>("know only the packages beneath theirs") {
 
 				@Override
 				public void check(JavaClass type, ConditionEvents events) {
@@ -164,92 +179,110 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * Return how high the room of a type is in the engine, 0 outside of it.
+	 * Return how high the package of a type is in the engine, 0 outside of it.
 	 */
 	private int floor(JavaClass type) {
-		String engine = room("engine");
+		String engine = qualify("engine");
 		String name = type.getPackageName();
 		if (name.equals(engine)) {
-			return ENGINE_ROOMS.size() + 1;
+			return ENGINE_PACKAGES.size() + 1;
 		}
-		return name.startsWith(engine + ".") ? ENGINE_ROOMS.indexOf(name.substring(engine.length() + 1)) + 1 : 0;
+		return name.startsWith(engine + ".") ? ENGINE_PACKAGES.indexOf(name.substring(engine.length() + 1)) + 1 : 0;
 	}
 
-	private ArchRule engineRoomsAreClosed() {
+	private ArchRule enginePackagesAreClosed() {
 		return noClasses().that()
-			.resideOutsideOfPackage(room("engine.."))
+			.resideOutsideOfPackage(qualify("engine.."))
 			.should()
 			.dependOnClassesThat()
-			.resideInAPackage(room("engine.*.."));
+			.resideInAPackage(qualify("engine.*.."));
 	}
 
 	private ArchRule hazelcastStaysInItsPackage() {
 		// Spring hands an instance in, and has one made
-		String wiring = room("autoconfigure") + ".HubHazelcastConfiguration";
+		String wiring = qualify("autoconfigure") + ".HubHazelcastConfiguration";
 		return noClasses().that()
-			.resideOutsideOfPackage(room("cluster.hazelcast.."))
+			.resideOutsideOfPackage(qualify("cluster.hazelcast.."))
 			.and(DescribedPredicate.not(nameMatching(Pattern.quote(wiring) + "(\\$.*)?")))
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("com.hazelcast..");
 	}
 
+	private ArchRule hazelcastAdapterIsClosed() {
+		return noClasses().that()
+			.resideOutsideOfPackage(qualify("cluster.hazelcast.."))
+			.should()
+			.dependOnClassesThat(resideInAnyPackage(qualify("cluster.hazelcast.."))
+				.and(DescribedPredicate.not(nameMatching(".*\\.HazelcastCluster[\\w$]*"))));
+	}
+
+	private ArchRule hazelcastInternalsAreListed() {
+		return noClasses()
+			.that(DescribedPredicate.<JavaClass>describe("are not listed",
+					(type) -> !HAZELCAST_INTERNALS_USERS.contains(type.getName().replaceAll(".*\\.|\\$.*", ""))))
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("com.hazelcast..internal..", "com.hazelcast..impl..");
+	}
+
 	private ArchRule nettyStaysInItsPackage() {
 		return noClasses().that()
-			.resideOutsideOfPackage(room("cluster.netty"))
+			.resideOutsideOfPackage(qualify("cluster.netty"))
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.netty..");
 	}
 
-	private ArchRule lowerRoomsKnowNoBoot() {
+	private ArchRule coreDoesNotUseBoot() {
 		return noClasses().that()
-			.resideInAnyPackage(rooms(LOWER_ROOMS))
+			.resideInAnyPackage(qualifyAll(CORE_PACKAGES))
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.springframework.boot..");
 	}
 
-	private ArchRule lowerRoomsKnowNoContainer() {
+	private ArchRule coreDoesNotUseContainer() {
 		// What is left of Spring is spring-core
 		DescribedPredicate<JavaClass> container = resideInAnyPackage("org.springframework..")
 			.and(resideOutsideOfPackages("org.springframework.core..", "org.springframework.util..",
 					"org.springframework.lang..", "org.springframework.aot.."));
 		return noClasses().that()
-			.resideInAnyPackage(rooms(LOWER_ROOMS))
+			.resideInAnyPackage(qualifyAll(CORE_PACKAGES))
 			.and()
-			.resideOutsideOfPackage(room("annotation.."))
+			.resideOutsideOfPackage(qualify("annotation.."))
 			.should()
 			.dependOnClassesThat(container);
 	}
 
 	private ArchRule nothingDependsOnAutoconfigure() {
 		return noClasses().that()
-			.resideOutsideOfPackage(room("autoconfigure.."))
+			.resideOutsideOfPackage(qualify("autoconfigure.."))
 			.should()
 			.dependOnClassesThat()
-			.resideInAPackage(room("autoconfigure.."));
+			.resideInAPackage(qualify("autoconfigure.."));
 	}
 
 	private ArchRule nothingDependsOnTestSupport() {
-		// An application has neither that room nor what it is built on
+		// An application has neither that package nor what it is built on
 		return noClasses().that()
-			.resideOutsideOfPackage(room("test.."))
+			.resideOutsideOfPackage(qualify("test.."))
 			.should()
-			.dependOnClassesThat(resideInAnyPackage(room("test.."), "org.springframework.test..",
+			.dependOnClassesThat(resideInAnyPackage(qualify("test.."), "org.springframework.test..",
 					"org.springframework.boot.test..", "org.junit.."));
 	}
 
 	private ArchRule apiShowsNoInternals() {
 		return classes().that()
-			.resideInAnyPackage(rooms(API_ROOMS))
+			.resideInAnyPackage(qualifyAll(API_PACKAGES))
 			.and()
 			.arePublic()
-			.should(showNoTypeOf(resideInAnyPackage(room("engine.."), room("cluster.hazelcast.."), "com.hazelcast..")));
+			.should(showNoTypeOf(
+					resideInAnyPackage(qualify("engine.."), qualify("cluster.hazelcast.."), "com.hazelcast..")));
 	}
 
 	private ArchRule strategiesKnowNoSibling() {
-		return slices().matching(room("strategy.(*)..")).should().notDependOnEachOther();
+		return slices().matching(qualify("strategy.(*)..")).should().notDependOnEachOther();
 	}
 
 	private ArchRule publicTypesAreListed() {
@@ -258,13 +291,13 @@ final class ArchitectureRules {
 			.and()
 			.areTopLevelClasses()
 			.and()
-			.resideInAnyPackage(PUBLIC_TYPES.keySet().stream().map(this::room).toArray(String[]::new))
+			.resideInAnyPackage(PUBLIC_TYPES.keySet().stream().map(this::qualify).toArray(String[]::new))
 			.should(beListed());
 	}
 
 	private ArchRule micrometerCoreStaysInMetrics() {
 		return noClasses().that()
-			.resideOutsideOfPackages(room("metrics.."), room("autoconfigure.metrics.."))
+			.resideOutsideOfPackages(qualify("metrics.."), qualify("autoconfigure.metrics.."))
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.micrometer.core..");
@@ -273,9 +306,9 @@ final class ArchitectureRules {
 	private ArchRule durabilityIsTestedInPersistenceOnly() {
 		// ProcessType only carries the settings
 		return noClasses().that()
-			.resideInAPackage(room("supervisor.."))
+			.resideInAPackage(qualify("supervisor.."))
 			.and()
-			.resideOutsideOfPackage(room("supervisor.persistence"))
+			.resideOutsideOfPackage(qualify("supervisor.persistence"))
 			.and()
 			.doNotHaveSimpleName("ProcessType")
 			.should()
@@ -288,7 +321,7 @@ final class ArchitectureRules {
 
 	private ArchRule markerBytesStayInSnapshotFormat() {
 		return classes().that()
-			.resideInAnyPackage(rooms(List.of("state..", "supervisor..", "engine..", "directory..", "store..")))
+			.resideInAnyPackage(qualifyAll(List.of("state..", "supervisor..", "engine..", "directory..", "store..")))
 			.and()
 			.doNotHaveSimpleName("SnapshotFormat")
 			.should(new MarkerByteCondition());
@@ -296,8 +329,8 @@ final class ArchitectureRules {
 
 	private ArchRule noAmbientClock() {
 		return noClasses().that()
-			.resideInAnyPackage(room("engine.."), room("strategy.."), room("supervisor.."), room("state.."),
-					room("diagnostics.."))
+			.resideInAnyPackage(qualify("engine.."), qualify("strategy.."), qualify("supervisor.."), qualify("state.."),
+					qualify("diagnostics.."))
 			.should()
 			.accessTargetWhere(DescribedPredicate.describe("the target reads the ambient clock",
 					ArchitectureRules::readsAmbientClock));
@@ -347,7 +380,7 @@ final class ArchitectureRules {
 
 	// Constructors in core take the engine, and Spring calls them
 	private boolean isWiring(JavaMember member) {
-		return member instanceof JavaConstructor && member.getOwner().getPackageName().equals(room("core"));
+		return member instanceof JavaConstructor && member.getOwner().getPackageName().equals(qualify("core"));
 	}
 
 	private ArchCondition<JavaClass> beListed() {
@@ -358,7 +391,7 @@ final class ArchitectureRules {
 				String where = type.getPackageName() + ".";
 				boolean listed = PUBLIC_TYPES.entrySet()
 					.stream()
-					.filter((entry) -> where.startsWith(room(entry.getKey()) + "."))
+					.filter((entry) -> where.startsWith(qualify(entry.getKey()) + "."))
 					.flatMap((entry) -> entry.getValue().stream())
 					.anyMatch(type.getSimpleName()::startsWith);
 				events.add(new SimpleConditionEvent(type, listed,
@@ -414,11 +447,11 @@ final class ArchitectureRules {
 		return owner.startsWith("java.time.") && method.equals("now") && !parameters.contains(Clock.class.getName());
 	}
 
-	private String[] rooms(List<String> rooms) {
-		return rooms.stream().map(this::room).toArray(String[]::new);
+	private String[] qualifyAll(List<String> packages) {
+		return packages.stream().map(this::qualify).toArray(String[]::new);
 	}
 
-	private String room(String name) {
+	private String qualify(String name) {
 		return name.isEmpty() ? this.base : this.base + "." + name;
 	}
 

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the walls between the rooms, and that each wall stops what it is there for.
+ * Tests for the architecture rules, and that each rule rejects its fixture.
  */
 class ArchitectureTests {
 

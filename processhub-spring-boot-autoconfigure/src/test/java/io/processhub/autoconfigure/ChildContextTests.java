@@ -20,6 +20,7 @@ import org.springframework.context.event.EventListener;
 import io.processhub.ProcessHubOperations;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessHubHook;
+import io.processhub.autoconfigure.threads.HubExecutors;
 import io.processhub.context.HookEventPublisher;
 import io.processhub.context.ManagedProcessHubs;
 import io.processhub.hook.HookHandler;

@@ -19,7 +19,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 
 import io.processhub.ProcessHubOperations;
-import io.processhub.cluster.hazelcast.HazelcastClusterMember;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
 import io.processhub.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;

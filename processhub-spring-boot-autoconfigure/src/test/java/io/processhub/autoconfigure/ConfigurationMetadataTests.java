@@ -22,6 +22,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
 
+import io.processhub.autoconfigure.bind.Suggestions;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

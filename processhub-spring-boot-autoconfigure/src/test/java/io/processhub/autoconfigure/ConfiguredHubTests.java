@@ -24,7 +24,7 @@ import io.processhub.HubNode;
 import io.processhub.RestartPolicy;
 import io.processhub.engine.HubEngine;
 import io.processhub.strategy.HubView;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.test.ManualTime;
 

@@ -19,12 +19,12 @@ import org.springframework.mock.env.MockEnvironment;
 /**
  * What the failure analyzers on the class path make of a failure.
  */
-final class FailureAnalyses {
+public final class FailureAnalyses {
 
 	private FailureAnalyses() {
 	}
 
-	static FailureAnalysis of(Throwable failure) {
+	public static FailureAnalysis of(Throwable failure) {
 		ArgumentResolver arguments = ArgumentResolver.of(BeanFactory.class, new DefaultListableBeanFactory())
 			.and(Environment.class, new MockEnvironment());
 		return SpringFactoriesLoader.forDefaultResourceLocation()

@@ -54,7 +54,7 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
-import io.processhub.cluster.hazelcast.HazelcastClusterConfig;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
 import io.processhub.core.ProcessHubs;
 import io.processhub.testing.FreePorts;
 

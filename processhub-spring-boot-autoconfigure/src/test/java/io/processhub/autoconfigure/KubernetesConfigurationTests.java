@@ -37,10 +37,12 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ByteArrayResource;
 
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.hazelcast.KubernetesFailures;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
-import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException;
-import io.processhub.cluster.hazelcast.HazelcastClusterKubernetesException.Reason;
+import io.processhub.cluster.hazelcast.discovery.HazelcastClusterKubernetesException;
+import io.processhub.cluster.hazelcast.discovery.HazelcastClusterKubernetesException.Reason;
 import io.processhub.testing.FakeKubernetes;
 import io.processhub.testing.FreePorts;
 

@@ -18,7 +18,7 @@ import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStrategies;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.hook.HookOperations;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
@@ -28,9 +28,9 @@ import static org.mockito.Mockito.mock;
 /**
  * Makes hubs that run nothing, and keeps what it was given.
  */
-final class RecordingHubFactory implements HubEngineFactory {
+public final class RecordingHubFactory implements HubEngineFactory {
 
-	final Map<String, FakeHub> hubs = new LinkedHashMap<>();
+	public final Map<String, FakeHub> hubs = new LinkedHashMap<>();
 
 	final List<String> events = new ArrayList<>();
 
@@ -54,7 +54,7 @@ final class RecordingHubFactory implements HubEngineFactory {
 		return CompletableFuture.completedStage(null);
 	}
 
-	record FakeHub(HubEngineSettings settings, HubEngineStrategies strategies, Map<String, ProcessType> types,
+	public record FakeHub(HubEngineSettings settings, HubEngineStrategies strategies, Map<String, ProcessType> types,
 			HookOperations hooks) {
 
 	}

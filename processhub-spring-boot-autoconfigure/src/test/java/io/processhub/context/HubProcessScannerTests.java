@@ -39,8 +39,8 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
-import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Scope;
 
 import io.processhub.annotation.HubProcess;
 import io.processhub.process.ProcessContext;
-import io.processhub.supervisor.ProcessType.InstanceFactory;
+import io.processhub.supervisor.definition.ProcessType.InstanceFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

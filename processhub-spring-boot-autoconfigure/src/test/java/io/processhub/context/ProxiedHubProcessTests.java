@@ -22,8 +22,8 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessLifecycle;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.TestHandling;
+import io.processhub.supervisor.definition.ProcessType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -31,8 +31,8 @@ import io.processhub.process.MoveAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.process.RoleAware;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.TestHandling;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -23,7 +23,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 import io.processhub.value.ValueRefusedException;
 

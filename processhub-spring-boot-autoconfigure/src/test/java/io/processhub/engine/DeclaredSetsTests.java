@@ -23,7 +23,7 @@ import io.processhub.ProcessError;
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

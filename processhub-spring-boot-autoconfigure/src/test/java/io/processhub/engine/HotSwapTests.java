@@ -32,7 +32,7 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.strategy.distribution.Sticky;
 import io.processhub.strategy.migration.HotSwap;
-import io.processhub.supervisor.ProcessType.InstanceFactory;
+import io.processhub.supervisor.definition.ProcessType.InstanceFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.processhub.ProcessSpec;
-import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 import io.processhub.process.ProcessContext;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
 
 /**

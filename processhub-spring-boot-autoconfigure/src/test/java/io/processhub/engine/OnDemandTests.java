@@ -27,7 +27,7 @@ import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.process.When;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -32,7 +32,7 @@ import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;

@@ -20,7 +20,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
 import io.processhub.process.When;
 import io.processhub.store.EntryRefusedException;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -46,9 +46,9 @@ import io.processhub.strategy.redundancy.Singularity;
 import io.processhub.strategy.synchronization.Gossip;
 import io.processhub.strategy.synchronization.PubSub;
 import io.processhub.strategy.synchronization.ReplicatedMap;
-import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.SupervisorSettings;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

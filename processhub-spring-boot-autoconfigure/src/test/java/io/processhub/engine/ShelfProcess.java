@@ -22,11 +22,11 @@ import io.processhub.ProcessSpec;
 import io.processhub.RestartPolicy;
 import io.processhub.StopReason;
 import io.processhub.annotation.OnMessage;
-import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 /**

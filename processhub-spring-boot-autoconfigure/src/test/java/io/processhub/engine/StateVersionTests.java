@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -24,7 +24,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.reconcile.StoreFailover;
 import io.processhub.engine.store.StoreReachability;
 import io.processhub.state.PersistenceSettings;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

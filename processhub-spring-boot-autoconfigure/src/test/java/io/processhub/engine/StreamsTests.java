@@ -24,7 +24,7 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.StreamOverflowException;
 import io.processhub.annotation.Durability;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -24,7 +24,7 @@ import io.processhub.annotation.Overflow;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 /**

@@ -20,7 +20,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.process.When;
-import io.processhub.supervisor.OnDemand;
+import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -28,8 +28,8 @@ import io.processhub.process.ProcessContext;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.jackson.JacksonStoreCodec;
-import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 /**

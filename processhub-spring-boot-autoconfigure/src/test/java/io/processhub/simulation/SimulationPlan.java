@@ -26,9 +26,9 @@ import io.processhub.strategy.migration.ColdSwap;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.strategy.redundancy.Singularity;
 import io.processhub.strategy.synchronization.PubSub;
-import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.SupervisorSettings;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
 
 /**

@@ -26,6 +26,9 @@ import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.state.StateAccess;
 import io.processhub.store.jackson.JacksonStoreCodec;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -20,6 +20,9 @@ import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.When;
 import io.processhub.supervisor.SupervisorFixture.Save;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.handler.MessageHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -28,6 +28,9 @@ import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.SupervisorFixture.Save;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.MessageHandlers;
 

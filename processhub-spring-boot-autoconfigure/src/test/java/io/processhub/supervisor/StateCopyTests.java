@@ -22,6 +22,9 @@ import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.HandoverAware;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.handler.MessageHandlers;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -29,6 +29,7 @@ import io.processhub.StopReason;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.ProcessTimer;
 import io.processhub.state.UnreadableStateException;
+import io.processhub.supervisor.definition.Activation;
 import io.processhub.testing.HostileExceptions;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import io.processhub.StopReason;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.process.ConflictAware;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.Assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;

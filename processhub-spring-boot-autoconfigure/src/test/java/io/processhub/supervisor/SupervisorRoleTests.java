@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessRole;
 import io.processhub.process.RoleAware;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.Assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -25,6 +25,7 @@ import io.processhub.observation.HubObservations;
 import io.processhub.process.ProcessContext;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.SupervisorSettings.Backoff;
+import io.processhub.supervisor.definition.Activation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;

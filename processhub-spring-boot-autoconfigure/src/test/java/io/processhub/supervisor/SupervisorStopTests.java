@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -29,6 +30,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.RestartPolicy;
 import io.processhub.StopReason;
 import io.processhub.process.ProcessContext;
+import io.processhub.supervisor.definition.Activation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -23,6 +23,7 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.RestartPolicy;
 import io.processhub.StopReason;
+import io.processhub.supervisor.definition.Activation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StopReason;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import io.processhub.process.ProcessContext;
+import io.processhub.supervisor.definition.ProcessType;
 
 import static org.mockito.Mockito.mock;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.processhub.cluster.PayloadCodec;
-import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 import io.processhub.memory.SizeLimitException;
 import io.processhub.store.jackson.JacksonStoreCodec;
 

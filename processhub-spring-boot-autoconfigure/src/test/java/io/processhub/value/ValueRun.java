@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.PayloadCodec;
-import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.value.GeneratedTypes.Root;
 import io.processhub.value.Route.Codecs;

@@ -28,9 +28,9 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.web.reactive.HandlerMapping;
 
-import io.processhub.autoconfigure.InvalidHubPropertyException;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.ProcessHubProperties;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.core.ProcessHubs;
 import io.processhub.dashboard.DashboardFeed;
 import io.processhub.dashboard.DashboardHandlerMapping;

@@ -26,8 +26,8 @@ import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-import io.processhub.autoconfigure.InvalidHubPropertyException;
 import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.jdbc.JdbcProcessStore;
 

@@ -26,8 +26,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.HubProperties;
-import io.processhub.autoconfigure.InvalidHubPropertyException;
 import io.processhub.autoconfigure.ProcessHubProperties;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.logging.ErrorText;
 
 /**

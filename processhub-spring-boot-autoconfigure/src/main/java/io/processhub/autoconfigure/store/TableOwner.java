@@ -15,7 +15,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionOperations;
 
-import io.processhub.autoconfigure.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 
 /**
  * Prevents two applications from sharing a process table and taking over each other's

@@ -22,11 +22,11 @@ import io.processhub.wire.WireWriter;
  * @param lane the kind of traffic
  * @param messages the messages in sending order
  */
-record Batch(String hub, String sender, long number, Lane lane, List<byte[]> messages) {
+public record Batch(String hub, String sender, long number, Lane lane, List<byte[]> messages) {
 
 	private static final Lane[] LANES = Lane.values();
 
-	byte[] toBytes() {
+	public byte[] toBytes() {
 		int size = 100 + this.hub.length();
 		for (byte[] message : this.messages) {
 			size += message.length + 5;
@@ -39,7 +39,7 @@ record Batch(String hub, String sender, long number, Lane lane, List<byte[]> mes
 			.toByteArrayWithChecksum();
 	}
 
-	static Batch fromBytes(byte[] bytes) {
+	public static Batch fromBytes(byte[] bytes) {
 		WireReader reader = WireReader.withChecksum(bytes);
 		Batch batch = new Batch(reader.readString(), reader.readString(), reader.readLong(), reader.readEnum(LANES),
 				reader.readAll(WireReader::readBytes));
@@ -47,7 +47,7 @@ record Batch(String hub, String sender, long number, Lane lane, List<byte[]> mes
 		return batch;
 	}
 
-	static byte[] messagesToBytes(List<byte[]> messages) {
+	public static byte[] messagesToBytes(List<byte[]> messages) {
 		int size = 9;
 		for (byte[] message : messages) {
 			size += message.length + 5;
@@ -55,7 +55,7 @@ record Batch(String hub, String sender, long number, Lane lane, List<byte[]> mes
 		return new WireWriter(size).writeAll(messages, WireWriter::writeBytes).toByteArrayWithChecksum();
 	}
 
-	static List<byte[]> messagesFromBytes(byte[] bytes) {
+	public static List<byte[]> messagesFromBytes(byte[] bytes) {
 		WireReader reader = WireReader.withChecksum(bytes);
 		List<byte[]> messages = reader.readAll(WireReader::readBytes);
 		requireEnd(reader);

@@ -26,7 +26,7 @@ import io.processhub.wire.WireException;
  * An executor task that delivers a batch of messages to the inbox of a hub on another
  * member. Its result contains the replies that were sent while it ran.
  */
-final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastInstanceAware {
+public final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastInstanceAware {
 
 	private static final Log logger = LogFactory.getLog(BatchTask.class);
 
@@ -36,7 +36,7 @@ final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastIn
 	 * The result on a member that does not run the hub. It is encoded as an empty list of
 	 * replies, so that nodes of the first release can read it.
 	 */
-	static final byte[] NO_HUB = Batch.messagesToBytes(List.of());
+	public static final byte[] NO_HUB = Batch.messagesToBytes(List.of());
 
 	private byte[] batch;
 
@@ -46,7 +46,7 @@ final class BatchTask implements Callable<byte[]>, DataSerializable, HazelcastIn
 		this(new byte[0]);
 	}
 
-	BatchTask(byte[] batch) {
+	public BatchTask(byte[] batch) {
 		this.batch = batch;
 	}
 

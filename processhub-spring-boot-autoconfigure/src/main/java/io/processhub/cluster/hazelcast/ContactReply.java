@@ -10,6 +10,6 @@ package io.processhub.cluster.hazelcast;
  *
  * @param bytes the serialized reply
  */
-record ContactReply(byte[] bytes) {
+public record ContactReply(byte[] bytes) {
 
 }

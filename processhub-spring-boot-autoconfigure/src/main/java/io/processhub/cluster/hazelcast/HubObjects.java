@@ -23,7 +23,7 @@ import io.processhub.cluster.Lane;
 /**
  * The names and configurations of the Hazelcast distributed objects that a hub uses.
  */
-final class HubObjects {
+public final class HubObjects {
 
 	private static final Log logger = LogFactory.getLog(HubObjects.class);
 
@@ -40,7 +40,7 @@ final class HubObjects {
 		return PREFIX + hub + ".directory";
 	}
 
-	static String executor(String hub, Lane lane) {
+	public static String executor(String hub, Lane lane) {
 		return PREFIX + hub + switch (lane) {
 			case CONTROL -> ".control";
 			case MESSAGE -> ".messages";
@@ -48,11 +48,11 @@ final class HubObjects {
 		};
 	}
 
-	static String inbox(String hub) {
+	public static String inbox(String hub) {
 		return PREFIX + hub + ".inbox";
 	}
 
-	static String broadcast(String hub) {
+	public static String broadcast(String hub) {
 		return PREFIX + hub + ".news";
 	}
 
@@ -61,7 +61,7 @@ final class HubObjects {
 	 * network partition, the entries of the smaller side are discarded, because they are
 	 * irrelevant to the other side.
 	 */
-	static ReplicatedMapConfig broadcastConfig(String hub) {
+	public static ReplicatedMapConfig broadcastConfig(String hub) {
 		ReplicatedMapConfig config = new ReplicatedMapConfig(broadcast(hub)).setAsyncFillup(true)
 			.setInMemoryFormat(InMemoryFormat.OBJECT)
 			.setStatisticsEnabled(false);
@@ -69,7 +69,7 @@ final class HubObjects {
 		return config;
 	}
 
-	static MapConfig directoryConfig(String hub, int backupCount) {
+	public static MapConfig directoryConfig(String hub, int backupCount) {
 		MapConfig config = new MapConfig(directory(hub)).setInMemoryFormat(InMemoryFormat.OBJECT)
 			.setBackupCount(backupCount)
 			.setStatisticsEnabled(false)
@@ -78,7 +78,7 @@ final class HubObjects {
 		return config;
 	}
 
-	static List<ExecutorConfig> executorConfigs(String hub, int control, int messages) {
+	public static List<ExecutorConfig> executorConfigs(String hub, int control, int messages) {
 		return List.of(executorConfig(hub, Lane.CONTROL, control), executorConfig(hub, Lane.MESSAGE, messages),
 				executorConfig(hub, Lane.REPLY, 2));
 	}
@@ -89,9 +89,10 @@ final class HubObjects {
 
 	/**
 	 * Add the configuration of a hub to a running member, unless the application or
-	 * {@link HazelcastClusterConfig} has already provided one with a matching name.
+	 * {@link io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig} has
+	 * already provided one with a matching name.
 	 */
-	static void configure(Config config, String hub) {
+	public static void configure(Config config, String hub) {
 		if (hub.indexOf(PARTITION_KEY) >= 0) {
 			configureByBaseName(config, hub);
 			return;
@@ -139,7 +140,7 @@ final class HubObjects {
 	 * Add the configuration of the broadcast map to a running member, unless it already
 	 * has one with a matching name.
 	 */
-	static void configureBroadcast(Config config, String hub) {
+	public static void configureBroadcast(Config config, String hub) {
 		if (config.findReplicatedMapConfig(broadcast(hub)).getName().equals(DEFAULT)) {
 			config.addReplicatedMapConfig(
 					broadcastConfig(hub).setName(StringPartitioningStrategy.getBaseName(broadcast(hub))));

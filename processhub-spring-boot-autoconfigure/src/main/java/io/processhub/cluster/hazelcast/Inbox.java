@@ -25,7 +25,7 @@ import io.processhub.wire.WireException;
  * Receives the incoming batches of a hub. Replies that are ready immediately are returned
  * as the result of the batch.
  */
-final class Inbox {
+public final class Inbox {
 
 	private static final Log logger = LogFactory.getLog(Inbox.class);
 
@@ -56,11 +56,11 @@ final class Inbox {
 	 * Create an inbox.
 	 * @param members tests whether a sender is a member of the cluster
 	 */
-	Inbox(Predicate<String> members) {
+	public Inbox(Predicate<String> members) {
 		this.members = members;
 	}
 
-	Registration receive(MessageReceiver handler) {
+	public Registration receive(MessageReceiver handler) {
 		return this.receiver.register(handler);
 	}
 
@@ -93,7 +93,7 @@ final class Inbox {
 	 * @param member the member that the reply is for
 	 * @return whether the reply was added; if not, the caller must send it
 	 */
-	boolean offerReply(String member, byte[] reply) {
+	public boolean offerReply(String member, byte[] reply) {
 		for (ReplyCollector collector : this.collectors) {
 			if (collector.offer(member, reply)) {
 				return true;
@@ -106,7 +106,7 @@ final class Inbox {
 	 * Handle the replies that were returned as the result of a batch.
 	 * @param member the member that sent them
 	 */
-	void receiveReplies(String member, byte[] replies) {
+	public void receiveReplies(String member, byte[] replies) {
 		this.receivingReplies.set(true);
 		try {
 			Batch.messagesFromBytes(replies).forEach((reply) -> this.receiver.receive(member, Lane.REPLY, reply, null));
@@ -123,7 +123,7 @@ final class Inbox {
 	 * Return whether the calling thread is a Hazelcast thread that is delivering replies.
 	 * Such a thread must not send.
 	 */
-	boolean isReceivingReplies() {
+	public boolean isReceivingReplies() {
 		return this.receivingReplies.get() != null;
 	}
 

@@ -35,7 +35,7 @@ import io.processhub.directory.Slots;
  * A {@link Directory} that is backed by a Hazelcast map with one entry per slot. Each
  * command is submitted as an entry processor, and all commands of a call run in parallel.
  */
-final class MapDirectory implements Directory {
+public final class MapDirectory implements Directory {
 
 	private final String hub;
 
@@ -53,7 +53,7 @@ final class MapDirectory implements Directory {
 
 	private final Partition[] partitions = new Partition[Slots.COUNT];
 
-	MapDirectory(String hub, HazelcastInstance instance, Executor callbackExecutor) {
+	public MapDirectory(String hub, HazelcastInstance instance, Executor callbackExecutor) {
 		this.hub = hub;
 		this.callbackExecutor = callbackExecutor;
 		this.partitionService = instance.getPartitionService();

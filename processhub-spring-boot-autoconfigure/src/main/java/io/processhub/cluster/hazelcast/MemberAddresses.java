@@ -15,9 +15,9 @@ import com.hazelcast.config.EndpointConfig;
 /**
  * Utilities for the network addresses of members.
  */
-final class MemberAddresses {
+public final class MemberAddresses {
 
-	static final String LOOPBACK = "127.0.0.1";
+	public static final String LOOPBACK = "127.0.0.1";
 
 	private MemberAddresses() {
 	}
@@ -25,11 +25,11 @@ final class MemberAddresses {
 	/**
 	 * Format an address as {@code host:port}.
 	 */
-	static String format(Address address) {
+	public static String format(Address address) {
 		return address.getHost() + ":" + address.getPort();
 	}
 
-	static String format(Collection<Address> addresses) {
+	public static String format(Collection<Address> addresses) {
 		return addresses.stream().map(MemberAddresses::format).sorted().collect(Collectors.joining(", "));
 	}
 
@@ -37,7 +37,7 @@ final class MemberAddresses {
 	 * Bind a member to an address. For an IPv6 address this also turns off Hazelcast's
 	 * preference for IPv4, which would make it ignore the address.
 	 */
-	static void listen(Config config, EndpointConfig endpoint, String address) {
+	public static void listen(Config config, EndpointConfig endpoint, String address) {
 		endpoint.getInterfaces().setEnabled(true).addInterface(address.replaceAll("[\\[\\]]", ""));
 		if (address.indexOf(':') >= 0) {
 			config.setProperty("hazelcast.prefer.ipv4.stack", "false");

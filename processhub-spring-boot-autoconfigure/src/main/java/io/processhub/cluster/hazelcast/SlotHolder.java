@@ -20,7 +20,7 @@ import io.processhub.wire.WireWriter;
  * The map value that holds a slot. The slot is modified in place, and is serialized only
  * when it is copied to another member.
  */
-final class SlotHolder implements DataSerializable {
+public final class SlotHolder implements DataSerializable {
 
 	private Slot slot;
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * always a new instance, because Hazelcast treats the same instance as an unchanged
  * value.
  */
-final class SlotMergePolicy implements SplitBrainMergePolicy<SlotHolder, MergingValue<SlotHolder>, SlotHolder> {
+public final class SlotMergePolicy implements SplitBrainMergePolicy<SlotHolder, MergingValue<SlotHolder>, SlotHolder> {
 
 	@Override
 	public SlotHolder merge(MergingValue<SlotHolder> merging, @Nullable MergingValue<SlotHolder> existing) {

@@ -24,7 +24,8 @@ import io.processhub.directory.SlotCommand;
  * change that its sender prepared on the other side of a network partition. Changes that
  * the owner applies are also applied to the backups.
  */
-class SlotProcessor implements EntryProcessor<Integer, SlotHolder, byte[]>, DataSerializable, HazelcastInstanceAware {
+public class SlotProcessor
+		implements EntryProcessor<Integer, SlotHolder, byte[]>, DataSerializable, HazelcastInstanceAware {
 
 	/**
 	 * The reply to a change that was rejected.
@@ -105,7 +106,7 @@ class SlotProcessor implements EntryProcessor<Integer, SlotHolder, byte[]>, Data
 	 * Applies to a backup a change that the owner has accepted, without repeating the
 	 * membership check.
 	 */
-	static final class Backup extends SlotProcessor {
+	public static final class Backup extends SlotProcessor {
 
 		Backup() {
 		}

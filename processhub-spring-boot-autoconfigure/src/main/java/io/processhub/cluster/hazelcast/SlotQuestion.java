@@ -17,7 +17,7 @@ import io.processhub.directory.Slot;
  * An entry processor that executes a read-only command on a slot. It is not sent to the
  * backups.
  */
-final class SlotQuestion extends SlotProcessor implements ReadOnly {
+public final class SlotQuestion extends SlotProcessor implements ReadOnly {
 
 	SlotQuestion() {
 	}

@@ -38,9 +38,9 @@ import io.processhub.registry.Registry;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.SleepRequest;
 import io.processhub.supervisor.CapturedState;
-import io.processhub.supervisor.OnDemand;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Passivates the processes of this node that have been idle for too long. A passivated

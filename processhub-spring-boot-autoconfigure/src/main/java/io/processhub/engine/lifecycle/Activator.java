@@ -43,9 +43,9 @@ import io.processhub.process.ProcessStart;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.UnreadableStateException;
-import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**

@@ -41,7 +41,7 @@ import io.processhub.hook.HookKey;
 import io.processhub.logging.ErrorText;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.strategy.DistributionStrategy;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Durations;
 
 /**

@@ -31,7 +31,7 @@ import io.processhub.observation.HubObservation;
 import io.processhub.registry.Registry;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 

@@ -32,10 +32,10 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.Snapshot;
-import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.CapturedState;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**

@@ -30,7 +30,7 @@ import io.processhub.registry.Registry;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.StateSave;
-import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.supervisor.persistence.StateTransaction;
 import io.processhub.supervisor.persistence.StateWriter;

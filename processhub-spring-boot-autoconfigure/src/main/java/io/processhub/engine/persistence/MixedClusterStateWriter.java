@@ -15,7 +15,7 @@ import io.processhub.engine.store.StateTranscoder;
 import io.processhub.engine.view.Nodes;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.supervisor.persistence.StateTransaction;
 import io.processhub.supervisor.persistence.StateWriter;

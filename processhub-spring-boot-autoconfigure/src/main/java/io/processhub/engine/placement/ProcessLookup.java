@@ -22,7 +22,7 @@ import io.processhub.engine.replication.UnreachableStates;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Creates the process descriptions for the public API from the registry and this node's

@@ -24,7 +24,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.view.Cluster;
 import io.processhub.state.JsonStateSerializer;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * A {@link ProcessInfo} that is backed by a record from this node's registry.

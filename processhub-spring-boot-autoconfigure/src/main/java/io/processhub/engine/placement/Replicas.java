@@ -26,10 +26,10 @@ import io.processhub.registry.Registry;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.RedundancyStrategy;
 import io.processhub.strategy.ReplicationModel;
-import io.processhub.supervisor.Activation;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
-import io.processhub.supervisor.Replica;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.Replica;
 
 /**
  * Determines, based on this node's view, where the instances of each process belong and

@@ -26,7 +26,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
-import io.processhub.supervisor.Activation;
+import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**

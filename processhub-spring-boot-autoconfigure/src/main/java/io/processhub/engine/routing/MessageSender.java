@@ -26,8 +26,8 @@ import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.StreamCall;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.SendOptions;
 import io.processhub.client.ProcessAddress;
 import io.processhub.client.ReferenceTarget;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**

@@ -35,7 +35,7 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.Envelope;
 import io.processhub.supervisor.ProcessSupervisor;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.wire.WireException;
 

@@ -32,7 +32,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.store.StoredProcess;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Restores directory records from the store. After a full cluster restart, all records

@@ -25,8 +25,8 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredState;
-import io.processhub.supervisor.Activation;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Manages passivated processes, which have been idle for a while and exist only in the

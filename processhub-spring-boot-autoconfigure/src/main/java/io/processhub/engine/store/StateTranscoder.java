@@ -25,7 +25,7 @@ import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.StateSerializer;
 import io.processhub.state.UnreadableStateException;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Converts between the JSON of nodes that store a process type and the binary form of

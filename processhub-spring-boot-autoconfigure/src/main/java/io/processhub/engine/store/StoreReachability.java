@@ -28,7 +28,7 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredState;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.wire.WireReader;
 
 /**

@@ -25,7 +25,7 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StoreRefusedException;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Sends requests to the store asynchronously, on threads that may block, and optionally

@@ -39,8 +39,8 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
-import io.processhub.supervisor.Activation;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Manages the rows of the hub's stored processes: takes ownership of a row when its

@@ -16,7 +16,7 @@ import io.processhub.RestartPolicy;
 import io.processhub.directory.StoredSpec;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.StoreCodec;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Converts process specs to and from JSON for the store. The argument of a stored process

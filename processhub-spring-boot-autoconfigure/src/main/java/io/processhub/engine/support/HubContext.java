@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.HubNode;
 import io.processhub.HubPartitionedException;
 import io.processhub.ProcessSpec;
-import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 

@@ -23,7 +23,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.strategy.DistributionStrategy.Placement;
 import io.processhub.strategy.HubView;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * A snapshot of the hub's cluster as this node sees it.

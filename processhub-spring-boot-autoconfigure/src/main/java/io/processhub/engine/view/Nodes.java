@@ -35,7 +35,7 @@ import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
 import io.processhub.strategy.RedundancyStrategy;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
 
 /**

@@ -17,8 +17,8 @@ import io.processhub.annotation.Durability;
 import io.processhub.cluster.Directory;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.RedundancyStrategy;
-import io.processhub.supervisor.OnDemand;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 

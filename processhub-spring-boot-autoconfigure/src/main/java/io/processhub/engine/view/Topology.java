@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.processhub.HubNode;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * The zones and labels of the nodes in a view, and the labels that the process types of

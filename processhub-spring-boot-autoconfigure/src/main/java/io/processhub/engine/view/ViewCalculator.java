@@ -18,7 +18,7 @@ import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.RedundancyStrategy;
-import io.processhub.supervisor.ProcessType;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Calculates the view of the hub from the announcements of its nodes.

@@ -23,7 +23,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ApplicationContext;
 
-import io.processhub.autoconfigure.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.core.ProcessHubs;
 import io.processhub.dashboard.DashboardFeed;
 import io.processhub.dashboard.DashboardHandlerMapping;

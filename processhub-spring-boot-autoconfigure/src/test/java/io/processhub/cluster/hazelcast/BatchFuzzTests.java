@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * that fits or without, and take little memory.
  */
 @Timeout(300)
-class BatchFuzzTests {
+public class BatchFuzzTests {
 
 	private static final byte[] BATCH = new Batch("hub", "6a5c6f8e-0d2b-4a57-9d3f-0123456789ab", 1, Lane.MESSAGE,
 			List.of(new byte[] { 1, 2, 3 }, new byte[0], new byte[40]))
@@ -62,7 +62,7 @@ class BatchFuzzTests {
 		return Arrays.copyOf(sealed, sealed.length - 4);
 	}
 
-	static byte[] sealed(byte[] content) {
+	public static byte[] sealed(byte[] content) {
 		WireWriter writer = new WireWriter(content.length);
 		for (byte each : content) {
 			writer.writeByte(each);

@@ -28,15 +28,17 @@ import com.hazelcast.internal.networking.InboundHandler;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 
+import io.processhub.cluster.hazelcast.tls.TlsLink;
+
 /**
  * Starts members whose traffic can be dropped, per pair of members and per direction.
  */
-final class FaultyNetwork {
+public final class FaultyNetwork {
 
 	/**
 	 * The sender on incoming connections from members that this network has not started.
 	 */
-	static final int OTHERS = 0;
+	public static final int OTHERS = 0;
 
 	/**
 	 * The ports of sender and receiver of each path that drops its traffic.
@@ -50,7 +52,7 @@ final class FaultyNetwork {
 
 	private final Set<Channel> damaged = ConcurrentHashMap.newKeySet();
 
-	HazelcastInstance start(Config config) {
+	public HazelcastInstance start(Config config) {
 		return HazelcastInstanceFactory.newHazelcastInstance(config, null, new DefaultNodeContext() {
 
 			@Override
@@ -61,14 +63,14 @@ final class FaultyNetwork {
 		});
 	}
 
-	void drop(int fromPort, int toPort) {
+	public void drop(int fromPort, int toPort) {
 		this.dropping.add(List.of(fromPort, toPort));
 	}
 
 	/**
 	 * Stop dropping traffic, and close the connections that have lost some.
 	 */
-	void heal() {
+	public void heal() {
 		this.dropping.clear();
 		for (Channel channel : this.damaged) {
 			((ServerConnection) channel.attributeMap().get(ServerConnection.class)).close("Data was lost", null);

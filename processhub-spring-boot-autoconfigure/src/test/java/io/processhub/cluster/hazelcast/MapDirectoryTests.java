@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link MapDirectory}.
  */
-class MapDirectoryTests {
+public class MapDirectoryTests {
 
 	private final TestMembers members = new TestMembers();
 
@@ -261,15 +261,15 @@ class MapDirectoryTests {
 		assertThat(records(two)).isEmpty();
 	}
 
-	static Map<Integer, SlotReply> execute(Directory directory, Map<Integer, SlotCommand> commands) {
+	public static Map<Integer, SlotReply> execute(Directory directory, Map<Integer, SlotCommand> commands) {
 		return directory.execute(commands).toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join();
 	}
 
-	static Map<Integer, SlotCommand> claims(int count, String node) {
+	public static Map<Integer, SlotCommand> claims(int count, String node) {
 		return claims(0, count, node);
 	}
 
-	static Map<Integer, SlotCommand> claims(int from, int count, String node) {
+	public static Map<Integer, SlotCommand> claims(int from, int count, String node) {
 		return changes(from, count,
 				(id) -> new SlotOperation.Claim(
 						new StoredSpec(id, "counter", null, RestartPolicy.PERMANENT, 1000, null, Map.of()), node,
@@ -292,7 +292,7 @@ class MapDirectoryTests {
 		return commands;
 	}
 
-	static Map<Integer, Long> digests(Directory directory) {
+	public static Map<Integer, Long> digests(Directory directory) {
 		Map<Integer, SlotCommand> questions = new HashMap<>();
 		IntStream.range(0, Slots.COUNT).forEach((slot) -> questions.put(slot, new SlotCommand.Digest()));
 		Map<Integer, Long> digests = new HashMap<>();
@@ -303,7 +303,7 @@ class MapDirectoryTests {
 	/**
 	 * Return the revisions by id.
 	 */
-	static Map<String, Long> records(Directory directory) {
+	public static Map<String, Long> records(Directory directory) {
 		Map<Integer, SlotCommand> questions = new HashMap<>();
 		IntStream.range(0, Slots.COUNT).forEach((slot) -> questions.put(slot, new SlotCommand.ReadAll()));
 		Map<String, Long> records = new HashMap<>();

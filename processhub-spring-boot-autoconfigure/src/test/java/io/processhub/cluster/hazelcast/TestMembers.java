@@ -23,6 +23,10 @@ import io.processhub.cluster.ClusterSettings.Detection;
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.ClusterSettings.FailureDetection;
 import io.processhub.cluster.ClusterSettings.Threads;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastCluster;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterPorts;
+import io.processhub.cluster.hazelcast.tls.TlsMember;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.testing.FreePorts;
@@ -30,7 +34,7 @@ import io.processhub.testing.FreePorts;
 /**
  * Members of a cluster in this JVM, on loopback ports that nobody else uses.
  */
-final class TestMembers implements AutoCloseable {
+public final class TestMembers implements AutoCloseable {
 
 	private final String name = "test-" + UUID.randomUUID();
 
@@ -43,11 +47,11 @@ final class TestMembers implements AutoCloseable {
 	private final ExecutorService callbacks = Executors.newFixedThreadPool(2,
 			(task) -> new Thread(task, "test-callback"));
 
-	TestMembers() {
+	public TestMembers() {
 		this(4);
 	}
 
-	TestMembers(int max) {
+	public TestMembers(int max) {
 		int first = FreePorts.firstOf(max);
 		for (int port = first; port < first + max; port++) {
 			this.ports.add(port);
@@ -55,21 +59,21 @@ final class TestMembers implements AutoCloseable {
 		}
 	}
 
-	Config config() {
+	public Config config() {
 		return HazelcastClusterConfig.create(new ClusterSettings(this.name, this.ports.get(this.instances.size()),
 				false, 1, null, this.addresses, Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null, List.of(),
 				1, new Threads(4, 4, 1, 2, 2), null, new ClusterSettings.Kubernetes(null, null, null)));
 	}
 
-	HazelcastInstance start() {
+	public HazelcastInstance start() {
 		return start(config());
 	}
 
-	HazelcastInstance start(Config config) {
+	public HazelcastInstance start(Config config) {
 		return start(config, null);
 	}
 
-	HazelcastInstance start(Config config, @Nullable NodeTls tls) {
+	public HazelcastInstance start(Config config, @Nullable NodeTls tls) {
 		HazelcastInstance instance = startApart(config, tls);
 		int size = (int) this.instances.stream().filter((each) -> each.getLifecycleService().isRunning()).count();
 		for (HazelcastInstance each : this.instances) {
@@ -85,18 +89,18 @@ final class TestMembers implements AutoCloseable {
 	/**
 	 * Start a member that does not find the others.
 	 */
-	HazelcastInstance startApart(Config config) {
+	public HazelcastInstance startApart(Config config) {
 		return startApart(config, null);
 	}
 
-	HazelcastInstance startApart(Config config, @Nullable NodeTls tls) {
+	public HazelcastInstance startApart(Config config, @Nullable NodeTls tls) {
 		return register((tls != null) ? TlsMember.start(config, tls) : Hazelcast.newHazelcastInstance(config));
 	}
 
 	/**
 	 * Take responsibility for a member that was started from {@link #config()}.
 	 */
-	HazelcastInstance register(HazelcastInstance instance) {
+	public HazelcastInstance register(HazelcastInstance instance) {
 		this.instances.add(instance);
 		return instance;
 	}
@@ -104,7 +108,7 @@ final class TestMembers implements AutoCloseable {
 	/**
 	 * Wait until every partition has its backup: what is acknowledged before has none.
 	 */
-	void awaitBackups() {
+	public void awaitBackups() {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(20))
 			.until(() -> this.instances.stream()
@@ -119,31 +123,31 @@ final class TestMembers implements AutoCloseable {
 			.anyMatch((partition) -> partition.getOwner() != null && partition.getOwner().localMember());
 	}
 
-	int count() {
+	public int count() {
 		return this.instances.size();
 	}
 
-	HazelcastClusterPorts open(HazelcastInstance instance, String hub) {
+	public HazelcastClusterPorts open(HazelcastInstance instance, String hub) {
 		return new HazelcastCluster(instance, this.callbacks, null, MemoryBudget.ofHeap()).open(hub);
 	}
 
-	HazelcastClusterPorts startAndOpen(String hub) {
+	public HazelcastClusterPorts startAndOpen(String hub) {
 		return open(start(), hub);
 	}
 
-	HazelcastInstance instance(int index) {
+	public HazelcastInstance instance(int index) {
 		return this.instances.get(index);
 	}
 
-	String clusterName() {
+	public String clusterName() {
 		return this.name;
 	}
 
-	List<String> addresses() {
+	public List<String> addresses() {
 		return this.addresses;
 	}
 
-	int port(int index) {
+	public int port(int index) {
 		return this.ports.get(index);
 	}
 

@@ -20,7 +20,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.cluster.PayloadCodec;
-import io.processhub.cluster.hazelcast.HazelcastClusterCodec;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -26,8 +26,8 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.state.StateSerializer;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.store.jackson.JacksonStoreCodec;
-import io.processhub.supervisor.ProcessType;
 import io.processhub.supervisor.TestCodec;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.test.ManualTime;
 

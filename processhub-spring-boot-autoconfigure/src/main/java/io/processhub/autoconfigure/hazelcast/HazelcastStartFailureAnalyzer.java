@@ -1,0 +1,46 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.hazelcast;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+/**
+ * Points the user to the log when a member could not join the cluster, because Hazelcast
+ * logs the reason but does not include it in the exception. This is mainly for an
+ * instance created by the application or by Spring Boot. For the auto-configured member,
+ * a version mismatch is reported in more detail by {@link ClusterStartFailures}.
+ */
+class HazelcastStartFailureAnalyzer extends AbstractFailureAnalyzer<IllegalStateException> {
+
+	private static final String INSTANCE = "com.hazelcast.instance.impl.HazelcastInstanceImpl";
+
+	@Override
+	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, IllegalStateException cause) {
+		StackTraceElement[] trace = cause.getStackTrace();
+		if (trace.length == 0 || !trace[0].getClassName().equals(INSTANCE)
+				|| !trace[0].getMethodName().equals("<init>")) {
+			return null;
+		}
+		return new FailureAnalysis(
+				"Hazelcast could not join the cluster, and has shut down. If a member has refused this one, the "
+						+ "reason is in the log above, in the lines with 'Node could not join cluster' and 'Reason "
+						+ "of failure'.",
+				"""
+						If the versions are not compatible, do one of these:
+
+						%s
+
+						If it is a configuration mismatch, another application may use the same cluster name. If there is \
+						no reason in the log, something listens on a port of the cluster and does not answer: a member \
+						that hangs, or another program."""
+					.formatted(ClusterStartFailures.remedies("the version of the cluster")),
+				cause);
+	}
+
+}

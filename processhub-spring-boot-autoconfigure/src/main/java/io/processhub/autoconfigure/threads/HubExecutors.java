@@ -1,0 +1,165 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.threads;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.time.HubScheduler;
+import io.processhub.work.WorkerPool;
+import io.processhub.work.WorkerThreads;
+
+/**
+ * Holds the executors of the hubs. They are not exposed as individual beans, because an
+ * {@code Executor} bean would make Spring Boot's auto-configured task executor back off.
+ */
+public final class HubExecutors implements AutoCloseable {
+
+	/**
+	 * The maximum number of concurrent requests to the process store.
+	 */
+	public static final int STORE_THREADS = 4;
+
+	private static final long STORE_SHUTDOWN_TIMEOUT_SECONDS = 2;
+
+	private static final String WORKER = "processhub-worker-";
+
+	private static final String LOOP = "processhub-loop-";
+
+	private final Function<String, Executor> executorFactory;
+
+	private final Map<String, Executor> workers = new ConcurrentHashMap<>();
+
+	private final Map<String, Executor> continuations = new ConcurrentHashMap<>();
+
+	private final ExecutorService background;
+
+	private final ExecutorService store = threads(STORE_THREADS, "processhub-store-");
+
+	private @Nullable ExecutorService control;
+
+	private final ThreadFactory loopThreads;
+
+	private HubExecutors(Function<String, Executor> executorFactory, ThreadFactory loopThreads) {
+		this.executorFactory = executorFactory;
+		this.background = threads(Math.max(2, Runtime.getRuntime().availableProcessors()), "processhub-background-");
+		this.loopThreads = loopThreads;
+	}
+
+	public static HubExecutors platformThreads(int workerThreads, HubScheduler scheduler) {
+		ThreadLocalCleaner bindings = new ThreadLocalCleaner(Thread.currentThread().getContextClassLoader());
+		return new HubExecutors((name) -> new WorkerPool(workerThreads, WORKER + name + "-", scheduler, bindings),
+				WorkerThreads.platform(LOOP));
+	}
+
+	public static HubExecutors virtualThreads() {
+		return new HubExecutors((name) -> {
+			ThreadFactory threads = WorkerThreads.virtual(WORKER + name + "-");
+			return (task) -> threads.newThread(task).start();
+		}, WorkerThreads.virtual(LOOP));
+	}
+
+	/**
+	 * Return the executor for user code. Each hub has its own threads, so that blocking
+	 * handlers in one hub cannot starve another hub.
+	 */
+	public Executor workers(String hub) {
+		return this.workers.computeIfAbsent(hub, this.executorFactory);
+	}
+
+	/**
+	 * Return the executor for user callbacks that run when a reply arrives. It is
+	 * separate from the workers, so that replies are delivered even while all workers are
+	 * blocked.
+	 */
+	public Executor continuations(String hub) {
+		return this.continuations.computeIfAbsent(hub, (id) -> this.executorFactory.apply(id + "-answers"));
+	}
+
+	/**
+	 * Return the executor for the engine's own tasks, which do not block.
+	 */
+	public Executor background() {
+		return this.background;
+	}
+
+	/**
+	 * Return the executor for blocking calls to the process store.
+	 */
+	public Executor store() {
+		return this.store;
+	}
+
+	/**
+	 * Return the shared executor for coordination messages, whose handlers may block
+	 * briefly.
+	 * @param threads the pool size, which only the first call applies
+	 */
+	public synchronized Executor control(int threads) {
+		ExecutorService current = this.control;
+		if (current == null) {
+			current = threads(threads, "processhub-control-");
+			this.control = current;
+		}
+		return current;
+	}
+
+	/**
+	 * Return the factory for the dedicated threads of background processes
+	 * ({@code HubRunnable}).
+	 */
+	public ThreadFactory loopThreads() {
+		return this.loopThreads;
+	}
+
+	@Override
+	public void close() {
+		Stream.of(this.workers, this.continuations).flatMap((pools) -> pools.values().stream()).forEach((executor) -> {
+			if (executor instanceof ExecutorService pool) {
+				pool.shutdownNow();
+			}
+		});
+		this.background.shutdownNow();
+		this.store.shutdownNow();
+		synchronized (this) {
+			if (this.control != null) {
+				this.control.shutdownNow();
+			}
+		}
+		awaitStore();
+	}
+
+	/**
+	 * Wait briefly for store requests in flight, so that none reaches the database after
+	 * the application has shut down. A request that hangs is abandoned.
+	 */
+	private void awaitStore() {
+		try {
+			this.store.awaitTermination(STORE_SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private static ExecutorService threads(int threads, String prefix) {
+		ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, 60, TimeUnit.SECONDS,
+				new LinkedBlockingQueue<>(), WorkerThreads.platform(prefix));
+		pool.allowCoreThreadTimeOut(true);
+		return pool;
+	}
+
+}

@@ -1,0 +1,217 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.discovery;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceAware;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.LifecycleListener;
+import com.hazelcast.instance.EndpointQualifier;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import com.hazelcast.spi.properties.ClusterProperty;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.cluster.hazelcast.MemberAddresses;
+import io.processhub.cluster.hazelcast.tls.TlsMember;
+
+/**
+ * Keeps other programs in the searched port range from blocking a join. A member that
+ * finds no cluster creates one only with the consent of every open port, so Hazelcast
+ * waits five minutes for a port that does not speak its protocol, and then shuts the
+ * member down.
+ * <p>
+ * The guard probes the ports that do not complete Hazelcast's handshake, and puts them on
+ * the temporary blacklist of the join. A later handshake removes them from it again. A
+ * port is skipped at once if its reaction proves that it is not a member. A silent port
+ * may belong to a suspended member, and skipping that would create a second cluster. It
+ * is therefore skipped only after twice the failure detection time, and never during the
+ * start if a member is {@linkplain OpenPortDiscovery#expectsMemberAt expected there}. A
+ * running member that rejoins does skip such a port, because it would be shut down
+ * otherwise, and it merges when the other member resumes.
+ */
+public final class JoinGuard {
+
+	private static final Log logger = LogFactory.getLog(JoinGuard.class);
+
+	/**
+	 * The delay before the first probe, which is long enough that an ordinary join sends
+	 * none.
+	 */
+	private static final Duration INITIAL_DELAY = Duration.ofSeconds(2);
+
+	private static final Duration INTERVAL = Duration.ofMillis(100);
+
+	private static final String INSTALLED = "processhub.join-guard";
+
+	private final OpenPortDiscovery discovery;
+
+	private final Node node;
+
+	private final boolean starting;
+
+	private final Duration silentPortTimeout;
+
+	private final CountDownLatch ended = new CountDownLatch(1);
+
+	private final Map<Address, PortProbe> probes = new HashMap<>();
+
+	private final Set<Address> reported = new HashSet<>();
+
+	private JoinGuard(OpenPortDiscovery discovery, Node node, boolean starting) {
+		this.discovery = discovery;
+		this.node = node;
+		this.starting = starting;
+		this.silentPortTimeout = Duration
+			.ofMillis(node.getProperties().getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS))
+			.multipliedBy(2);
+	}
+
+	/**
+	 * Return a listener for the configuration of a member, which guards all its joins.
+	 */
+	public static LifecycleListener listener(OpenPortDiscovery discovery) {
+		return new Installer(discovery);
+	}
+
+	private void run() {
+		try {
+			Duration delay = INITIAL_DELAY;
+			while (!this.ended.await(delay.toMillis(), TimeUnit.MILLISECONDS) && this.node.isRunning()) {
+				if (!this.node.getClusterService().isJoined()) {
+					this.discovery.openAddresses(this.node.getThisAddress()).forEach(this::check);
+				}
+				delay = INTERVAL;
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Could not check whether the open ports belong to members", ex);
+		}
+		finally {
+			this.probes.values().forEach(PortProbe::close);
+		}
+	}
+
+	private void check(Address address) {
+		if (this.node.getServer().getConnectionManager(EndpointQualifier.MEMBER).get(address) != null
+				|| this.node.getJoiner().isBlacklisted(address)) {
+			return;
+		}
+		PortProbe probe = this.probes.computeIfAbsent(address, PortProbe::new);
+		PortProbe.Result result = probe.poll();
+		if (result == PortProbe.Result.OTHER_PROGRAM) {
+			if (skip(address)) {
+				logger.info("This node ignores %s in its search for other nodes, because another program listens there"
+					.formatted(MemberAddresses.format(address)));
+			}
+		}
+		else if (result == PortProbe.Result.SILENT && probe.age().compareTo(this.silentPortTimeout) >= 0
+				&& !isExpected(address) && skip(address)) {
+			logger.warn(("This node no longer waits for %s, which accepts connections but has not replied for %d s. "
+					+ "If that is a suspended node, the two join when it resumes")
+				.formatted(MemberAddresses.format(address), this.silentPortTimeout.toSeconds()));
+		}
+	}
+
+	private boolean isExpected(Address address) {
+		return this.starting && this.discovery.expectsMemberAt(address, this.node.getThisAddress(),
+				this.node.getConfig().getClusterName());
+	}
+
+	/**
+	 * Let the join continue without an address.
+	 * @return whether the address is skipped for the first time
+	 */
+	private boolean skip(Address address) {
+		this.node.getJoiner().blacklist(address, false);
+		return this.reported.add(address);
+	}
+
+	/**
+	 * Registers a separate listener for each member that is started from the same
+	 * configuration.
+	 */
+	private record Installer(OpenPortDiscovery discovery) implements HazelcastInstanceAware, LifecycleListener {
+
+		@Override
+		public void setHazelcastInstance(HazelcastInstance instance) {
+			// Hazelcast passes the instance more than once
+			if (instance.getUserContext().putIfAbsent(INSTALLED, true) == null) {
+				instance.getLifecycleService().addLifecycleListener(new Trigger(this.discovery, instance));
+			}
+		}
+
+		// This class is a listener only because listeners receive the instance before it
+		// joins
+		@Override
+		public void stateChanged(LifecycleEvent event) {
+		}
+
+	}
+
+	/**
+	 * Runs a guard from the beginning of each join until the next lifecycle event.
+	 */
+	private static final class Trigger implements LifecycleListener {
+
+		private final OpenPortDiscovery discovery;
+
+		private final HazelcastInstance instance;
+
+		private @Nullable JoinGuard current;
+
+		Trigger(OpenPortDiscovery discovery, HazelcastInstance instance) {
+			this.discovery = discovery;
+			this.instance = instance;
+		}
+
+		@Override
+		public synchronized void stateChanged(LifecycleEvent event) {
+			if (this.current != null) {
+				this.current.ended.countDown();
+				this.current = null;
+			}
+			boolean starting = event.getState() == LifecycleEvent.LifecycleState.STARTING;
+			// With TLS no guard is needed, because the address is skipped when the TLS
+			// handshake times out
+			if ((starting || event.getState() == LifecycleEvent.LifecycleState.MERGING)
+					&& !TlsMember.connectsWithTls(this.instance)) {
+				start(starting);
+			}
+		}
+
+		private void start(boolean starting) {
+			try {
+				if (this.instance.getCluster() instanceof ClusterServiceImpl cluster) {
+					JoinGuard guard = new JoinGuard(this.discovery, cluster.getNodeEngine().getNode(), starting);
+					Thread thread = new Thread(guard::run, "processhub-join-guard");
+					thread.setDaemon(true);
+					thread.start();
+					this.current = guard;
+				}
+			}
+			catch (RuntimeException | LinkageError ex) {
+				logger.debug("Could not guard the join against other programs", ex);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.discovery;
+
+import java.util.logging.Level;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceAware;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.LifecycleListener;
+import com.hazelcast.internal.cluster.ClusterService;
+import com.hazelcast.logging.LogEvent;
+import com.hazelcast.logging.LogListener;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.cluster.hazelcast.MemberAddresses;
+
+/**
+ * Detects from Hazelcast's log that the cluster has rejected this member because of its
+ * Hazelcast version. Hazelcast only logs the reason, and throws a generic exception that
+ * the member has failed to start.
+ */
+public final class JoinRejectionDetector implements HazelcastInstanceAware, LifecycleListener, LogListener {
+
+	// The wording depends on the Hazelcast version of the rejecting member
+	private static final Pattern VERSIONS = Pattern
+		.compile("version (\\S+) is (?:not compatible|incompatible) with (?:the requested )?cluster version ([\\d.]+)");
+
+	private final Runnable listener;
+
+	private volatile @Nullable HazelcastInstance instance;
+
+	private volatile @Nullable Versions versions;
+
+	/**
+	 * Create a new {@code JoinRejectionDetector}.
+	 * @param listener called on a Hazelcast thread when the join is rejected, before the
+	 * member shuts down
+	 */
+	public JoinRejectionDetector(Runnable listener) {
+		this.listener = listener;
+	}
+
+	/**
+	 * Translate a startup failure of Hazelcast.
+	 * @return a version exception if the join was rejected because of the version,
+	 * otherwise the given exception
+	 */
+	public RuntimeException explain(IllegalStateException failure) {
+		Versions found = this.versions;
+		return (found != null) ? new HazelcastClusterVersionException(found.clusterName(), found.address(),
+				found.member(), found.cluster(), failure) : failure;
+	}
+
+	// Hazelcast calls this method before the member joins
+	@Override
+	public void setHazelcastInstance(HazelcastInstance hazelcastInstance) {
+		this.instance = hazelcastInstance;
+		hazelcastInstance.getLoggingService().addLogListener(Level.SEVERE, this);
+	}
+
+	@Override
+	public void stateChanged(LifecycleEvent event) {
+		HazelcastInstance current = this.instance;
+		if (current != null && event.getState() == LifecycleEvent.LifecycleState.STARTED) {
+			current.getLoggingService().removeLogListener(this);
+		}
+	}
+
+	// Synchronized because several threads log the rejection, and the first one to return
+	// clears the address of the master
+	@Override
+	public synchronized void log(LogEvent logEvent) {
+		Matcher matcher = VERSIONS.matcher(String.valueOf(logEvent.getLogRecord().getMessage()));
+		HazelcastInstance current = this.instance;
+		if (this.versions == null && current != null && matcher.find()) {
+			this.versions = new Versions(current.getConfig().getClusterName(), master(current), matcher.group(1),
+					matcher.group(2));
+			this.listener.run();
+		}
+	}
+
+	private static @Nullable String master(HazelcastInstance instance) {
+		Address master = (instance.getCluster() instanceof ClusterService service) ? service.getMasterAddress() : null;
+		return (master != null) ? MemberAddresses.format(master) : null;
+	}
+
+	private record Versions(String clusterName, @Nullable String address, String member, String cluster) {
+
+	}
+
+}

@@ -1,0 +1,66 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.discovery;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.hazelcast.internal.json.JsonValue;
+
+/**
+ * Extracts the addresses of pods from responses of the Kubernetes API, including pods
+ * that are not ready.
+ */
+final class KubernetesJson {
+
+	private KubernetesJson() {
+	}
+
+	static List<KubernetesApi.Pod> ofSlices(JsonValue slices) {
+		return find(slices, "items", "endpoints")
+			.flatMap((endpoint) -> pods(find(endpoint, "addresses"), find(endpoint, "zone")))
+			.toList();
+	}
+
+	/**
+	 * Read one object of the kind {@code Endpoints}, or a list of them.
+	 */
+	static List<KubernetesApi.Pod> ofEndpoints(JsonValue endpoints) {
+		return pods(Stream.concat(find(endpoints, "subsets"), find(endpoints, "items", "subsets"))
+			.flatMap((subset) -> Stream.concat(find(subset, "addresses", "ip"),
+					find(subset, "notReadyAddresses", "ip"))),
+				Stream.empty())
+			.toList();
+	}
+
+	static List<KubernetesApi.Pod> ofPods(JsonValue pods) {
+		return find(pods, "items")
+			.flatMap((pod) -> pods(Stream.concat(find(pod, "status", "podIP"), find(pod, "status", "podIPs", "ip")),
+					find(pod, "metadata", "labels", "topology.kubernetes.io/zone")))
+			.distinct()
+			.toList();
+	}
+
+	private static Stream<KubernetesApi.Pod> pods(Stream<JsonValue> addresses, Stream<JsonValue> zones) {
+		String zone = zones.map(JsonValue::asString).findFirst().orElse(null);
+		return addresses.map((address) -> new KubernetesApi.Pod(address.asString(), zone));
+	}
+
+	/**
+	 * Return the values at a path, flattening all arrays along it. The API omits empty
+	 * values or sets them to {@code null}, so both are skipped.
+	 */
+	private static Stream<JsonValue> find(JsonValue object, String... path) {
+		Stream<JsonValue> values = Stream.of(object);
+		for (String name : path) {
+			values = values.flatMap((each) -> Stream.ofNullable(each.asObject().get(name)))
+				.filter((value) -> !value.isNull())
+				.flatMap((value) -> value.isArray() ? value.asArray().values().stream() : Stream.of(value));
+		}
+		return values;
+	}
+
+}

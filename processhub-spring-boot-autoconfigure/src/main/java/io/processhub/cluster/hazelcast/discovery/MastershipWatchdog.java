@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.discovery;
+
+import java.util.UUID;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.cluster.Cluster;
+import com.hazelcast.cluster.Member;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import com.hazelcast.spi.impl.NodeEngine;
+import com.hazelcast.spi.properties.ClusterProperty;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a member from following a silent master forever.
+ * <p>
+ * A member claims the mastership if it suspects all older members, but Hazelcast checks
+ * that condition only when a suspicion is raised. If a delayed member list removes the
+ * last older member that was not suspected, no further suspicion is raised. The member
+ * then neither claims the mastership nor merges, because only a master searches for other
+ * clusters. The watchdog repeats the suspicion of a master that stays silent.
+ */
+final class MastershipWatchdog {
+
+	private static final Log logger = LogFactory.getLog(MastershipWatchdog.class);
+
+	/**
+	 * The number of consecutive checks without a new heartbeat after which the master is
+	 * suspected. A single check could be misled by a GC pause of this member.
+	 */
+	private static final int SILENT_CHECKS = 2;
+
+	private final ClusterServiceImpl cluster;
+
+	private @Nullable Heartbeat last;
+
+	private int silentChecks;
+
+	private MastershipWatchdog(ClusterServiceImpl cluster) {
+		this.cluster = cluster;
+	}
+
+	/**
+	 * Watch the master of a member until the member shuts down.
+	 */
+	static void start(Cluster cluster) {
+		if (cluster instanceof ClusterServiceImpl service) {
+			new MastershipWatchdog(service).checkLater();
+		}
+	}
+
+	private void checkLater() {
+		try {
+			NodeEngine engine = this.cluster.getNodeEngine();
+			long timeout = engine.getProperties().getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS);
+			engine.getExecutionService().schedule(this::run, timeout, TimeUnit.MILLISECONDS);
+		}
+		catch (RejectedExecutionException | LinkageError ex) {
+			logger.debug("The heartbeats of the master are not watched any more", ex);
+		}
+	}
+
+	private void run() {
+		try {
+			check();
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Could not check the heartbeats of the master", ex);
+		}
+		checkLater();
+	}
+
+	private void check() {
+		Address address = this.cluster.getMasterAddress();
+		Member master = (address != null && this.cluster.isJoined()) ? this.cluster.getMember(address) : null;
+		if (master == null || master.localMember()) {
+			this.last = null;
+			return;
+		}
+		Heartbeat current = new Heartbeat(master.getUuid(),
+				this.cluster.getClusterHeartbeatManager().getLastHeartbeatTime(master));
+		this.silentChecks = current.equals(this.last) ? this.silentChecks + 1 : 0;
+		this.last = current;
+		if (this.silentChecks >= SILENT_CHECKS) {
+			this.cluster.suspectMember(master, "The master is still silent", false);
+		}
+	}
+
+	private record Heartbeat(UUID member, long time) {
+
+	}
+
+}

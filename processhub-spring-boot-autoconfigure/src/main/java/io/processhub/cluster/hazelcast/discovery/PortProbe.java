@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.discovery;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+import com.hazelcast.cluster.Address;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out, without blocking, whether the program at an open port is a Hazelcast member.
+ * <p>
+ * The probe sends the three bytes that open a connection between members, which a member
+ * echoes. They are followed by an empty line, because most other servers react only to a
+ * complete line or header. One connection serves for the whole wait, because repeated
+ * ones would fill the accept queue of a suspended member.
+ */
+final class PortProbe implements AutoCloseable {
+
+	private static final String MEMBER_PROTOCOL = "HZC";
+
+	private final ByteBuffer request = StandardCharsets.US_ASCII.encode(MEMBER_PROTOCOL + "\r\n\r\n");
+
+	private final ByteBuffer reply = ByteBuffer.allocate(MEMBER_PROTOCOL.length());
+
+	private final long start = System.nanoTime();
+
+	private final Address address;
+
+	private @Nullable SocketChannel channel;
+
+	private Result result = Result.SILENT;
+
+	PortProbe(Address address) {
+		this.address = address;
+	}
+
+	/**
+	 * Continue the exchange, and return its result so far.
+	 */
+	Result poll() {
+		if (this.result == Result.SILENT) {
+			this.result = advance();
+		}
+		if (this.result != Result.SILENT) {
+			close();
+		}
+		return this.result;
+	}
+
+	private Result advance() {
+		SocketChannel connected;
+		try {
+			connected = connect();
+		}
+		catch (IOException ex) {
+			return Result.UNREACHABLE;
+		}
+		try {
+			return (connected != null) ? exchange(connected) : Result.SILENT;
+		}
+		catch (IOException ex) {
+			return Result.OTHER_PROGRAM;
+		}
+	}
+
+	private @Nullable SocketChannel connect() throws IOException {
+		SocketChannel current = this.channel;
+		if (current == null) {
+			current = SocketChannel.open();
+			this.channel = current;
+			current.configureBlocking(false);
+			current.connect(this.address.getInetSocketAddress());
+		}
+		return current.finishConnect() ? current : null;
+	}
+
+	private Result exchange(SocketChannel connected) throws IOException {
+		connected.write(this.request);
+		boolean ended = connected.read(this.reply) < 0;
+		String received = new String(this.reply.array(), 0, this.reply.position(), StandardCharsets.US_ASCII);
+		if (received.equals(MEMBER_PROTOCOL)) {
+			return Result.MEMBER;
+		}
+		return (ended || !MEMBER_PROTOCOL.startsWith(received)) ? Result.OTHER_PROGRAM : Result.SILENT;
+	}
+
+	Duration age() {
+		return Duration.ofNanos(System.nanoTime() - this.start);
+	}
+
+	@Override
+	public void close() {
+		try {
+			if (this.channel != null) {
+				this.channel.close();
+			}
+		}
+		catch (IOException ex) {
+			// Nothing is left to release
+		}
+	}
+
+	/**
+	 * The result of a probe.
+	 */
+	enum Result {
+
+		/**
+		 * There is no reply yet. A suspended member behaves like this, too.
+		 */
+		SILENT,
+
+		/**
+		 * The reply is that of a member, of any cluster.
+		 */
+		MEMBER,
+
+		/**
+		 * The program has sent other bytes, or has closed the connection.
+		 */
+		OTHER_PROGRAM,
+
+		/**
+		 * The connection attempt has failed.
+		 */
+		UNREACHABLE
+
+	}
+
+}

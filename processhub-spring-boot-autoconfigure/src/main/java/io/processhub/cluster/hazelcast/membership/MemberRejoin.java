@@ -1,0 +1,119 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.membership;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+
+import com.hazelcast.cluster.ClusterState;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.spi.impl.NodeEngine;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.cluster.hazelcast.discovery.OpenPortDiscovery;
+
+/**
+ * Makes a member leave its cluster and join it again under a new UUID, by the procedure
+ * that Hazelcast uses to merge the smaller side of a partition into the larger one.
+ */
+final class MemberRejoin {
+
+	private static final Log logger = LogFactory.getLog(MemberRejoin.class);
+
+	/**
+	 * The key in the user context that marks a rejoin in progress, for all hubs. Its
+	 * value is the UUID that the member had before.
+	 */
+	static final String IN_PROGRESS = "processhub.rejoining";
+
+	private MemberRejoin() {
+	}
+
+	/**
+	 * Start a rejoin in the background. No rejoin is started for a member that the
+	 * application has configured, because it would affect the application's own data. Nor
+	 * is one started while Hazelcast's heartbeats are overdue, because its failure
+	 * detection is then about to act.
+	 * @param heartbeatTimeout the timeout of the failure detection
+	 * @return whether the member is leaving under its current UUID, or has left and not
+	 * joined again yet
+	 */
+	static boolean start(HazelcastInstance instance, Duration heartbeatTimeout) {
+		try {
+			Map<String, Object> userContext = instance.getUserContext();
+			if (!(instance.getCluster() instanceof ClusterServiceImpl cluster)) {
+				return false;
+			}
+			UUID current = cluster.getThisUuid();
+			Object leaving = userContext.get(IN_PROGRESS);
+			if (leaving != null) {
+				// A member that has joined again is only merging its data
+				return leaving.equals(current) || !cluster.isJoined();
+			}
+			if (OpenPortDiscovery.of(instance.getConfig()).isEmpty() || !isStable(cluster, heartbeatTimeout)) {
+				return false;
+			}
+			if (userContext.putIfAbsent(IN_PROGRESS, current) == null) {
+				Thread thread = new Thread(() -> rejoin(cluster, userContext), "processhub-rejoin");
+				// Hazelcast's I/O threads are restarted from this thread, and inherit its
+				// daemon flag
+				thread.setDaemon(false);
+				thread.start();
+			}
+			return true;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Could not start to rejoin the cluster", ex);
+			return false;
+		}
+	}
+
+	private static boolean isStable(ClusterServiceImpl cluster, Duration heartbeatTimeout) {
+		long oldest = cluster.getClusterTime() - heartbeatTimeout.toMillis();
+		return cluster.isJoined() && cluster.getSize() > 1 && cluster.getClusterState() == ClusterState.ACTIVE
+				&& cluster.getMembers()
+					.stream()
+					.allMatch((member) -> member.localMember()
+							|| cluster.getClusterHeartbeatManager().getLastHeartbeatTime(member) > oldest);
+	}
+
+	private static void rejoin(ClusterServiceImpl cluster, Map<String, Object> userContext) {
+		try {
+			// Without a target, the member finds the cluster by its discovery
+			cluster.merge(null);
+			refreshQueryPartitions(cluster.getNodeEngine());
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.warn("This node could not rejoin the cluster", ex);
+		}
+		finally {
+			userContext.remove(IN_PROGRESS);
+		}
+	}
+
+	/**
+	 * Make queries of maps read the partitions that the member owns now. Hazelcast caches
+	 * that set and refreshes it only after a migration. If all members rejoin at once,
+	 * the partitions can be assigned anew without any migration, and the queries of the
+	 * application would miss entries from then on.
+	 */
+	private static void refreshQueryPartitions(NodeEngine nodeEngine) {
+		try {
+			// Waits until each partition has an owner
+			nodeEngine.getPartitionService().getMemberPartitionsMap();
+			MapService maps = nodeEngine.getService(MapService.SERVICE_NAME);
+			maps.getMapServiceContext().refreshCachedOwnedPartitions();
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Could not refresh the partitions that queries read", ex);
+		}
+	}
+
+}

@@ -1,0 +1,234 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.tls;
+
+import java.io.EOFException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.internal.networking.Channel;
+import com.hazelcast.internal.networking.ChannelOption;
+import com.hazelcast.internal.networking.HandlerStatus;
+import com.hazelcast.internal.server.ServerConnection;
+import com.hazelcast.internal.server.ServerContext;
+
+import io.processhub.cluster.Registration;
+import io.processhub.cluster.tls.NodeTls;
+
+/**
+ * The TLS state of one Hazelcast connection. It is shared by {@link TlsInbound} and
+ * {@link TlsOutbound}, which run on different threads.
+ * <p>
+ * No {@code close_notify} is sent. Hazelcast has no hook for it, and truncation is
+ * harmless: packets carry their length, and any closed connection is treated as lost.
+ */
+public final class TlsLink {
+
+	/**
+	 * How long a failed connection stays open so that its TLS alert can be sent. A socket
+	 * without linger would discard the alert when it is closed.
+	 */
+	private static final Duration ALERT_CLOSE_DELAY = Duration.ofMillis(500);
+
+	private static final int FIRST_RECORD_TYPE = 20;
+
+	private static final int LAST_RECORD_TYPE = 23;
+
+	private final Channel channel;
+
+	private final ServerContext context;
+
+	private final NodeTls tls;
+
+	private final SSLEngine engine;
+
+	private final AtomicReference<Phase> phase;
+
+	/**
+	 * Completes with whether data has arrived before the handshake timeout. Hazelcast
+	 * itself would leave a silent connection open.
+	 */
+	private final CompletableFuture<Boolean> authenticated = new CompletableFuture<>();
+
+	TlsLink(Channel channel, ServerContext context, NodeTls tls) throws SSLException {
+		this.channel = channel;
+		this.context = context;
+		this.tls = tls;
+		this.phase = new AtomicReference<>(channel.isClientMode() ? Phase.TLS : Phase.UNDECIDED);
+		this.engine = tls.engine(channel.isClientMode());
+		this.engine.beginHandshake();
+		channel.addCloseListener((closed) -> this.authenticated.cancel(false));
+		this.authenticated.completeOnTimeout(false, NodeTls.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+			.thenAccept((inTime) -> {
+				if (!inTime) {
+					refuse("no handshake within %d s".formatted(NodeTls.HANDSHAKE_TIMEOUT.toSeconds()));
+				}
+			});
+	}
+
+	SSLEngine engine() {
+		return this.engine;
+	}
+
+	Phase phase() {
+		return Objects.requireNonNull(this.phase.get());
+	}
+
+	/**
+	 * Return a buffer size that fits any TLS record, even if the socket buffers are
+	 * configured to be smaller.
+	 */
+	int bufferSize(ChannelOption<Integer> socketBuffer) {
+		return Math.max(this.channel.options().getOption(socketBuffer),
+				2 * this.engine.getSession().getPacketBufferSize());
+	}
+
+	/**
+	 * Detect from the first byte whether the peer uses TLS. The engine would wait for
+	 * five bytes, but a member without TLS sends only three and then waits for a reply.
+	 */
+	void begin(byte first) {
+		if (first >= FIRST_RECORD_TYPE && first <= LAST_RECORD_TYPE) {
+			this.phase.compareAndSet(Phase.UNDECIDED, Phase.TLS);
+		}
+		else if (this.tls.mode().acceptsPlainText() && this.phase.compareAndSet(Phase.UNDECIDED, Phase.PLAIN)) {
+			reportPlainText(this.channel, this.tls);
+			markAuthenticated();
+		}
+		else {
+			refuse("it uses plain text, and 'processhub.cluster.ssl.mode' is '%s' here".formatted(this.tls.mode()));
+		}
+		this.channel.outboundPipeline().wakeup();
+	}
+
+	static void reportPlainText(Channel channel, NodeTls tls) {
+		Registration open = tls.usesPlainText(channel.remoteSocketAddress());
+		channel.addCloseListener((closed) -> open.close());
+	}
+
+	/**
+	 * Record that application data has arrived. For a TLS 1.3 client this is the only
+	 * proof that it was authenticated, because its handshake ends before the server has
+	 * validated its certificate.
+	 */
+	void markAuthenticated() {
+		if (!this.authenticated.isDone()) {
+			this.authenticated.complete(true);
+		}
+	}
+
+	/**
+	 * Close the connection after sending an alert with the reason to the peer.
+	 */
+	void fail(SSLException failure) {
+		String reason = NodeTls.reason(failure);
+		if (recordFailure(reason)) {
+			closeAfterAlert(reason);
+		}
+	}
+
+	/**
+	 * Close the connection because its engine is closed. During the handshake, the
+	 * outbound handler may have caused that, and may still have to send its alert.
+	 */
+	void ended() {
+		String reason = "the peer has ended TLS";
+		if (this.authenticated.isDone()) {
+			close(reason);
+		}
+		else {
+			closeAfterAlert(reason);
+		}
+	}
+
+	private void closeAfterAlert(String reason) {
+		CompletableFuture.delayedExecutor(ALERT_CLOSE_DELAY.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+			.execute(() -> close(reason));
+		this.channel.outboundPipeline().wakeup();
+	}
+
+	private void refuse(String reason) {
+		recordFailure(reason);
+		close(reason);
+	}
+
+	private boolean recordFailure(String reason) {
+		if (this.phase.getAndSet(Phase.FAILED) == Phase.FAILED) {
+			return false;
+		}
+		this.tls.failed(this.channel.remoteSocketAddress(), reason);
+		markAddressFailed();
+		return true;
+	}
+
+	/**
+	 * Handle an I/O error of the socket.
+	 */
+	void socketFailed(Throwable error) {
+		if (this.authenticated.isDone()) {
+			return;
+		}
+		String reason = "the connection ended during the handshake: " + NodeTls.reason(error);
+		// Do not report inbound connections, because a port probe also disconnects during
+		// the handshake
+		if (this.channel.isClientMode()) {
+			recordFailure(reason);
+		}
+		close(reason);
+	}
+
+	/**
+	 * Mark the connection attempt as failed, so that a joining member continues without
+	 * this peer. Hazelcast would not count it as failed because bytes were received, and
+	 * would retry for five minutes.
+	 */
+	private void markAddressFailed() {
+		if (this.channel.isClientMode() && this.channel.attributeMap().get(Address.class) instanceof Address address) {
+			this.context.onFailedConnection(address);
+		}
+	}
+
+	void close(String reason) {
+		this.phase.set(Phase.FAILED);
+		if (!this.channel.isClosed()
+				&& this.channel.attributeMap().get(ServerConnection.class) instanceof ServerConnection connection) {
+			// Hazelcast logs any other type of exception with a stack trace
+			connection.close(reason, new EOFException(reason));
+			// The socket stays open until both selectors have woken up
+			this.channel.outboundPipeline().wakeup();
+			this.channel.inboundPipeline().wakeup();
+		}
+	}
+
+	/**
+	 * Copy as many bytes as fit into the target buffer.
+	 * @return {@code DIRTY} if bytes remain in the source, otherwise {@code CLEAN}
+	 */
+	public static HandlerStatus move(ByteBuffer from, ByteBuffer to) {
+		int count = Math.min(from.remaining(), to.remaining());
+		to.put(to.position(), from, from.position(), count).position(to.position() + count);
+		from.position(from.position() + count);
+		return from.hasRemaining() ? HandlerStatus.DIRTY : HandlerStatus.CLEAN;
+	}
+
+	/**
+	 * The protocol state of the connection.
+	 */
+	enum Phase {
+
+		UNDECIDED, TLS, PLAIN, FAILED
+
+	}
+
+}

@@ -1,0 +1,111 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.tls;
+
+import java.nio.ByteBuffer;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLEngineResult.Status;
+import javax.net.ssl.SSLException;
+
+import com.hazelcast.internal.networking.ChannelOption;
+import com.hazelcast.internal.networking.HandlerStatus;
+import com.hazelcast.internal.networking.OutboundHandler;
+
+import io.processhub.cluster.tls.NodeTls;
+
+/**
+ * Encrypts outgoing data, as the last handler before the socket. Between calls, its
+ * buffers are in read mode.
+ */
+final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
+
+	private final ByteBuffer nothing = ByteBuffer.allocate(0);
+
+	private final TlsLink link;
+
+	TlsOutbound(TlsLink link) {
+		this.link = link;
+	}
+
+	@Override
+	public void handlerAdded() {
+		initDstBuffer(this.link.bufferSize(ChannelOption.SO_SNDBUF));
+	}
+
+	@Override
+	public HandlerStatus onWrite() {
+		this.dst.compact();
+		try {
+			return switch (this.link.phase()) {
+				case UNDECIDED -> HandlerStatus.BLOCKED;
+				case TLS -> encrypt();
+				case PLAIN -> TlsLink.move(this.src, this.dst);
+				case FAILED -> alert();
+			};
+		}
+		catch (SSLException ex) {
+			this.link.fail(ex);
+			return alert();
+		}
+		finally {
+			this.dst.flip();
+		}
+	}
+
+	private HandlerStatus encrypt() throws SSLException {
+		SSLEngine engine = this.link.engine();
+		while (true) {
+			HandshakeStatus handshake = engine.getHandshakeStatus();
+			if (handshake == HandshakeStatus.NEED_TASK || handshake == HandshakeStatus.NEED_UNWRAP) {
+				// Wait until the inbound handler wakes up this pipeline
+				return HandlerStatus.BLOCKED;
+			}
+			boolean handshaking = handshake == HandshakeStatus.NEED_WRAP;
+			if (!handshaking && !this.src.hasRemaining()) {
+				return HandlerStatus.CLEAN;
+			}
+			SSLEngineResult result = engine.wrap(handshaking ? this.nothing : this.src, this.dst);
+			if (result.getStatus() == Status.BUFFER_OVERFLOW) {
+				return HandlerStatus.DIRTY;
+			}
+			if (result.getStatus() == Status.CLOSED) {
+				// The engine has written the alert for a failure that the inbound handler
+				// has just detected. That handler closes the connection.
+				return HandlerStatus.BLOCKED;
+			}
+			// A key update may have arrived since the status was read. The engine has
+			// then written the reply to it instead of data, and the inbound handler can
+			// continue.
+			if (result.bytesConsumed() == 0) {
+				this.channel.inboundPipeline().wakeup();
+			}
+		}
+	}
+
+	/**
+	 * Send the alert of the engine, if it has one.
+	 */
+	private HandlerStatus alert() {
+		try {
+			if (this.link.engine().getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+				this.link.engine().wrap(this.nothing, this.dst);
+			}
+		}
+		catch (SSLException ex) {
+			this.link.close(NodeTls.reason(ex));
+		}
+		return HandlerStatus.BLOCKED;
+	}
+
+	@Override
+	public void interceptError(Throwable error) {
+		this.link.socketFailed(error);
+	}
+
+}
