@@ -421,19 +421,19 @@ final class HubParts {
 		InstanceRemoval removal = new InstanceRemoval(this.context, this.registry, this.directory, this.synchronizer,
 				this.busy, this.supervisor);
 		RunRequests orders = new RunRequests(this.requests, settings.migrationBaseTimeout());
-		ProcessRedirector redirector = new ProcessRedirector(this.context, this.registry, this.directory,
-				this.synchronizer, this.nodes, this.trigger, this.unreadable, orders, removal);
+		ProcessRedirector redirector = new ProcessRedirector(this.context, this.registry, this.synchronizer, this.nodes,
+				this.trigger, this.unreadable, orders, removal);
 		Activator activator = new Activator(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, this.replicas, this.events, this.trigger, redirector, this.reports,
 				this.stored, this.replicated);
 		this.successors = new SuccessorActivator(this.context, this.synchronizer, this.nodes, this.trigger, orders,
 				activator);
-		ProcessReturner returner = new ProcessReturner(this.directory, this.synchronizer);
+		ProcessReturner returner = new ProcessReturner(this.synchronizer);
 		this.incoming = new IncomingProcesses(this.context, this.registry, this.directory, this.nodes, this.busy,
 				this.supervisor, observer, redirector, activator, returner);
 		this.stateParts = new StatePartReceiver(this.context, this.supervisor.states().oversized(), ports.memory());
-		Replicator replicator = new Replicator(this.context, this.registry, this.directory, this.synchronizer,
-				this.nodes, this.busy, this.supervisor, this.replicas, this.loads, this.trigger, orders, this.reports);
+		Replicator replicator = new Replicator(this.context, this.registry, this.synchronizer, this.nodes, this.busy,
+				this.supervisor, this.replicas, this.loads, this.trigger, orders, this.reports);
 		StartErrors startErrors = new StartErrors(this.context, this.nodes);
 		LocalStart localStart = new LocalStart(this.context, this.registry, this.directory, this.synchronizer,
 				this.nodes, this.busy, this.supervisor, this.replicas, this.events, activator, removal, replicator,
@@ -470,8 +470,8 @@ final class HubParts {
 				this.orphanAssigner, this.instances, this::reviewStates);
 		this.reconciler = new Reconciler(this.context, this.synchronizer, this.nodes, this.events, readiness,
 				this.trigger, this.unreadable, replicator, this.mover, takeover, pins);
-		this.replacer = new SpecReplacer(this.context, this.registry, this.directory, this.synchronizer, this.busy,
-				this.supervisor, this.sharedCopies, rollback, activator, this.nodes, this.successors);
+		this.replacer = new SpecReplacer(this.context, this.registry, this.synchronizer, this.busy, this.supervisor,
+				this.sharedCopies, rollback, activator, this.nodes, this.successors);
 		this.sets = new DeclaredSets(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
 				readiness, this.commands, this.stopper, specs, this.replacer);
 		this.idle = new IdlePassivator(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
@@ -492,8 +492,8 @@ final class HubParts {
 				onQuorumRestored);
 		this.saver = new PeriodicCheckpointer(this.context, this.directory, this.nodes, this.supervisor, readiness,
 				ports.membership(), durability.checkpointInterval(), ports.memory());
-		this.parking = new ShutdownStateSaver(this.context, this.registry, this.directory, this.synchronizer,
-				this.nodes, this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies);
+		this.parking = new ShutdownStateSaver(this.context, this.registry, this.synchronizer, this.nodes,
+				this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies);
 		StoreFailover storeFailover = new StoreFailover(this.context, this.registry, this.supervisor, this.loads,
 				this.unreadable, redirector);
 		this.storeReachability = new StoreReachability(this.context, this.nodes, this.requests, readiness, this.store,

@@ -393,14 +393,15 @@ public final class ProcessCommands {
 	public CompletionStage<List<RegistryChange>> replaceMetadata(Map<String, Map<String, String>> metadata) {
 		List<SlotOperation> operations = new ArrayList<>();
 		metadata.forEach((id, pairs) -> operations.add(new SlotOperation.UpdateMetadata(id, pairs)));
-		return this.directory.change(operations).thenApply((replies) -> {
-			List<RegistryChange> described = replies.values()
+		return this.synchronizer.commit(operations, (commit) -> {
+			List<RegistryChange> described = commit.replies()
+				.values()
 				.stream()
 				.map((reply) -> reply.outcome().present())
 				.filter(Objects::nonNull)
 				.map(RegistryChange::of)
 				.toList();
-			this.synchronizer.applyAndPublish(described);
+			described.forEach(commit::publish);
 			return described;
 		});
 	}

@@ -20,7 +20,7 @@ import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.engine.placement.UnreadableStates;
-import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.records.DirectoryCommit;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
@@ -44,8 +44,6 @@ public final class ProcessRedirector {
 
 	private final Registry registry;
 
-	private final DirectoryClient directory;
-
 	private final Synchronizer synchronizer;
 
 	private final Nodes nodes;
@@ -58,12 +56,10 @@ public final class ProcessRedirector {
 
 	private final InstanceRemoval removal;
 
-	public ProcessRedirector(HubContext context, Registry registry, DirectoryClient directory,
-			Synchronizer synchronizer, Nodes nodes, ReconcileTrigger trigger, UnreadableStates unreadable,
-			RunRequests runRequests, InstanceRemoval removal) {
+	public ProcessRedirector(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
+			ReconcileTrigger trigger, UnreadableStates unreadable, RunRequests runRequests, InstanceRemoval removal) {
 		this.context = context;
 		this.registry = registry;
-		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.trigger = trigger;
@@ -132,31 +128,33 @@ public final class ProcessRedirector {
 			assignments.add(new SlotOperation.Assign(record.id(), record.epoch(), node.id(), token, null,
 					(there != null) ? there.id() : null));
 		}
-		return this.directory.change(assignments).thenCompose((replies) -> run(member, replies)).thenAccept((back) -> {
-			this.unreadable.refuse(node.id(), back.reasons());
-			if (!back.reasons().isEmpty()) {
-				// The other node has returned some processes, so the reconciler of this
-				// node must handle them again
-				this.trigger.sweep();
-			}
-		});
+		return this.synchronizer.commit(assignments, this::assigned)
+			.thenCompose((assigned) -> run(member, assigned))
+			.thenAccept((back) -> {
+				this.unreadable.refuse(node.id(), back.reasons());
+				if (!back.reasons().isEmpty()) {
+					// The other node has returned some processes, so the reconciler of
+					// this
+					// node must handle them again
+					this.trigger.sweep();
+				}
+			});
 	}
 
-	private CompletionStage<ReturnedProcesses> run(String member, Map<String, DirectoryClient.RecordReply> replies) {
+	private List<ProcessRecord> assigned(DirectoryCommit commit) {
 		List<ProcessRecord> assigned = new ArrayList<>();
-		List<RegistryChange> dropped = new ArrayList<>();
-		replies.forEach((id, reply) -> {
-			ProcessRecord current = reply.outcome().present();
-			if (reply.done() && current != null) {
-				dropped.addAll(this.synchronizer.replacedBy(current));
+		for (String id : commit.replies().keySet()) {
+			ProcessRecord current = commit.acceptedOrRefresh(id);
+			if (current != null) {
+				commit.publishReplacedReplicas(current);
 				this.registry.apply(RegistryChange.of(current));
-				assigned.add(current.withHandover(reply.outcome().handover()));
+				assigned.add(current);
 			}
-			else {
-				this.synchronizer.learn(id, reply);
-			}
-		});
-		this.synchronizer.applyAndPublish(dropped);
+		}
+		return assigned;
+	}
+
+	private CompletionStage<ReturnedProcesses> run(String member, List<ProcessRecord> assigned) {
 		return assigned.isEmpty() ? CompletableFuture.completedStage(ReturnedProcesses.NONE)
 				: this.runRequests.send(member, assigned);
 	}

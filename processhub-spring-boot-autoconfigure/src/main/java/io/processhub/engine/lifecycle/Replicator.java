@@ -26,6 +26,7 @@ import io.processhub.engine.placement.ReplicaPlan;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.records.DirectoryCommit;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
@@ -51,8 +52,6 @@ public final class Replicator {
 
 	private final Registry registry;
 
-	private final DirectoryClient directory;
-
 	private final Synchronizer synchronizer;
 
 	private final Nodes nodes;
@@ -71,12 +70,11 @@ public final class Replicator {
 
 	private final DirectoryReports reports;
 
-	public Replicator(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Replicas replicas, Loads loads,
-			ReconcileTrigger trigger, RunRequests runRequests, DirectoryReports reports) {
+	public Replicator(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes, BusyIds busy,
+			ProcessSupervisor supervisor, Replicas replicas, Loads loads, ReconcileTrigger trigger,
+			RunRequests runRequests, DirectoryReports reports) {
 		this.context = context;
 		this.registry = registry;
-		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.busy = busy;
@@ -148,8 +146,8 @@ public final class Replicator {
 			return CompletableFuture.completedStage(null);
 		}
 		this.busy.mark(processes);
-		return this.directory.change(operations)
-			.thenCompose((replies) -> run(operations, replies))
+		return this.synchronizer.commit(operations, (commit) -> assignedByNode(operations, commit))
+			.thenCompose(this::run)
 			.whenComplete((done, failure) -> {
 				this.busy.unmark(processes);
 				if (failure != null || processes.stream().anyMatch(this::isIncomplete)) {
@@ -187,29 +185,26 @@ public final class Replicator {
 		return this.context.token();
 	}
 
-	private CompletionStage<Void> run(List<SlotOperation> operations,
-			Map<String, DirectoryClient.RecordReply> replies) {
+	private Map<String, List<ProcessRecord>> assignedByNode(List<SlotOperation> operations, DirectoryCommit commit) {
 		Map<String, List<ProcessRecord>> byNode = new HashMap<>();
-		List<RegistryChange> dropped = new ArrayList<>();
 		for (SlotOperation operation : operations) {
-			DirectoryClient.RecordReply reply = replies.get(operation.id());
-			if (reply == null) {
+			DirectoryClient.RecordReply reply = commit.replies().get(operation.id());
+			ProcessRecord current = commit.acceptedOrRefresh(operation.id());
+			if (reply == null || current == null) {
 				continue;
 			}
-			ProcessRecord current = reply.outcome().present();
-			if (!reply.done() || current == null) {
-				this.synchronizer.learn(operation.id(), reply);
-			}
-			else if (operation instanceof SlotOperation.Abandon) {
-				dropped.add(RegistryChange.removal(operation.id(), reply.outcome().revision()));
+			if (operation instanceof SlotOperation.Abandon) {
+				commit.publish(RegistryChange.removal(operation.id(), reply.outcome().revision()));
 			}
 			else {
 				this.registry.apply(RegistryChange.of(current));
-				byNode.computeIfAbsent(current.node(), (node) -> new ArrayList<>())
-					.add(current.withHandover(reply.outcome().handover()));
+				byNode.computeIfAbsent(current.node(), (node) -> new ArrayList<>()).add(current);
 			}
 		}
-		this.synchronizer.applyAndPublish(dropped);
+		return byNode;
+	}
+
+	private CompletionStage<Void> run(Map<String, List<ProcessRecord>> byNode) {
 		List<CompletableFuture<?>> runRequests = new ArrayList<>();
 		byNode.forEach((node, records) -> {
 			for (int from = 0; from < records.size(); from += BATCH) {

@@ -28,6 +28,7 @@ import io.processhub.engine.lifecycle.ReturnedProcesses;
 import io.processhub.engine.persistence.MixedClusterCopies;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.records.DirectoryCommit;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.support.HubContext;
@@ -278,7 +279,8 @@ public final class MoveBatches {
 				assignments.add(assignment(id, process.epoch(),
 						withState ? MoveBatches.this.copies.handover(id, process.state()) : null));
 			});
-			return MoveBatches.this.directory.change(assignments).thenAccept(this::transferred);
+			return MoveBatches.this.synchronizer.commit(assignments, this::transferred)
+				.thenAccept(this::resumeRejected);
 		}
 
 		/**
@@ -303,26 +305,27 @@ public final class MoveBatches {
 			return (record != null) ? record.id() : id;
 		}
 
-		private void transferred(Map<String, DirectoryClient.RecordReply> replies) {
-			Map<String, CapturedState> refused = new LinkedHashMap<>();
-			List<RegistryChange> dropped = new ArrayList<>();
-			this.suspended.forEach((id, process) -> {
-				DirectoryClient.RecordReply reply = replies.get(recordId(id));
-				ProcessRecord current = (reply != null) ? reply.outcome().present() : null;
-				if (reply == null || current == null) {
-					return;
-				}
-				if (reply.done()) {
-					this.transferred.put(id, current.withHandover(reply.outcome().handover()));
+		private Map<String, DirectoryClient.RecordReply> transferred(DirectoryCommit commit) {
+			for (String id : this.suspended.keySet()) {
+				ProcessRecord current = commit.accepted(recordId(id));
+				if (current != null) {
+					this.transferred.put(id, current);
 					if (current.replicaNumber() == 0) {
-						dropped.addAll(MoveBatches.this.synchronizer.replacedBy(current));
+						commit.publishReplacedReplicas(current);
 					}
 				}
-				else {
+			}
+			return commit.replies();
+		}
+
+		private void resumeRejected(Map<String, DirectoryClient.RecordReply> replies) {
+			Map<String, CapturedState> refused = new LinkedHashMap<>();
+			this.suspended.forEach((id, process) -> {
+				DirectoryClient.RecordReply reply = replies.get(recordId(id));
+				if (reply != null && !reply.done() && reply.outcome().present() != null) {
 					refused.put(id, process);
 				}
 			});
-			MoveBatches.this.synchronizer.applyAndPublish(dropped);
 			// Resolve the processes whose assignment was rejected now, so that they do
 			// not wait for the rest of the batch
 			this.suspended.keySet().removeAll(refused.keySet());

@@ -17,7 +17,6 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.SlotOperation;
 import io.processhub.engine.lifecycle.ReturnedProcesses;
-import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.logging.ErrorText;
 import io.processhub.registry.RegistryChange;
@@ -30,12 +29,9 @@ import io.processhub.state.UnreadableStateException;
  */
 public final class ProcessReturner {
 
-	private final DirectoryClient directory;
-
 	private final Synchronizer synchronizer;
 
-	public ProcessReturner(DirectoryClient directory, Synchronizer synchronizer) {
-		this.directory = directory;
+	public ProcessReturner(Synchronizer synchronizer) {
 		this.synchronizer = synchronizer;
 	}
 
@@ -58,22 +54,17 @@ public final class ProcessReturner {
 		if (assignments.isEmpty()) {
 			return CompletableFuture.completedStage(ReturnedProcesses.NONE);
 		}
-		return this.directory.change(assignments).thenApply((replies) -> {
+		return this.synchronizer.commit(assignments, (commit) -> {
 			Map<String, String> back = new HashMap<>();
-			List<RegistryChange> changes = new ArrayList<>();
-			replies.forEach((id, reply) -> {
-				ProcessRecord current = reply.outcome().present();
+			for (String id : commit.replies().keySet()) {
+				ProcessRecord current = commit.acceptedOrRefresh(id);
 				Throwable failure = failures.get(ReplicaId.process(id));
-				if (reply.done() && current != null && failure != null) {
-					changes.add(RegistryChange.of(current));
+				if (current != null && failure != null) {
+					commit.publish(RegistryChange.of(current));
 					back.put(ReplicaId.process(id), (failure instanceof UnreadableStateException)
 							? ErrorText.message(failure) : ErrorText.of(failure));
 				}
-				else {
-					this.synchronizer.learn(id, reply);
-				}
-			});
-			this.synchronizer.applyAndPublish(changes);
+			}
 			return new ReturnedProcesses(back, UnreadableStateException.filter(failures).keySet());
 		});
 	}

@@ -22,7 +22,6 @@ import io.processhub.engine.persistence.MixedClusterCopies;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.placement.UnreadableStates;
 import io.processhub.engine.protocol.FailureCode;
-import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.support.HubContext;
@@ -52,8 +51,6 @@ public final class ShutdownStateSaver {
 
 	private final Registry registry;
 
-	private final DirectoryClient directory;
-
 	private final Synchronizer synchronizer;
 
 	private final Nodes nodes;
@@ -68,12 +65,11 @@ public final class ShutdownStateSaver {
 
 	private final MixedClusterCopies copies;
 
-	public ShutdownStateSaver(HubContext context, Registry registry, DirectoryClient directory,
-			Synchronizer synchronizer, Nodes nodes, ProcessSupervisor supervisor, Router router,
-			UnreadableStates unreadable, Replicas replicas, MixedClusterCopies copies) {
+	public ShutdownStateSaver(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
+			ProcessSupervisor supervisor, Router router, UnreadableStates unreadable, Replicas replicas,
+			MixedClusterCopies copies) {
 		this.context = context;
 		this.registry = registry;
-		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.supervisor = supervisor;
@@ -138,21 +134,15 @@ public final class ShutdownStateSaver {
 						this.copies.handover(id, process.state())));
 			}
 		});
-		return this.directory.change(assignments).thenAccept((replies) -> {
-			announce(replies);
-			suspended.keySet().forEach(this.router::reroute);
-		});
-	}
-
-	private void announce(Map<String, DirectoryClient.RecordReply> replies) {
-		List<RegistryChange> changes = new ArrayList<>();
-		replies.values().forEach((reply) -> {
-			ProcessRecord current = reply.outcome().present();
-			if (reply.done() && current != null) {
-				changes.add(RegistryChange.of(current.withoutHandover()));
+		return this.synchronizer.commit(assignments, (commit) -> {
+			for (String id : commit.replies().keySet()) {
+				ProcessRecord current = commit.accepted(id);
+				if (current != null) {
+					commit.publish(RegistryChange.of(current));
+				}
 			}
-		});
-		this.synchronizer.applyAndPublish(changes);
+			return suspended.keySet();
+		}).thenAccept((ids) -> ids.forEach(this.router::reroute));
 	}
 
 }

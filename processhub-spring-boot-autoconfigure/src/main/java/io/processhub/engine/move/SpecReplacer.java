@@ -23,7 +23,7 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.engine.lifecycle.Activator;
 import io.processhub.engine.lifecycle.SuccessorActivator;
 import io.processhub.engine.persistence.MixedClusterCopies;
-import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.records.DirectoryCommit;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
@@ -56,8 +56,6 @@ public final class SpecReplacer {
 
 	private final Registry registry;
 
-	private final DirectoryClient directory;
-
 	private final Synchronizer synchronizer;
 
 	private final BusyIds busy;
@@ -70,14 +68,13 @@ public final class SpecReplacer {
 
 	private final Activator activator;
 
-	public SpecReplacer(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			BusyIds busy, ProcessSupervisor supervisor, MixedClusterCopies copies, MoveRollback rollback,
-			Activator activator, Nodes nodes, SuccessorActivator successors) {
+	public SpecReplacer(HubContext context, Registry registry, Synchronizer synchronizer, BusyIds busy,
+			ProcessSupervisor supervisor, MixedClusterCopies copies, MoveRollback rollback, Activator activator,
+			Nodes nodes, SuccessorActivator successors) {
 		this.context = context;
 		this.nodes = nodes;
 		this.successors = successors;
 		this.registry = registry;
-		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.busy = busy;
 		this.supervisor = supervisor;
@@ -133,8 +130,8 @@ public final class SpecReplacer {
 			operations.add(new SlotOperation.Replace(spec, epoch, node(spec), token, this.copies.handover(id, state)));
 		});
 		MoveRollback.Suspension suspension = this.rollback.new Suspension(this.context.node(), token, (id) -> id);
-		return this.directory.change(operations)
-			.handle((replies, failure) -> (failure == null) ? continueHere(suspended, replies, suspension)
+		return this.synchronizer.commit(operations, this::replaced)
+			.handle((replaced, failure) -> (failure == null) ? continueHere(suspended, replaced, suspension)
 					: suspension.settle(suspended).<List<String>>thenApply((settled) -> List.of()))
 			.thenCompose((stage) -> stage);
 	}
@@ -149,24 +146,26 @@ public final class SpecReplacer {
 		return (node != null) ? node.id() : NOWHERE;
 	}
 
+	private List<ProcessRecord> replaced(DirectoryCommit commit) {
+		List<ProcessRecord> replaced = new ArrayList<>();
+		for (String id : commit.replies().keySet()) {
+			ProcessRecord current = commit.accepted(id);
+			if (current != null) {
+				replaced.add(current);
+				this.registry.replicas(id)
+					.forEach((replica) -> commit.publish(RegistryChange.removal(replica.id(), current.revision())));
+			}
+		}
+		return replaced;
+	}
+
 	/**
 	 * Run the processes whose specs the directory has replaced, and roll back the
 	 * suspension of the others.
 	 */
 	private CompletionStage<List<String>> continueHere(Map<String, CapturedState> suspended,
-			Map<String, DirectoryClient.RecordReply> replies, MoveRollback.Suspension suspension) {
-		List<ProcessRecord> replaced = new ArrayList<>();
-		List<RegistryChange> dropped = new ArrayList<>();
+			List<ProcessRecord> replaced, MoveRollback.Suspension suspension) {
 		Map<String, CapturedState> others = new LinkedHashMap<>(suspended);
-		replies.forEach((id, reply) -> {
-			ProcessRecord current = reply.outcome().present();
-			if (reply.done() && current != null) {
-				replaced.add(current.withHandover(reply.outcome().handover()));
-				this.registry.replicas(id)
-					.forEach((replica) -> dropped.add(RegistryChange.removal(replica.id(), current.revision())));
-			}
-		});
-		this.synchronizer.applyAndPublish(dropped);
 		Map<String, List<ProcessRecord>> byNode = replaced.stream()
 			.collect(Collectors.groupingBy(ProcessRecord::node, LinkedHashMap::new, Collectors.toList()));
 		List<ProcessRecord> here = Objects.requireNonNullElse(byNode.remove(this.context.node().id()), List.of());

@@ -27,6 +27,7 @@ import io.processhub.engine.lifecycle.Activator;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.records.DirectoryClient;
+import io.processhub.engine.records.DirectoryCommit;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.BusyIds;
@@ -37,7 +38,6 @@ import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservation;
 import io.processhub.registry.Registry;
-import io.processhub.registry.RegistryChange;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
@@ -172,8 +172,8 @@ public final class Takeover {
 		List<SlotOperation> assignments = new ArrayList<>(orphans.size());
 		orphans.values().forEach((record) -> assignments.add(assignment(record, token)));
 		HubObservation observation = this.observer.operation(HubActivity.TAKEOVER, orphans::keySet, null);
-		return this.directory.change(assignments)
-			.thenAccept((replies) -> run(orphans, replies, from, observation))
+		return this.synchronizer.commit(assignments, (commit) -> activate(orphans, commit, from))
+			.thenAccept((started) -> report(orphans, started.records(), started.failures(), from, observation))
 			.whenComplete((nothing, failure) -> {
 				this.busy.unmark(orphans.keySet());
 				if (failure != null) {
@@ -198,29 +198,23 @@ public final class Takeover {
 		return new SlotOperation.Assign(orphan.id(), orphan.epoch(), local, continued, null, here.id());
 	}
 
-	private void run(Map<String, ProcessRecord> orphans, Map<String, DirectoryClient.RecordReply> replies, long from,
-			HubObservation observation) {
+	private Started activate(Map<String, ProcessRecord> orphans, DirectoryCommit commit, long from) {
 		List<ProcessRecord> taken = new ArrayList<>(orphans.size());
-		List<RegistryChange> dropped = new ArrayList<>();
-		orphans.forEach((id, orphan) -> {
-			DirectoryClient.RecordReply reply = replies.get(id);
-			if (reply == null) {
-				return;
+		for (String id : orphans.keySet()) {
+			ProcessRecord current = commit.acceptedOrRefresh(id);
+			if (current != null) {
+				taken.add(current);
+				commit.publishReplacedReplicas(current);
 			}
-			ProcessRecord current = reply.outcome().present();
-			if (reply.done() && current != null) {
-				taken.add(current.withHandover(reply.outcome().handover()));
-				dropped.addAll(this.synchronizer.replacedBy(current));
-			}
-			else {
-				this.synchronizer.learn(id, reply);
-			}
-		});
+		}
 		if (!taken.isEmpty()) {
 			this.events.assigned(from);
 		}
-		CompletionStage<Map<String, Throwable>> activated = this.activator.activate(taken);
-		this.synchronizer.applyAndPublish(dropped);
+		return new Started(taken, this.activator.activate(taken));
+	}
+
+	private void report(Map<String, ProcessRecord> orphans, List<ProcessRecord> taken,
+			CompletionStage<Map<String, Throwable>> activated, long from, HubObservation observation) {
 		activated.thenAccept((failures) -> {
 			recordDowntime(taken.size() - failures.size(), orphans.values());
 			Observer.end(observation, taken.size(), failures, null);
@@ -256,6 +250,10 @@ public final class Takeover {
 			.mapToLong((since) -> now - since)
 			.max()
 			.ifPresent((nanos) -> this.monitor.takenOver(running, Duration.ofNanos(nanos)));
+	}
+
+	private record Started(List<ProcessRecord> records, CompletionStage<Map<String, Throwable>> failures) {
+
 	}
 
 }

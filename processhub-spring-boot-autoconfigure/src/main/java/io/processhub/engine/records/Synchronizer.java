@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +115,22 @@ public final class Synchronizer {
 	public Duration lag() {
 		long now = this.context.now();
 		return Duration.ofNanos(this.behind.values().stream().mapToLong((since) -> now - since).max().orElse(0));
+	}
+
+	/**
+	 * Change the directory, then update the registry of this node and publish the changes
+	 * to the other nodes.
+	 * @param handler evaluates the replies and selects the changes to publish
+	 * @return completes with the result of the handler once the changes are published
+	 */
+	public <T> CompletionStage<T> commit(Collection<? extends SlotOperation> operations,
+			Function<DirectoryCommit, T> handler) {
+		return this.directory.change(operations).thenApply((replies) -> {
+			DirectoryCommit commit = new DirectoryCommit(this, replies);
+			T result = handler.apply(commit);
+			applyAndPublish(commit.changes());
+			return result;
+		});
 	}
 
 	/**
@@ -533,7 +550,7 @@ public final class Synchronizer {
 	 * assigned to their node.
 	 * @param first the current record of the first instance
 	 */
-	public List<RegistryChange> replacedBy(ProcessRecord first) {
+	List<RegistryChange> replacedBy(ProcessRecord first) {
 		return this.registry.replicas(first.id())
 			.stream()
 			.filter((replica) -> replica.node().equals(first.node()) && replica.revision() < first.revision())
