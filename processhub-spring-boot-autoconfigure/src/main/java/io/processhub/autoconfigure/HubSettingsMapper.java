@@ -29,6 +29,7 @@ import io.processhub.engine.HubEngineDurability;
 import io.processhub.engine.HubEnginePlacement;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.supervisor.SupervisorSettings;
+import io.processhub.time.Backoff;
 
 /**
  * Validates {@link HubProperties} and maps them to {@link HubEngineSettings}.
@@ -122,7 +123,7 @@ final class HubSettingsMapper {
 				properties.maxConcurrentStarts());
 	}
 
-	private SupervisorSettings.Backoff backoff(SupervisorProperties.Backoff backoff) {
+	private Backoff backoff(SupervisorProperties.Backoff backoff) {
 		String backoffPrefix = this.prefix + "supervisor.backoff.";
 		PropertyChecks.notNegative(backoffPrefix + "initial-delay", backoff.initialDelay());
 		PropertyChecks.between(backoffPrefix + "multiplier", backoff.multiplier(), 1, 1000);
@@ -133,8 +134,7 @@ final class HubSettingsMapper {
 					"The property '%1$smax-delay' is shorter than '%1$sinitial-delay'.".formatted(backoffPrefix),
 					"Make it as long or longer.", null);
 		}
-		return new SupervisorSettings.Backoff(backoff.initialDelay(), backoff.multiplier(), backoff.maxDelay(),
-				backoff.jitter());
+		return new Backoff(backoff.initialDelay(), backoff.multiplier(), backoff.maxDelay(), backoff.jitter());
 	}
 
 	private List<ProcessSpec> processes(HubProperties properties, HubProcesses beans) {

@@ -23,6 +23,7 @@ import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.time.Backoff;
 
 /**
  * Starts the processes that are listed in the configuration of the hub (cluster
@@ -34,7 +35,7 @@ final class ConfiguredProcesses {
 
 	private static final Log logger = LogFactory.getLog(ConfiguredProcesses.class);
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(2));
 
 	private final HubParts hub;
 
@@ -116,7 +117,7 @@ final class ConfiguredProcesses {
 	}
 
 	private void retryLater() {
-		this.hub.ports.scheduler().schedule(RETRY_DELAY, () -> this.hub.ports.background().execute(this::startMissing));
+		this.hub.context.retryLater(BACKOFF, this::startMissing);
 	}
 
 	/**

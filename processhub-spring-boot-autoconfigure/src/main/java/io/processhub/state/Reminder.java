@@ -14,6 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.process.When;
+import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
@@ -42,9 +43,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 		@Nullable String messageClass, byte[] message, long delay, long planned, int failures,
 		Map<String, String> context) {
 
-	private static final long INITIAL_BACKOFF = Duration.ofSeconds(1).toMillis();
-
-	private static final long MAX_BACKOFF = Duration.ofHours(1).toMillis();
+	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofSeconds(1), Duration.ofHours(1));
 
 	/**
 	 * How long after its scheduled time a failing reminder without a next occurrence is
@@ -119,7 +118,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 */
 	public @Nullable Reminder afterFailure(HubScheduler time) {
 		long now = Math.max(time.currentTimeMillis(), this.due);
-		long backoff = Math.min(MAX_BACKOFF, INITIAL_BACKOFF << Math.min(this.failures, 20));
+		long backoff = BACKOFF.nominalDelay(this.failures).toMillis();
 		Reminder next = next(time);
 		boolean over = (next != null) ? next.due <= now + backoff : now + backoff - this.planned > RETRY_LIMIT;
 		return over ? next : at(now + backoff, this.planned, this.failures + 1);

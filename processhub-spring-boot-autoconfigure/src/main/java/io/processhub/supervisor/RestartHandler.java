@@ -16,8 +16,8 @@ import io.processhub.logging.SafeLog;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnreadableStateException;
-import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.persistence.StatePersistence;
+import io.processhub.time.Backoff;
 
 /**
  * Cleans up after an instance that has crashed or ended by itself, and then restarts or

@@ -12,7 +12,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.supervisor.SupervisorSettings.Backoff;
+import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
@@ -102,14 +102,13 @@ final class RestartHistory {
 	 * timer's
 	 */
 	Duration delay(Backoff backoff, double random, boolean causedByMessage) {
-		double grown = backoff.initialDelay().toNanos() * Math.pow(backoff.multiplier(), steps());
-		double nanos = Math.min(grown, backoff.maxDelay().toNanos());
-		if (causedByMessage) {
-			nanos = Math.min(nanos, MAX_BACKOFF_AFTER_MESSAGE.toNanos());
+		Duration nominal = backoff.nominalDelay(steps());
+		if (causedByMessage && nominal.compareTo(MAX_BACKOFF_AFTER_MESSAGE) > 0) {
+			nominal = MAX_BACKOFF_AFTER_MESSAGE;
 		}
-		long delay = (long) (nanos * (1 - backoff.jitter() * random));
-		this.due = this.last + delay;
-		return Duration.ofNanos(delay);
+		Duration delay = backoff.jittered(nominal, random);
+		this.due = this.last + delay.toNanos();
+		return delay;
 	}
 
 	private int steps() {

@@ -70,7 +70,6 @@ import io.processhub.strategy.partition.Divergence;
 import io.processhub.strategy.redundancy.Singularity;
 import io.processhub.strategy.synchronization.PubSub;
 import io.processhub.supervisor.SupervisorSettings;
-import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.ProcessType.InstanceFactory;
@@ -80,6 +79,7 @@ import io.processhub.test.ManualTime;
 import io.processhub.testing.QueueingExecutor;
 import io.processhub.testing.ReferenceCodec;
 import io.processhub.testing.SlotCopies;
+import io.processhub.time.Backoff;
 
 /**
  * Hubs on one thread and a manual clock, in a cluster that keeps every message. Unlike

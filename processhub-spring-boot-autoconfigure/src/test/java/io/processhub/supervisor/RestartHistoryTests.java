@@ -9,7 +9,7 @@ import java.time.Duration;
 
 import org.junit.jupiter.api.Test;
 
-import io.processhub.supervisor.SupervisorSettings.Backoff;
+import io.processhub.time.Backoff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -39,12 +39,12 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
-import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.persistence.StateWriter;
+import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 

@@ -28,7 +28,6 @@ import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
-import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.Replica;
@@ -39,6 +38,7 @@ import io.processhub.supervisor.persistence.StateTransaction;
 import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.test.ManualTime;
 import io.processhub.testing.QueueingExecutor;
+import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 

@@ -24,8 +24,8 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubObservations;
 import io.processhub.process.ProcessContext;
 import io.processhub.propagation.Propagation;
-import io.processhub.supervisor.SupervisorSettings.Backoff;
 import io.processhub.supervisor.definition.Activation;
+import io.processhub.time.Backoff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.random.RandomGenerator;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -24,6 +25,7 @@ import io.processhub.cluster.direct.Links.HubLinks;
 import io.processhub.cluster.direct.Links.LinkListener;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler;
 import io.processhub.wire.WireException;
 
@@ -59,6 +61,8 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 
 	private final HubScheduler scheduler;
 
+	private final RandomGenerator random;
+
 	private final MemoryBudget memory;
 
 	private final RateLimitedLog warnings;
@@ -89,6 +93,7 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		this.membership = membership;
 		this.fallback = fallback;
 		this.scheduler = settings.scheduler();
+		this.random = settings.random();
 		this.memory = settings.memory();
 		this.warnings = new RateLimitedLog(logger, this.scheduler::nanoTime);
 		this.receiver = new GuardedReceiver(this.warnings);
@@ -193,6 +198,10 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 
 	Duration heartbeatTimeout() {
 		return this.membership.heartbeatTimeout();
+	}
+
+	Duration delay(Backoff backoff, int retries) {
+		return backoff.delay(retries, this.random);
 	}
 
 	long now() {

@@ -14,6 +14,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.direct.OutboundLane.Mode;
 import io.processhub.cluster.direct.Packet.Kind;
+import io.processhub.time.Backoff;
 
 /**
  * Manages the traffic with the same hub on one other member. Once a connection has been
@@ -41,9 +42,7 @@ final class Peer {
 	 */
 	private static final Duration INITIATOR_HEAD_START = Duration.ofMillis(300);
 
-	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
-
-	private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(10));
 
 	/**
 	 * The delay of an explicit acknowledgement, which is sent only if no outgoing message
@@ -92,7 +91,7 @@ final class Peer {
 	 */
 	private int fallbackKey;
 
-	private Duration backoff = INITIAL_BACKOFF;
+	private int retries;
 
 	private volatile long nextAttempt;
 
@@ -469,7 +468,7 @@ final class Peer {
 				return;
 			}
 			this.connecting = true;
-			this.nextAttempt = this.messaging.now() + this.backoff.toNanos();
+			this.nextAttempt = this.messaging.now() + BACKOFF.nominalDelay(this.retries).toNanos();
 		}
 		this.messaging.connect(this.member);
 	}
@@ -523,7 +522,7 @@ final class Peer {
 		}
 		this.greeted = true;
 		this.messaging.fallback().recordActivity(this.member);
-		this.backoff = INITIAL_BACKOFF;
+		this.retries = 0;
 		from.write(Packet.of(Kind.BEGIN, this.outgoing.firstUnacknowledged(), 0));
 		this.outgoing.oldest(Long.MAX_VALUE).forEach(from::write);
 		if (this.outgoing.hold()) {
@@ -556,7 +555,7 @@ final class Peer {
 			connect();
 		}
 		else {
-			this.messaging.schedule(INITIAL_BACKOFF, this::connect);
+			this.messaging.schedule(BACKOFF.initialDelay(), this::connect);
 		}
 	}
 
@@ -573,12 +572,11 @@ final class Peer {
 			if (refused && this.link == null && this.remoteIncarnation != 0) {
 				endSession(false);
 			}
-			this.nextAttempt = this.messaging.now() + this.backoff.toNanos();
+			Duration delay = this.messaging.delay(BACKOFF, this.retries++);
+			this.nextAttempt = this.messaging.now() + delay.toNanos();
 			if (this.remoteIncarnation != 0 && !this.peerClosed) {
-				this.messaging.schedule(this.backoff, this::connect);
+				this.messaging.schedule(delay, this::connect);
 			}
-			Duration longer = this.backoff.multipliedBy(2);
-			this.backoff = (longer.compareTo(MAX_BACKOFF) < 0) ? longer : MAX_BACKOFF;
 		}
 	}
 

@@ -44,6 +44,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
+import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
 
 /**
@@ -60,7 +61,7 @@ public final class DeclaredSets {
 	/**
 	 * The delay before retrying the restart of a process that is moving.
 	 */
-	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(100));
 
 	private final HubContext context;
 
@@ -318,12 +319,12 @@ public final class DeclaredSets {
 		}
 
 		private CompletionStage<Void> restartLater(List<StoredSpec> left) {
-			if (DeclaredSets.this.context.now() + RETRY_DELAY.toNanos() > this.deadline) {
+			if (DeclaredSets.this.context.now() + BACKOFF.maxDelay().toNanos() > this.deadline) {
 				left.forEach((spec) -> this.errors.put(spec.id(), new ProcessError(spec.id(), null, Reason.TIMEOUT,
 						"The process could not be restarted in time, and runs as before")));
 				return CompletableFuture.completedStage(null);
 			}
-			return DeclaredSets.this.context.after(RETRY_DELAY,
+			return DeclaredSets.this.context.retry(BACKOFF,
 					() -> learn(left.stream().map(StoredSpec::id).toList()).thenCompose((learned) -> restart(left)));
 		}
 

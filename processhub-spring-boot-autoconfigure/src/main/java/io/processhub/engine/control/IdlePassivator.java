@@ -41,6 +41,7 @@ import io.processhub.supervisor.CapturedState;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 
 /**
  * Passivates the processes of this node that have been idle for too long. A passivated
@@ -59,7 +60,7 @@ public final class IdlePassivator {
 
 	private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
 	private final HubContext context;
 
@@ -234,7 +235,7 @@ public final class IdlePassivator {
 	private CompletionStage<Void> removeRecordsOfSlot(Collection<ProcessRecord> records) {
 		return this.removal.abandon(records).handle((gone, failure) -> {
 			if (failure != null) {
-				return this.context.after(RETRY_DELAY, () -> removeRecordsOfSlot(records));
+				return this.context.retry(BACKOFF, () -> removeRecordsOfSlot(records));
 			}
 			records.forEach((record) -> this.router.reroute(record.id()));
 			return CompletableFuture.<Void>completedStage(null);

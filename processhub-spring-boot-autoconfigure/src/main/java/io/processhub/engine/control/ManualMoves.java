@@ -34,6 +34,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
+import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -45,7 +46,7 @@ import io.processhub.wire.WireWriter;
  */
 public final class ManualMoves {
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(100));
 
 	private final HubContext context;
 
@@ -144,11 +145,11 @@ public final class ManualMoves {
 	}
 
 	private CompletionStage<Void> retry(String id, HubNode target, long deadline) {
-		if (this.context.now() + RETRY_DELAY.toNanos() > deadline) {
+		if (this.context.now() + BACKOFF.maxDelay().toNanos() > deadline) {
 			throw refusal(id, "It was busy (starting, moving or being taken over) until the timeout of %d ms"
 				.formatted(this.timeout.toMillis()));
 		}
-		return this.context.after(RETRY_DELAY, () -> move(id, target, deadline));
+		return this.context.retry(BACKOFF, () -> move(id, target, deadline));
 	}
 
 	private CompletionStage<?> pin(Cluster cluster, String id, HubNode target, long deadline) {

@@ -33,6 +33,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.engine.view.Nodes;
+import io.processhub.time.Backoff;
 import io.processhub.time.Durations;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
@@ -50,7 +51,7 @@ public final class NodeCommands {
 	/**
 	 * The delay before a rebalance request that failed or timed out is sent again.
 	 */
-	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(500));
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -181,7 +182,7 @@ public final class NodeCommands {
 		return this.requests.ask(member, MessageKind.REBALANCE, 16, this.rebalanceTimeout, (writer) -> {
 		})
 			.thenApply((reply) -> Optional.ofNullable(readBlocked(reply)))
-			.exceptionallyCompose((failure) -> this.context.after(RETRY_DELAY, () -> rebalance(node)));
+			.exceptionallyCompose((failure) -> this.context.retry(BACKOFF, () -> rebalance(node)));
 	}
 
 	/**

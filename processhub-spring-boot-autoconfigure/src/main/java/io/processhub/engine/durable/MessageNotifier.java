@@ -33,6 +33,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
+import io.processhub.time.Backoff;
 import io.processhub.wire.WireWriter;
 
 /**
@@ -51,7 +52,7 @@ public final class MessageNotifier {
 	/**
 	 * The delay before a failed start is retried.
 	 */
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(10));
 
 	private final Set<String> pending = new LinkedHashSet<>();
 
@@ -153,7 +154,7 @@ public final class MessageNotifier {
 			ProcessRecord record = this.registry.get(id);
 			if (failure != null) {
 				this.unstartable.add(id);
-				this.context.later(RETRY_DELAY, () -> this.unstartable.remove(id));
+				this.context.retryLater(BACKOFF, () -> this.unstartable.remove(id));
 				this.warnings.warn(() -> "Durable messages wait for process '%s' of hub '%s', which does not start: %s"
 					.formatted(id, this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
 			}

@@ -33,6 +33,7 @@ import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableDelivery;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Recipient;
+import io.processhub.time.Backoff;
 
 /**
  * Reads durable messages for the processes of this node. Each process has at most one
@@ -58,7 +59,7 @@ public final class MessageReader {
 	 * The delay before retrying a process that is starting, is restarting or has a full
 	 * mailbox.
 	 */
-	private static final Duration RETRY_DELAY = Duration.ofMillis(25);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(25));
 
 	/**
 	 * The processes whose messages are to be read, in FIFO order.
@@ -163,7 +164,7 @@ public final class MessageReader {
 				next.add(batch);
 			}
 			else if (this.paused.add(id) && this.paused.size() == 1) {
-				this.context.later(RETRY_DELAY, () -> read(takePaused()));
+				this.context.retryLater(BACKOFF, () -> read(takePaused()));
 			}
 		}
 		return next;

@@ -20,6 +20,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageTransaction;
+import io.processhub.time.Backoff;
 import io.processhub.value.PeerVersions;
 
 /**
@@ -30,7 +31,7 @@ import io.processhub.value.PeerVersions;
  */
 public final class MessageTable {
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
 	private final DurableMessageSerializer serializer;
 
@@ -97,7 +98,7 @@ public final class MessageTable {
 	 */
 	CompletionStage<Boolean> changeWithRetries(BiConsumer<MessageStore, String> change) {
 		return change(change).exceptionallyCompose((failure) -> this.closed ? CompletableFuture.failedStage(failure)
-				: this.context.after(RETRY_DELAY, () -> changeWithRetries(change)));
+				: this.context.retry(BACKOFF, () -> changeWithRetries(change)));
 	}
 
 	boolean isClosed() {

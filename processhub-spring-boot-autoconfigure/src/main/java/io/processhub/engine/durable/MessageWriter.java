@@ -28,6 +28,7 @@ import io.processhub.store.EntryRefusedException;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.store.UncertainCommitException;
+import io.processhub.time.Backoff;
 
 /**
  * Commits the durable messages that belong to neither a transaction nor a state. Only one
@@ -53,7 +54,7 @@ public final class MessageWriter {
 
 	private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(500));
 
 	/**
 	 * The uncommitted messages, including those of the commit in flight.
@@ -133,9 +134,8 @@ public final class MessageWriter {
 				this.writeTask.trigger();
 				return failure != null && failed(batch, FailureCode.unwrap(failure));
 			})
-			.thenCompose(
-					(pause) -> pause ? this.context.after(RETRY_DELAY, () -> CompletableFuture.completedStage(null))
-							: CompletableFuture.completedStage(null));
+			.thenCompose((pause) -> pause ? this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null))
+					: CompletableFuture.completedStage(null));
 	}
 
 	private synchronized List<Pending> nextBatch() {

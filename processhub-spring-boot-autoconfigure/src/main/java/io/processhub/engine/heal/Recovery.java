@@ -35,6 +35,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.time.Backoff;
 
 /**
  * Recovers this node after a pause, or after it has joined another side of a network
@@ -57,7 +58,7 @@ public final class Recovery {
 
 	private static final int MAX_DEFERRED = 10_000;
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(100));
 
 	/**
 	 * How long a paused node that finds most other nodes gone waits to rejoin them before
@@ -229,7 +230,7 @@ public final class Recovery {
 		CompletionStage<Boolean> back = startingOver ? reloadAfterMerge() : checkMembership();
 		return back.handle((known, failure) -> {
 			if (failure != null || !known) {
-				this.context.scheduler().schedule(RETRY_DELAY, this.rejoining::trigger);
+				this.context.scheduler().schedule(this.context.delay(BACKOFF), this.rejoining::trigger);
 			}
 			else {
 				resume(startingOver, current);

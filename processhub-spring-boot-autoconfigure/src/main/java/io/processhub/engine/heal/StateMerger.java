@@ -28,6 +28,7 @@ import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.StateOffer;
 import io.processhub.supervisor.UnmergedState;
+import io.processhub.time.Backoff;
 
 /**
  * Resolves split-brain conflicts. If both sides of a network partition ran a process and
@@ -46,7 +47,7 @@ public final class StateMerger {
 	 */
 	private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
 	/**
 	 * The maximum number of deliveries in flight.
@@ -153,7 +154,8 @@ public final class StateMerger {
 				if (failure != null && FailureCode.unwrap(failure) instanceof MailboxFullException refusal
 						&& offer.id().equals(refusal.getProcessId()) && this.context.now() - deadline < 0) {
 					this.context.scheduler()
-						.schedule(RETRY_DELAY, () -> this.workers.execute(() -> deliver(offer, deadline)));
+						.schedule(this.context.delay(BACKOFF),
+								() -> this.workers.execute(() -> deliver(offer, deadline)));
 					return;
 				}
 				if (failure != null) {

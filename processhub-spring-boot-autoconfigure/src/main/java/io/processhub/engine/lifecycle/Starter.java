@@ -32,6 +32,7 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
 
 /**
@@ -46,7 +47,7 @@ public final class Starter {
 
 	private static final int MAX_HOPS = 3;
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(20);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(20));
 
 	/**
 	 * How long before its deadline a start stops waiting for a node with the required
@@ -192,12 +193,12 @@ public final class Starter {
 
 	private CompletionStage<Map<String, StartOutcome>> retry(ProcessStartRequest startRequest, long deadline,
 			@Nullable String why) {
-		boolean tooLate = this.context.now() + RETRY_DELAY.toNanos() - deadline >= 0;
+		boolean tooLate = this.context.now() + BACKOFF.maxDelay().toNanos() - deadline >= 0;
 		if (tooLate || startRequest.hops() > 0) {
 			return CompletableFuture.completedStage(this.startErrors.fail(startRequest.specs(),
 					tooLate ? Reason.TIMEOUT : Reason.UNAVAILABLE, String.valueOf(why)));
 		}
-		return this.context.after(RETRY_DELAY, () -> startWhenCertain(startRequest, deadline));
+		return this.context.retry(BACKOFF, () -> startWhenCertain(startRequest, deadline));
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.time.Backoff;
 
 /**
  * Remembers the moves that were aborted because the state of the process cannot be
@@ -20,7 +21,8 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 final class BlockedMoves {
 
-	private static final int MAX_DOUBLINGS = 6;
+	private static final Backoff BACKOFF = Backoff.exponential(DeferredMoves.BACKOFF,
+			DeferredMoves.BACKOFF.multipliedBy(64));
 
 	private final HubContext context;
 
@@ -36,7 +38,7 @@ final class BlockedMoves {
 	void block(Collection<String> ids) {
 		long now = this.context.now();
 		ids.forEach((id) -> this.attempts.compute(id,
-				(key, last) -> new Attempt(now, (last != null) ? Math.min(last.doublings() + 1, MAX_DOUBLINGS) : 0)));
+				(key, last) -> new Attempt(now, (last != null) ? last.retries() + 1 : 0)));
 	}
 
 	/**
@@ -45,7 +47,7 @@ final class BlockedMoves {
 	boolean isBackingOff(String id) {
 		Attempt last = this.attempts.isEmpty() ? null : this.attempts.get(id);
 		return last != null && this.supervisor.states().unserializable().containsKey(id)
-				&& this.context.now() - last.time() < DeferredMoves.BACKOFF.toNanos() << last.doublings();
+				&& this.context.now() - last.time() < BACKOFF.nominalDelay(last.retries()).toNanos();
 	}
 
 	/**
@@ -68,7 +70,7 @@ final class BlockedMoves {
 		this.attempts.clear();
 	}
 
-	private record Attempt(long time, int doublings) {
+	private record Attempt(long time, int retries) {
 	}
 
 }

@@ -37,6 +37,7 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.time.Backoff;
 
 /**
  * Resolves processes that were suspended on this node but have not moved. Each process
@@ -47,7 +48,7 @@ import io.processhub.supervisor.persistence.Assignment;
  */
 public final class MoveRollback {
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
 	private final HubContext context;
 
@@ -196,7 +197,7 @@ public final class MoveRollback {
 			return reassignLost(waiting).thenCompose(
 					(taken) -> MoveRollback.this.directory.read(waiting.keySet().stream().map(this.recordIds).toList()))
 				.thenCompose((replies) -> resumeOrReroute(waiting, replies))
-				.exceptionallyCompose((failure) -> MoveRollback.this.context.after(RETRY_DELAY, () -> settle(waiting)));
+				.exceptionallyCompose((failure) -> MoveRollback.this.context.retry(BACKOFF, () -> settle(waiting)));
 		}
 
 		/**

@@ -33,6 +33,7 @@ import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.supervisor.persistence.StateWriter;
+import io.processhub.time.Backoff;
 
 /**
  * Writes state to the directory for processes that wait for the write to complete. Each
@@ -43,7 +44,7 @@ import io.processhub.supervisor.persistence.StateWriter;
  */
 public final class DirectoryStateWriter implements StateWriter {
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(50));
 
 	private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -237,7 +238,7 @@ public final class DirectoryStateWriter implements StateWriter {
 					}
 				}
 				if (!again.isEmpty()) {
-					this.context.later(RETRY_DELAY, () -> again.forEach(this::add));
+					this.context.retryLater(BACKOFF, () -> again.forEach(this::add));
 				}
 				writeNext(slot);
 			});

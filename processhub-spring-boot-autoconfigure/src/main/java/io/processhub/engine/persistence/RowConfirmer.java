@@ -29,6 +29,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.time.Backoff;
 
 /**
  * Confirms that instances still own their stored processes. A successor raises the epoch
@@ -40,7 +41,7 @@ final class RowConfirmer {
 
 	private static final Log logger = LogFactory.getLog(RowConfirmer.class);
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
 	private final HubContext context;
 
@@ -102,7 +103,7 @@ final class RowConfirmer {
 			synchronized (this) {
 				this.waiting.addAll(batch.keySet());
 			}
-			this.context.later(RETRY_DELAY, this::next);
+			this.context.retryLater(BACKOFF, this::next);
 			this.warnings
 				.warn(() -> "Hub '%s' could not confirm in its store that it owns %d processes, and retries: %s"
 					.formatted(this.context.hubId(), ids.size(), ErrorText.withRoot(ex)));

@@ -41,6 +41,7 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.supervisor.persistence.StateTransaction;
 import io.processhub.supervisor.persistence.StateWriter;
+import io.processhub.time.Backoff;
 
 /**
  * Writes state to the store for processes that wait for the write to complete. A few
@@ -60,13 +61,7 @@ public final class StoreStateWriter implements StateWriter {
 	 */
 	private static final int REVISION_BITS = 20;
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
-
-	/**
-	 * The maximum backoff while the store is failing, as a multiple of
-	 * {@link #RETRY_DELAY}.
-	 */
-	private static final int MAX_BACKOFF_FACTOR = 10;
+	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(200), Duration.ofSeconds(2));
 
 	private final HubContext context;
 
@@ -95,7 +90,7 @@ public final class StoreStateWriter implements StateWriter {
 	private int batch;
 
 	/**
-	 * The number of consecutive failures, up to {@link #MAX_BACKOFF_FACTOR}.
+	 * The number of consecutive failures.
 	 */
 	private int failures;
 
@@ -188,11 +183,11 @@ public final class StoreStateWriter implements StateWriter {
 			failure = write(saves, states);
 		}
 		boolean more;
-		int delays;
+		int retries;
 		synchronized (this) {
 			this.writers--;
-			this.failures = (failure != null) ? Math.min(this.failures + 1, MAX_BACKOFF_FACTOR) : 0;
-			delays = this.failures;
+			this.failures = (failure != null) ? this.failures + 1 : 0;
+			retries = this.failures - 1;
 			more = !this.waiting.isEmpty();
 			this.batch = (failure != null) ? Math.max(1, saves.size() / 2) : Math.min(this.maxBatch, 2 * this.batch);
 			if (failure != null) {
@@ -202,7 +197,7 @@ public final class StoreStateWriter implements StateWriter {
 			}
 		}
 		if (failure != null) {
-			this.context.later(RETRY_DELAY.multipliedBy(delays), this::write);
+			this.context.later(this.context.delay(BACKOFF, retries), this::write);
 		}
 		else if (more) {
 			write();

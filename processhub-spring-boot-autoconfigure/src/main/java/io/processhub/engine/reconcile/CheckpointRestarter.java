@@ -14,6 +14,7 @@ import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.registry.Registry;
+import io.processhub.time.Backoff;
 
 /**
  * Restarts local processes from their last checkpoint after they have crashed and lost
@@ -24,7 +25,7 @@ import io.processhub.registry.Registry;
  */
 public final class CheckpointRestarter {
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
 	private final HubContext context;
 
@@ -61,7 +62,7 @@ public final class CheckpointRestarter {
 			}
 			this.takeover.claim(Map.of(id, record)).whenComplete((claimed, failure) -> {
 				if (failure != null) {
-					restart(id, epoch, RETRY_DELAY);
+					restart(id, epoch, this.context.delay(BACKOFF));
 				}
 			});
 		});

@@ -30,6 +30,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
+import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -53,7 +54,7 @@ public final class AbsenceCheck {
 
 	private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(100));
 
 	private final HubContext context;
 
@@ -139,7 +140,7 @@ public final class AbsenceCheck {
 				}
 			});
 			return open.isEmpty() ? CompletableFuture.completedStage(absent)
-					: this.context.after(RETRY_DELAY, () -> repeat(open, absent, deadline));
+					: this.context.retry(BACKOFF, () -> repeat(open, absent, deadline));
 		});
 	}
 

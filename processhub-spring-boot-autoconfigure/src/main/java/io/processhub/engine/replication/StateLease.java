@@ -5,6 +5,7 @@
 
 package io.processhub.engine.replication;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.HubContext;
+import io.processhub.time.Backoff;
 
 /**
  * The right of one activation of a process to write its register. The lease has no time
@@ -23,6 +25,12 @@ import io.processhub.engine.support.HubContext;
  * serves all writes and ownership checks that have been requested before. Thread-safe.
  */
 final class StateLease {
+
+	/**
+	 * The backoff between attempts to acquire a register. The wide jitter keeps two
+	 * competing nodes from preempting each other indefinitely.
+	 */
+	static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(4), Duration.ofMillis(512)).withJitter(0.5);
 
 	private final HubContext context;
 
@@ -270,7 +278,7 @@ final class StateLease {
 			this.renewalNeeded = true;
 			attempts = ++this.failures;
 		}
-		this.context.later(RetryDelay.after(attempts, this.context), this::run);
+		this.context.later(this.context.delay(BACKOFF, attempts - 1), this::run);
 	}
 
 	private record Request(BooleanSupplier alive, CompletableFuture<Void> done) {

@@ -138,7 +138,7 @@ final class StateLeases {
 						this.warnings.warn(() -> "Process '%s' in hub '%s' has not started yet because %s".formatted(id,
 								this.context.hubId(), ErrorText.message(FailureCode.unwrap(failure))));
 					}
-					this.context.later(RetryDelay.after(number, this.context),
+					this.context.later(this.context.delay(StateLease.BACKOFF, number - 1),
 							() -> attempt(entry, activation, previousSession, number + 1));
 				}
 				else {

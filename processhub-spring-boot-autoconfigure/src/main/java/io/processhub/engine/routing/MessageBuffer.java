@@ -40,6 +40,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.memory.KeyedQueues;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
+import io.processhub.time.Backoff;
 
 /**
  * Queues messages for processes that cannot be reached now, in order for each process. A
@@ -57,9 +58,7 @@ final class MessageBuffer {
 	 */
 	private static final Duration START_TIMEOUT = Duration.ofMillis(500);
 
-	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(5);
-
-	private static final Duration MAX_BACKOFF = Duration.ofMillis(100);
+	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(5), Duration.ofMillis(100));
 
 	private final HubContext context;
 
@@ -305,7 +304,7 @@ final class MessageBuffer {
 		if (why == Attempt.UNKNOWN && !queue.searching) {
 			resolve(id);
 		}
-		this.context.scheduler().schedule(queue.nextDelay(), () -> retry(id));
+		this.context.scheduler().schedule(this.context.delay(BACKOFF, queue.countRetry()), () -> retry(id));
 	}
 
 	private void resolve(String id) {
@@ -449,7 +448,7 @@ final class MessageBuffer {
 
 		private boolean checkingAbsence;
 
-		private Duration delay = INITIAL_BACKOFF;
+		private int retries;
 
 		private boolean draining;
 
@@ -528,10 +527,8 @@ final class MessageBuffer {
 			return again;
 		}
 
-		synchronized Duration nextDelay() {
-			Duration next = this.delay;
-			this.delay = (next.compareTo(MAX_BACKOFF) < 0) ? next.multipliedBy(2) : next;
-			return next;
+		synchronized int countRetry() {
+			return this.retries++;
 		}
 
 	}

@@ -27,6 +27,7 @@ import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 
 /**
  * Manages passivated processes, which have been idle for a while and exist only in the
@@ -40,7 +41,7 @@ public final class PassivatedProcesses {
 	 * The delay before the next attempt to activate a process that failed to start for a
 	 * due reminder.
 	 */
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(10));
 
 	private final HubContext context;
 
@@ -235,7 +236,7 @@ public final class PassivatedProcesses {
 	}
 
 	private Instant retryTime() {
-		return now().plus(RETRY_DELAY);
+		return now().plus(this.context.delay(BACKOFF));
 	}
 
 	/**

@@ -26,6 +26,7 @@ import io.processhub.store.EntryRefusedException;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 
 /**
  * Sends requests to the store asynchronously, on threads that may block, and optionally
@@ -37,9 +38,9 @@ public final class StoreRequests {
 
 	private static final Log logger = LogFactory.getLog(StoreRequests.class);
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
-	private static final Duration REFUSED_DELAY = Duration.ofSeconds(30);
+	private static final Backoff REFUSED_BACKOFF = Backoff.fixed(Duration.ofSeconds(30));
 
 	/**
 	 * How long a request is retried on behalf of a caller. Longer than the default call
@@ -74,7 +75,7 @@ public final class StoreRequests {
 	 * second.
 	 */
 	boolean isResponsive() {
-		return this.store.lag().compareTo(RETRY_DELAY) < 0;
+		return this.store.lag().compareTo(BACKOFF.maxDelay()) < 0;
 	}
 
 	/**
@@ -163,7 +164,7 @@ public final class StoreRequests {
 			if (deadline != Long.MAX_VALUE && (refused || this.context.now() >= deadline)) {
 				return CompletableFuture.<T>failedStage(failure);
 			}
-			return this.context.after(refused ? REFUSED_DELAY : RETRY_DELAY, () -> retry(attempt, deadline));
+			return this.context.retry(refused ? REFUSED_BACKOFF : BACKOFF, () -> retry(attempt, deadline));
 		}).thenCompose((stage) -> stage);
 	}
 

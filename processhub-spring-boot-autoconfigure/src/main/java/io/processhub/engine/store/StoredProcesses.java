@@ -41,6 +41,7 @@ import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 
 /**
  * Manages the rows of the hub's stored processes: takes ownership of a row when its
@@ -56,7 +57,7 @@ public final class StoredProcesses {
 	 */
 	public static final int BATCH = 500;
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
 	private static final Duration RETAKE_DELAY = Duration.ofSeconds(2);
 
@@ -172,7 +173,7 @@ public final class StoredProcesses {
 			.collect(Collectors.toSet());
 		return this.staleRows.remove().thenCompose((removed) -> this.taker.take(wanted)).handle((replies, failure) -> {
 			if (failure != null) {
-				return this.context.after(RETRY_DELAY, () -> take(batch, taken));
+				return this.context.retry(BACKOFF, () -> take(batch, taken));
 			}
 			synchronized (taken) {
 				replies.forEach((reply) -> taken(reply, inDoubt, taken));

@@ -26,6 +26,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 
 /**
  * Stops the instances on this node whose rows another node has taken. That happens during
@@ -37,7 +38,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 public final class SupersededInstances {
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
 	private final HubContext context;
 
@@ -122,7 +123,7 @@ public final class SupersededInstances {
 			.thenAccept((rows) -> rows.forEach((id, epoch) -> compare(id, taken.getOrDefault(id, epoch), epoch)))
 			.exceptionallyCompose((failure) -> {
 				this.pending.addAll(taken.keySet());
-				return this.context.after(RETRY_DELAY, () -> CompletableFuture.completedStage(null));
+				return this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null));
 			})
 			.thenRun(this.checks::trigger);
 	}
@@ -133,7 +134,7 @@ public final class SupersededInstances {
 		}
 		if (this.busy.contains(id)) {
 			// The target of a move takes the row while the process is still here
-			this.context.later(RETRY_DELAY, () -> check(List.of(id)));
+			this.context.retryLater(BACKOFF, () -> check(List.of(id)));
 		}
 		else {
 			this.fence.accept(id, this.supervisor.epoch(id));

@@ -6,8 +6,6 @@
 package io.processhub.engine.streams;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -20,6 +18,7 @@ import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.supervisor.MethodCall;
+import io.processhub.time.Backoff;
 
 /**
  * The subscriber's end of a subscription. It calls the streaming method, requests as many
@@ -29,9 +28,7 @@ import io.processhub.supervisor.MethodCall;
  */
 final class Inlet implements BufferedSubscription.Source {
 
-	private static final Duration INITIAL_BACKOFF = Duration.ofMillis(50);
-
-	private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
+	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(2));
 
 	private final Inlets inlets;
 
@@ -64,7 +61,7 @@ final class Inlet implements BufferedSubscription.Source {
 
 	private byte[] lastItem = new byte[0];
 
-	private Duration backoff = INITIAL_BACKOFF;
+	private int retries;
 
 	Inlet(Inlets inlets, StreamTransport transport, StreamRequest request, Flow.Subscriber<Object> subscriber,
 			Executor executor) {
@@ -162,8 +159,7 @@ final class Inlet implements BufferedSubscription.Source {
 				return;
 			}
 			this.stage = Stage.BACKING_OFF;
-			delay = this.backoff;
-			this.backoff = Collections.min(List.of(delay.multipliedBy(2), MAX_BACKOFF));
+			delay = this.transport.context().delay(BACKOFF, this.retries++);
 		}
 		this.transport.context().scheduler().schedule(delay, () -> {
 			synchronized (this) {
@@ -211,7 +207,7 @@ final class Inlet implements BufferedSubscription.Source {
 			}
 			complete = items.first() == this.received;
 			if (complete) {
-				this.backoff = INITIAL_BACKOFF;
+				this.retries = 0;
 				this.received += items.items().size();
 				this.lastItem = items.items().isEmpty() ? this.lastItem : items.items().get(items.items().size() - 1);
 				this.delivery.add(items.items());

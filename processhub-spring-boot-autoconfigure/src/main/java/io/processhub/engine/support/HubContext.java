@@ -20,6 +20,7 @@ import io.processhub.HubPartitionedException;
 import io.processhub.ProcessSpec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
@@ -63,6 +64,36 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 		CompletableFuture<Void> over = new CompletableFuture<>();
 		this.scheduler.schedule(delay, () -> over.complete(null));
 		return over.thenComposeAsync((waited) -> step.get(), this.background);
+	}
+
+	/**
+	 * Return the delay before a retry.
+	 * @param retries the number of retries so far
+	 */
+	public Duration delay(Backoff backoff, int retries) {
+		return backoff.delay(retries, this.random);
+	}
+
+	/**
+	 * Return the delay before a retry, for a backoff that does not grow.
+	 */
+	public Duration delay(Backoff backoff) {
+		return delay(backoff, 0);
+	}
+
+	/**
+	 * Retry an operation in the background after a backoff that does not grow.
+	 */
+	public void retryLater(Backoff backoff, Runnable task) {
+		later(delay(backoff), task);
+	}
+
+	/**
+	 * Retry an asynchronous step in the background after a backoff that does not grow.
+	 * @return completes with the result of the step
+	 */
+	public <T> CompletableFuture<T> retry(Backoff backoff, Supplier<? extends CompletionStage<T>> step) {
+		return after(delay(backoff), step);
 	}
 
 	/**

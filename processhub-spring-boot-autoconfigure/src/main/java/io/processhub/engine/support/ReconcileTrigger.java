@@ -14,6 +14,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import io.processhub.time.Backoff;
+
 /**
  * Triggers reconciliation rounds and sweeps ahead of their regular schedule.
  *
@@ -21,7 +23,7 @@ import java.util.function.Supplier;
  */
 public final class ReconcileTrigger {
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(500));
 
 	private final HubContext context;
 
@@ -51,7 +53,7 @@ public final class ReconcileTrigger {
 	 * Schedule a round after a short delay, to retry work that cannot be done now.
 	 */
 	public void reconcileLater() {
-		this.context.scheduler().schedule(RETRY_DELAY, this::reconcileNow);
+		this.context.scheduler().schedule(this.context.delay(BACKOFF), this::reconcileNow);
 	}
 
 	/**

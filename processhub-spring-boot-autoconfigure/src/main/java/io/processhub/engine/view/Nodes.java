@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +37,7 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
 import io.processhub.strategy.RedundancyStrategy;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -49,7 +51,7 @@ public final class Nodes {
 
 	private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(1);
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(250));
 
 	private static final int QUICK_RETRIES = 3;
 
@@ -70,6 +72,8 @@ public final class Nodes {
 	private final Requests requests;
 
 	private final HubScheduler scheduler;
+
+	private final RandomGenerator random;
 
 	private final ViewCalculator views;
 
@@ -151,6 +155,7 @@ public final class Nodes {
 		this.hub = context.hubId();
 		this.membership = membership;
 		this.scheduler = context.scheduler();
+		this.random = context.random();
 		this.views = new ViewCalculator(distribution, redundancy, context.types());
 		this.requests = requests;
 		this.listener = listener;
@@ -338,7 +343,7 @@ public final class Nodes {
 			}
 		}
 		if (again && this.membership.members().contains(member)) {
-			this.scheduler.schedule(RETRY_DELAY, () -> announceTo(member));
+			this.scheduler.schedule(BACKOFF.delay(0, this.random), () -> announceTo(member));
 		}
 		else {
 			refresh();
