@@ -11,6 +11,13 @@
 		<property name="checks" value="Javadoc|MatchXpath|RegexpSinglelineJava"/>
 	</module>
 
+	<!-- Only the packages of the API need @since -->
+	<module name="SuppressionSingleFilter">
+		<property name="files"
+				value="[\\/]io[\\/]processhub[\\/](?!(annotation|core|hook|observation|process|store|test)[\\/]\w+\.java$|strategy[\\/]|\w+\.java$)[\w\\/]+\.java$"/>
+		<property name="id" value="JavadocSince"/>
+	</module>
+
 	<module name="RegexpHeader">
 		<property name="header"
 				value="^/\*$\n^ \* Copyright 20\d\d(-20\d\d)? the ProcessHub authors$\n^ \* SPDX-License-Identifier: Apache-2\.0$\n^ \*/$\n^$\n"/>

@@ -26,7 +26,6 @@ import io.processhub.client.ProcessProxy.Mode;
  * @param mode the mode of the clients, unless the reference is durable
  * @param sendOptions the options for durable messages, or {@code null} if the reference
  * is not durable
- * @since 0.1.0
  */
 public record DefaultProcessReference(ReferenceTarget target, Mode mode,
 		@Nullable SendOptions sendOptions) implements ProcessReference {

@@ -20,7 +20,6 @@ import io.processhub.ProcessSpec;
  * start nothing
  * @param timeout how long to wait for a reply, or {@code null} for the call timeout of
  * the hub
- * @since 0.1.0
  */
 public record ProcessAddress(String id, @Nullable Integer replica, @Nullable ProcessSpec creation,
 		@Nullable Duration timeout) {

@@ -38,8 +38,6 @@ import io.processhub.work.WorkerFuture;
 
 /**
  * Turns the methods of an interface into messages to one process.
- *
- * @since 0.1.0
  */
 public final class ProcessProxy implements InvocationHandler {
 

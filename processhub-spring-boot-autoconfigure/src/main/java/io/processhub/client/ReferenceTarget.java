@@ -14,8 +14,6 @@ import io.processhub.SendOptions;
 /**
  * The target of a {@link DefaultProcessReference}, which supports all options of a
  * reference.
- *
- * @since 0.1.0
  */
 public interface ReferenceTarget extends ProcessProxy.Target {
 

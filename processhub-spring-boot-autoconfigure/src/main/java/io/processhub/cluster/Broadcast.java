@@ -9,8 +9,6 @@ package io.processhub.cluster;
  * Best-effort broadcast to the same hub on all other members. The cluster library
  * distributes the messages, which may be lost, delayed, duplicated or reordered, so users
  * of this interface need another way to recover missed messages. Thread-safe.
- *
- * @since 0.1.0
  */
 public interface Broadcast {
 

@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * @param application the name that distinguishes this application from others on the same
  * machine, or {@code null} if it is not known
  * @param kubernetes the settings of the Kubernetes discovery
- * @since 0.1.0
  */
 public record ClusterSettings(String name, int port, boolean portAutoIncrement, int portCount,
 		@Nullable String networkInterface, List<String> members, Discovery discovery, Detection detection,

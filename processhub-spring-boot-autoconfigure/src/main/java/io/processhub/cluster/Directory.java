@@ -22,8 +22,6 @@ import io.processhub.directory.SlotReply;
  * rejected if that id is not a member of the cluster in which the change arrives.
  * Implementations are thread-safe and never block. The returned stages may complete on
  * any thread.
- *
- * @since 0.1.0
  */
 public interface Directory {
 

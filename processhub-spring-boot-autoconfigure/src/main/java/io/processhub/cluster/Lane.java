@@ -8,8 +8,6 @@ package io.processhub.cluster;
 /**
  * The kinds of traffic between two nodes. Each kind is queued separately, so that it does
  * not block the others.
- *
- * @since 0.1.0
  */
 public enum Lane {
 

@@ -7,8 +7,6 @@ package io.processhub.cluster;
 
 /**
  * Reports the CPU and heap usage of this node.
- *
- * @since 0.1.0
  */
 public interface LoadSource {
 

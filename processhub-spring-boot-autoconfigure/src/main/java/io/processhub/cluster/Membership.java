@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A hub's view of the members of the cluster. Not every member runs the hub, and the hub
  * itself determines which members do. Implementations are thread-safe and never block.
- *
- * @since 0.1.0
  */
 public interface Membership {
 

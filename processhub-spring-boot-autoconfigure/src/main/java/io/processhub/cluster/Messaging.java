@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends messages to the same hub on other members, and receives messages from them.
  * Implementations are thread-safe and never block.
- *
- * @since 0.1.0
  */
 public interface Messaging {
 

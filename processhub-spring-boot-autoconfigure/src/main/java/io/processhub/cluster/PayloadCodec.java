@@ -18,8 +18,6 @@ import io.processhub.value.ValueRefusedException;
  * Serializes and deserializes application values: arguments, messages, replies and state.
  * Thread-safe. A codec may block the first time that it encounters a type, so it must not
  * be used on a thread of the cluster library.
- *
- * @since 0.1.0
  */
 public interface PayloadCodec {
 

@@ -7,8 +7,6 @@ package io.processhub.cluster;
 
 /**
  * A handle to a registered listener or handler, which is removed by closing the handle.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface Registration extends AutoCloseable {

@@ -15,8 +15,6 @@ import org.springframework.scheduling.support.CronExpression;
 
 /**
  * Evaluates cron expressions with the same syntax as Spring's {@code @Scheduled}.
- *
- * @since 0.1.0
  */
 public final class CronTimes {
 

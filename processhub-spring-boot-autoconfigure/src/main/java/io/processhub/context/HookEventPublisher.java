@@ -6,6 +6,7 @@
 package io.processhub.context;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
@@ -26,8 +27,6 @@ import io.processhub.hook.HookPayload;
 /**
  * Publishes the hook payloads of the hubs as application events. Only the hooks for which
  * the context has a listener are published.
- *
- * @since 0.1.0
  */
 public final class HookEventPublisher implements SmartInitializingSingleton, DisposableBean {
 

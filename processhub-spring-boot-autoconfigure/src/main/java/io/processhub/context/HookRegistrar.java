@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -38,8 +39,6 @@ import io.processhub.hook.HookPayload;
 /**
  * Registers {@link HookHandler} beans, {@link ChildDataAlterer} beans and
  * {@link ProcessHubHook} methods with the hubs before any hub starts.
- *
- * @since 0.1.0
  */
 public final class HookRegistrar implements SmartInitializingSingleton, DisposableBean {
 

@@ -33,8 +33,6 @@ import org.springframework.core.Ordered;
  * hubs keep running without local processes, so that beans that stop later can still make
  * calls. On the last node of the cluster, processes keep running until all beans that use
  * the hubs have been destroyed.
- *
- * @since 0.1.0
  */
 public final class HubBeanOrder
 		implements SmartInitializingSingleton, ApplicationListener<ContextClosedEvent>, Ordered {

@@ -14,8 +14,6 @@ import io.processhub.ProcessHubException;
 /**
  * Thrown at startup when the beans or properties that configure the hubs are invalid.
  * Carries a description of the problem and a suggested action for the failure analysis.
- *
- * @since 0.1.0
  */
 public class HubConfigurationException extends ProcessHubException {
 

@@ -27,8 +27,6 @@ import io.processhub.annotation.HubProcess;
  * process types with the same name. The second such bean that a component scan finds gets
  * its hub id appended to the bean name. Backs off if the application has registered its
  * own generator.
- *
- * @since 0.1.0
  */
 public final class HubProcessBeanNames
 		implements BeanNameGenerator, ApplicationContextInitializer<ConfigurableApplicationContext> {

@@ -36,8 +36,6 @@ import io.processhub.supervisor.definition.ProcessType;
 /**
  * Finds the {@link HubProcess} bean definitions of an application, validates them and
  * converts them to process types. No bean is instantiated.
- *
- * @since 0.1.0
  */
 public final class HubProcessScanner {
 

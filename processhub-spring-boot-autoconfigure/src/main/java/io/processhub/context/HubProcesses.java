@@ -21,7 +21,6 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param states the state type by type name, for the process types whose state type is
  * known
  * @param processes the processes to start with the hub
- * @since 0.1.0
  */
 public record HubProcesses(Map<String, ProcessType> types, Map<String, Class<?>> arguments, Map<String, Type> states,
 		List<ProcessSpec> processes) {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -17,8 +18,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 /**
  * Rejects process beans in a child context whose hubs belong to a parent context. Those
  * hubs are already running and know only the process types of the parent.
- *
- * @since 0.1.0
  */
 public final class InheritedHubsCheck implements SmartInitializingSingleton {
 

@@ -16,8 +16,6 @@ import io.processhub.supervisor.TransactionListener;
 
 /**
  * A hub on this node that is started and stopped with the application.
- *
- * @since 0.1.0
  */
 public interface ManagedHub {
 

@@ -38,8 +38,6 @@ import io.processhub.supervisor.TransactionListener;
  * The hubs start before the other lifecycle beans and stop after them. If a
  * {@link HubBeanOrder} is present, closing the context defers the stop until beans are
  * destroyed. All hubs start and stop concurrently.
- *
- * @since 0.1.0
  */
 public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Source, SmartLifecycle, DisposableBean {
 

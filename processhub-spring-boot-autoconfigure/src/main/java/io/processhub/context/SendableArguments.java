@@ -16,8 +16,6 @@ import io.processhub.value.ValueRefusedException;
 /**
  * Checks that the arguments of the processes that start with a hub can be serialized for
  * other nodes, and reports which part of an argument cannot.
- *
- * @since 0.1.0
  */
 public final class SendableArguments {
 

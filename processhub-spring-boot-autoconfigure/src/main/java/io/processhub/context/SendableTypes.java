@@ -27,8 +27,6 @@ import io.processhub.value.ValueRefusedException;
 /**
  * Warns at startup about declared types that can never be sent between nodes. This is
  * only a warning, because such types work on a single node.
- *
- * @since 0.1.0
  */
 public final class SendableTypes {
 

@@ -32,8 +32,6 @@ import io.processhub.logging.RateLimitedLog;
  * <p>
  * This class is thread-safe. It uses a single lock, which is never acquired from a web
  * server callback.
- *
- * @since 0.1.0
  */
 public final class DashboardFeed implements SmartLifecycle {
 

@@ -28,8 +28,6 @@ import io.processhub.core.ProcessHubs;
 /**
  * Serves the dashboard in a WebFlux application, so that the application's web filters
  * apply to it.
- *
- * @since 0.1.0
  */
 public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 

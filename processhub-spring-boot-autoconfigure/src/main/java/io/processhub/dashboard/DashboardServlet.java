@@ -24,8 +24,6 @@ import io.processhub.core.ProcessHubs;
 /**
  * Serves the dashboard in a servlet application. Must be mapped to a path and everything
  * below it.
- *
- * @since 0.1.0
  */
 public final class DashboardServlet extends HttpServlet {
 

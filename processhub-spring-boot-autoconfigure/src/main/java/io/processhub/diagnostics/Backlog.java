@@ -19,7 +19,6 @@ import io.processhub.MessageInfo;
  * @param groups the groups of similar messages, the largest first
  * @param complete whether all messages have been counted
  * @param failure why the store could not be read, or {@code null} if it could
- * @since 0.1.0
  */
 public record Backlog(List<Group> groups, boolean complete, @Nullable String failure) {
 

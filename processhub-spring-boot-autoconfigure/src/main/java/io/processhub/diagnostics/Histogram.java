@@ -15,8 +15,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Counts the messages of one method in an interval: by the duration of the handler, with
  * four buckets for each power of two, and by their failures. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class Histogram {
 

@@ -11,8 +11,6 @@ import io.processhub.ProcessHubException;
 
 /**
  * Diagnostics for one running hub. No method blocks.
- *
- * @since 0.1.0
  */
 public interface HubDiagnostics {
 

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param failedProcesses the number of processes that have failed permanently
  * @param nodes the nodes, oldest first
  * @param backlog the durable messages, or {@code null} if the hub has no table for them
- * @since 0.1.0
  */
 public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @Nullable Backlog backlog) {
 

@@ -16,8 +16,6 @@ import io.processhub.time.HubScheduler;
 
 /**
  * The {@link MethodStatistics} of a hub on this node. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class MessageStatistics {
 

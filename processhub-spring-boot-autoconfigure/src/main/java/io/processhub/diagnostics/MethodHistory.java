@@ -18,7 +18,6 @@ import io.processhub.wire.WireWriter;
  * @param type the process type
  * @param method the method, or the class of the messages
  * @param intervals the histograms, of which the last one is still incomplete
- * @since 0.1.0
  */
 public record MethodHistory(String type, String method, List<Histogram> intervals) {
 

@@ -19,8 +19,6 @@ import io.processhub.observation.MethodFigures;
 /**
  * The messages of one method on this node, in total and over the last five minutes. The
  * intervals rotate when a message is recorded, so there is no timer. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class MethodStatistics implements MethodFigures {
 

@@ -22,7 +22,6 @@ import io.processhub.wire.WireWriter;
  * @param stateProblems the number of processes whose state cannot be handed over
  * @param processes what the processes are doing
  * @param methods the methods that have had messages in the last five minutes
- * @since 0.1.0
  */
 public record NodeReport(Duration window, int workerThreads, long memoryUsed, long memoryLimit, Duration storeLag,
 		int stateProblems, ProcessLoad processes, List<MethodHistory> methods) {

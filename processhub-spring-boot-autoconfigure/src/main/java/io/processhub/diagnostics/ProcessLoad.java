@@ -19,7 +19,6 @@ import io.processhub.wire.WireWriter;
  * @param types the types that have running handlers or waiting messages
  * @param mailboxes the deepest mailboxes, the deepest first
  * @param handlers the slowest running handler of each method, the slowest first
- * @since 0.1.0
  */
 public record ProcessLoad(List<Type> types, List<Mailbox> mailboxes, List<Handler> handlers) {
 

@@ -23,8 +23,6 @@ import io.processhub.diagnostics.Histogram.Failure;
 /**
  * Converts a report to the maps and lists of its JSON, which the Actuator endpoint and
  * the dashboard share. The names are part of the public API.
- *
- * @since 0.1.0
  */
 public final class ReportJson {
 

@@ -7,8 +7,6 @@ package io.processhub.directory;
 
 /**
  * Detects leading and trailing whitespace, which makes an id look like a different id.
- *
- * @since 0.1.0
  */
 public final class Ids {
 

@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 /**
  * The labels that a process requires of its node. A label is written as
  * {@code name=value}, or as a name alone, which matches any value except {@code false}.
- *
- * @since 0.1.0
  */
 public final class Labels {
 

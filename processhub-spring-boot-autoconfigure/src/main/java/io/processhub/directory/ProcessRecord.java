@@ -28,7 +28,6 @@ import io.processhub.wire.WireWriter;
  * be retried safely
  * @param handover the state that the next instance starts with, until that instance has
  * received it, or {@code null}
- * @since 0.1.0
  */
 public record ProcessRecord(StoredSpec spec, String node, long incarnation, long epoch, long revision,
 		ProcessState state, int restarts, long token, byte @Nullable [] handover) {

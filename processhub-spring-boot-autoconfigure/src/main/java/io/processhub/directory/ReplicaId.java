@@ -9,8 +9,6 @@ package io.processhub.directory;
  * The ids under which the directory keeps the instances of a process. The first instance
  * uses the process id. An additional replica uses the process id followed by a separator
  * and its replica number.
- *
- * @since 0.1.0
  */
 public final class ReplicaId {
 

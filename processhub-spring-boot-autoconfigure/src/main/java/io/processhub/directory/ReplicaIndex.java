@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 /**
  * An index of the additional replicas of each process. Only one thread at a time may
  * change it, but other threads may read concurrently.
- *
- * @since 0.1.0
  */
 public final class ReplicaIndex {
 

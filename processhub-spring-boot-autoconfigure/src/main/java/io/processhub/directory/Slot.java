@@ -36,8 +36,6 @@ import io.processhub.wire.WireWriter;
  * are backups. Such a slot continues far above the sender's revision, and counts as
  * incomplete up to there: a missing record with a lower revision was lost rather than
  * removed, and may be restored from a registry.
- *
- * @since 0.1.0
  */
 public final class Slot {
 

@@ -19,8 +19,6 @@ import io.processhub.wire.WireWriter;
 
 /**
  * A command to one slot, which either changes its records or queries them.
- *
- * @since 0.1.0
  */
 public sealed interface SlotCommand {
 

@@ -18,8 +18,6 @@ import io.processhub.wire.WireWriter;
  * An atomic change to the record of one process. An operation either succeeds or has no
  * effect. The tokens of operations make them idempotent: a retry with the same token
  * succeeds again.
- *
- * @since 0.1.0
  */
 public sealed interface SlotOperation {
 

@@ -22,7 +22,6 @@ import io.processhub.wire.WireWriter;
  * @param outcomes the outcome of each operation, in the order of the command; empty for a
  * query of records
  * @param records the queried records
- * @since 0.1.0
  */
 public record SlotReply(long revision, long incompleteUpToRevision, long digest, List<Outcome> outcomes,
 		List<ProcessRecord> records) {

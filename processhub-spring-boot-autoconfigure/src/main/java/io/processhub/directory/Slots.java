@@ -11,8 +11,6 @@ import java.util.stream.IntStream;
 /**
  * The hash functions that map ids to slots and compute the digest of a slot. They must
  * give the same results on every node and in every release.
- *
- * @since 0.1.0
  */
 public final class Slots {
 

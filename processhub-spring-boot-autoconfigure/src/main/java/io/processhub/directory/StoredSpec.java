@@ -30,7 +30,6 @@ import io.processhub.wire.WireWriter;
  * @param metadata the metadata
  * @param places the placement constraints, {@link #nodes()} and {@link #labels()}. They
  * share one list so that nodes of a release without labels preserve the labels
- * @since 0.1.0
  */
 public record StoredSpec(String id, String type, byte @Nullable [] argument, RestartPolicy restart,
 		long shutdownTimeout, @Nullable String tag, Map<String, String> metadata, List<String> places) {

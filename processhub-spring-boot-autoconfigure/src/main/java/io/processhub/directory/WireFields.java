@@ -13,8 +13,6 @@ import io.processhub.wire.WireReader;
  * Reads and validates the fields that records and messages have in common. Validation
  * matters most for revisions: they can only grow, so one that is out of range would make
  * its slot unusable.
- *
- * @since 0.1.0
  */
 public final class WireFields {
 

@@ -65,8 +65,6 @@ import io.processhub.supervisor.handler.MethodInvocation;
  * The entry point to the engine, representing one hub on this node. This class is
  * thread-safe, and none of its methods block. Methods without Javadoc are documented in
  * {@link ProcessHubOperations}.
- *
- * @since 0.1.0
  */
 public final class HubEngine {
 

@@ -20,7 +20,6 @@ import java.time.Duration;
  * @param batchSize the maximum number of snapshots in one write to the store
  * @param writers the number of threads that write snapshots to the store
  * @param keepRemoved how long the store keeps the tombstones of removed processes
- * @since 0.1.0
  */
 public record HubEngineDurability(Duration checkpointInterval, int startWithNodes, Duration startTimeout,
 		boolean copiedInOutages, int batchSize, int writers, Duration keepRemoved) {

@@ -11,8 +11,6 @@ import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Creates hub engines and connects them to their ports.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface HubEngineFactory {

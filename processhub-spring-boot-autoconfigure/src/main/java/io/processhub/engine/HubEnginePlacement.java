@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param labels the labels of this node, by name
  * @param maxMoveDelay how long a process may postpone its migration, or {@code null} for
  * no limit
- * @since 0.1.0
  */
 public record HubEnginePlacement(@Nullable String zone, Map<String, String> labels, @Nullable Duration maxMoveDelay) {
 

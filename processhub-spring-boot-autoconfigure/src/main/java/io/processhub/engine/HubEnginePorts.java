@@ -45,7 +45,6 @@ import io.processhub.time.HubScheduler;
  * block too, and still run when handlers have blocked all workers
  * @param store the process store, or {@code null} if there is none
  * @param memory the memory budget that the queues of all hubs on this node share
- * @since 0.1.0
  */
 public record HubEnginePorts(Membership membership, Directory directory, Messaging messaging, Broadcast broadcast,
 		PayloadCodec codec, HubScheduler scheduler, Executor workers, Executor background, ThreadFactory loopThreads,

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.ProcessSpec;
 import io.processhub.supervisor.SupervisorSettings;
-
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a hub engine.
@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * node
  * @param placement the zone and labels of this node, and how long migrations can be
  * postponed
- * @since 0.1.0
  */
 public record HubEngineSettings(String hubId, @Nullable String nodeName, Duration discoveryInterval,
 		Duration purgeInterval, Duration callTimeout, Duration migrationBaseTimeout, Duration deadlockRecoveryTimeout,

@@ -20,7 +20,6 @@ import io.processhub.store.ProcessStore;
  * @param executor runs the calls to the store, which may block
  * @param messages the policy for durable messages, or {@code null} if they are not
  * available
- * @since 0.1.0
  */
 public record HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages) {
 

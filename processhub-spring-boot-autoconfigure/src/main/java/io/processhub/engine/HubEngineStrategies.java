@@ -20,7 +20,6 @@ import io.processhub.strategy.SynchronizationStrategy;
  * @param synchronization decides how registry changes are propagated
  * @param partitionTolerance decides whether this side of a network partition may keep
  * working
- * @since 0.1.0
  */
 public record HubEngineStrategies(DistributionStrategy distribution, RedundancyStrategy redundancy,
 		MigrationStrategy migration, SynchronizationStrategy synchronization,

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes exceptions safely. An exception from user code may throw from its own
  * methods, have an endless chain of causes, or have a very long message.
- *
- * @since 0.1.0
  */
 public final class ErrorText {
 

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Logs a limited number of warnings in each ten-second window. Further warnings are
  * counted, and their number is appended to the next one that is logged. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class RateLimitedLog {
 

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * Logs exceptions from user code. The methods of such an exception may throw, and most
  * loggers propagate that failure. In that case, the message is logged without the stack
  * trace.
- *
- * @since 0.1.0
  */
 public final class SafeLog {
 

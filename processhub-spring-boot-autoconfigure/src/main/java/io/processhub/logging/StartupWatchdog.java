@@ -21,8 +21,6 @@ import org.springframework.util.ClassUtils;
 /**
  * Logs periodically what a blocking step of the startup is waiting for, until it is
  * closed.
- *
- * @since 0.1.0
  */
 public final class StartupWatchdog implements AutoCloseable {
 

@@ -11,8 +11,6 @@ import java.util.Map;
 /**
  * Counts the bytes of queues that exist only while they hold messages, such as the calls
  * in flight to each process. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class KeyedQueues {
 

@@ -10,8 +10,6 @@ import java.util.Arrays;
 
 /**
  * A buffer that throws a {@link SizeLimitException} instead of growing beyond a limit.
- *
- * @since 0.1.0
  */
 public class LimitedOutputStream extends ByteArrayOutputStream {
 

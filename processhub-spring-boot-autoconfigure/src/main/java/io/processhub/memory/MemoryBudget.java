@@ -16,8 +16,6 @@ import org.springframework.util.Assert;
  * <p>
  * The first {@link #ALLOWANCE} bytes of a queue are not counted. A small message for an
  * idle process is therefore never refused, and does not touch the shared counter.
- *
- * @since 0.1.0
  */
 public final class MemoryBudget {
 

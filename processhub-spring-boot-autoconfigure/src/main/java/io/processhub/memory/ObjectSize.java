@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * Estimates the heap that a value takes, without serializing it. The estimate covers
  * arrays, strings, the containers of the JDK, and the fields of other classes except
  * transient ones. A shared object is included once for each reference to it.
- *
- * @since 0.1.0
  */
 public final class ObjectSize {
 

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Raises the size limit of the codecs for one serialization. The limit is bound to the
  * thread because it has to pass through codec interfaces that applications implement.
- *
- * @since 0.1.0
  */
 public final class SizeLimit {
 

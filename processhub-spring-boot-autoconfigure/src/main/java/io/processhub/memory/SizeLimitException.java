@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown as soon as a value that is being serialized exceeds its size limit.
- *
- * @since 0.1.0
  */
 public final class SizeLimitException extends IllegalStateException {
 

@@ -11,8 +11,6 @@ import java.util.Map;
 /**
  * Captures thread-local values from the sender of a message, and sets them on the thread
  * that handles the message. Thread-safe.
- *
- * @since 0.1.0
  */
 public interface Propagation {
 

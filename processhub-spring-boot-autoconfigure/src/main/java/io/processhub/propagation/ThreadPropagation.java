@@ -23,8 +23,6 @@ import io.processhub.logging.ErrorText;
  * Propagates the values whose names the application has configured. A name refers to the
  * {@code ThreadLocalAccessor} with that key if there is one, and otherwise to an MDC
  * entry. Also adds the hub id and the process id to the MDC of each handler.
- *
- * @since 0.1.0
  */
 public final class ThreadPropagation implements Propagation {
 

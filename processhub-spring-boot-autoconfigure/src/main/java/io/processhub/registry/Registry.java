@@ -35,8 +35,6 @@ import io.processhub.directory.Slots;
  * highest revision wins. A removed id keeps a tombstone for a while, so that late updates
  * for it are recognized as stale. This class is thread-safe, and lookups of records take
  * no lock.
- *
- * @since 0.1.0
  */
 public final class Registry {
 

@@ -20,7 +20,6 @@ import io.processhub.wire.WireWriter;
  * @param record the record after the change, or {@code null} if it was removed
  * @param incarnation the incarnation that was permanently removed, or 0 if there is none
  * or it is unknown
- * @since 0.1.0
  */
 public record RegistryChange(String id, long revision, @Nullable ProcessRecord record, long incarnation) {
 

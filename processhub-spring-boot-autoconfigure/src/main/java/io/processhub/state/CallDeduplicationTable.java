@@ -27,8 +27,6 @@ import io.processhub.wire.WireWriter;
  * The calls of one node have increasing ids. For each calling node, the table keeps the
  * highest id that it has evicted. For a retried call up to that id, it is unknown whether
  * the call was handled. This class is not thread-safe.
- *
- * @since 0.1.0
  */
 public final class CallDeduplicationTable {
 

@@ -20,7 +20,6 @@ import io.processhub.store.StoreCodec;
  * @param version the {@code stateVersion} of the process class, at least 1. A node with a
  * lower version refuses the state, because it would drop the fields that it does not know
  * @param bytes the serialized state, which must not be modified
- * @since 0.1.0
  */
 public record EncodedState(Encoding encoding, int version, byte[] bytes) {
 

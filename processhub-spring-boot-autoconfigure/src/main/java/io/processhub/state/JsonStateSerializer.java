@@ -29,7 +29,6 @@ import io.processhub.value.PeerVersions;
  * lists and maps
  * @param upgrade converts state with an earlier {@code stateVersion}, or {@code null} if
  * such state is read like the current version
- * @since 0.1.0
  */
 public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> argumentType,
 		@Nullable StateUpgrade<?> upgrade) {

@@ -15,8 +15,6 @@ import io.processhub.store.StateCommit;
  * A durable message that a stored process has sent or handled, and that has not been
  * committed yet. It is included in each snapshot of the process until one of them has
  * been saved.
- *
- * @since 0.1.0
  */
 public final class PendingMessage {
 

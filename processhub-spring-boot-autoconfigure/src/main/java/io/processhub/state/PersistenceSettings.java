@@ -18,7 +18,6 @@ import io.processhub.annotation.Durability;
  * not stored needs one too, to read state from nodes that do store the type
  * @param access the access to {@code @ProcessState} fields, or {@code null} if the class
  * has none
- * @since 0.1.0
  */
 public record PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
 		@Nullable StateAccess access) {

@@ -37,7 +37,6 @@ import io.processhub.wire.WireWriter;
  * failed handler is being retried
  * @param failures the number of consecutive failures of the handler
  * @param context the propagated context values at the time the reminder was set, by name
- * @since 0.1.0
  */
 public record Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long maxLateness,
 		@Nullable String messageClass, byte[] message, long delay, long planned, int failures,

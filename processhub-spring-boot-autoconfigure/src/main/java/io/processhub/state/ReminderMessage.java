@@ -24,7 +24,6 @@ import io.processhub.cluster.PayloadCodec;
  *
  * @param type the class name of the message if it is JSON, otherwise {@code null}
  * @param bytes the serialized message
- * @since 0.1.0
  */
 public record ReminderMessage(@Nullable String type, byte[] bytes) {
 

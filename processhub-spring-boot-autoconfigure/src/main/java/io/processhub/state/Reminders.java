@@ -25,7 +25,6 @@ import io.processhub.wire.WireWriter;
  * keeps the reminders that it was taken with.
  *
  * @param byName the reminders
- * @since 0.1.0
  */
 public record Reminders(Map<String, Reminder> byName) {
 

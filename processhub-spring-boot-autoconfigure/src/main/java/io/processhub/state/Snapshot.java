@@ -21,7 +21,6 @@ import io.processhub.wire.WireReader;
  * @param reminders the reminders
  * @param messages the durable messages that were sent or handled on the way to the state.
  * They are committed with the snapshot, but are not part of its bytes
- * @since 0.1.0
  * @see SnapshotFormat
  */
 public record Snapshot(@Nullable EncodedState state, byte @Nullable [] handledCalls, Reminders reminders,

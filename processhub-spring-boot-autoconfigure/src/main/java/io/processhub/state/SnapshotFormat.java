@@ -32,8 +32,6 @@ import io.processhub.wire.WireWriter;
  * control character. JSON from a node that does not store the process type is preceded by
  * a blank, which nodes of {@code 96ec812d} skip as white space. The store keeps version,
  * value and book in separate columns.
- *
- * @since 0.1.0
  */
 public final class SnapshotFormat {
 

@@ -10,8 +10,6 @@ import io.processhub.process.HandoverAware;
 /**
  * Gives access to the state of an instance that does not implement {@link HandoverAware}
  * itself.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface StateAccess {

@@ -19,7 +19,6 @@ import io.processhub.memory.SizeLimitException;
  *
  * @param settings the persistence settings of the type
  * @param codec the codec for values that are not JSON
- * @since 0.1.0
  */
 public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) {
 

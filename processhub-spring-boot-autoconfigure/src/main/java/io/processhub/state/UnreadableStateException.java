@@ -12,8 +12,6 @@ import java.util.stream.Collectors;
  * Thrown when an instance cannot start with the state that was handed over to it. Either
  * the class has changed so much that this node cannot read the state, or the instance
  * rejects it. Another node may still be able to use the state.
- *
- * @since 0.1.0
  */
 public final class UnreadableStateException extends RuntimeException {
 

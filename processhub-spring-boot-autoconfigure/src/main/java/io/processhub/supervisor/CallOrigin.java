@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The handlers on whose behalf a call is made. The callbacks of the reply inherit the
  * origin, so that a {@link Bulkhead} recognizes a chain of calls on any thread.
- *
- * @since 0.1.0
  */
 public final class CallOrigin {
 

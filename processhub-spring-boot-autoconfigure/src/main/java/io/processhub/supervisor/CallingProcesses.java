@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Tracks the processes of this node in their role as callers: the messages that they send
  * and the processes that they wait for. The current process is the one whose code the
  * calling thread is running. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class CallingProcesses {
 

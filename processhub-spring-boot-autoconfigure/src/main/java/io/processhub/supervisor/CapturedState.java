@@ -18,7 +18,6 @@ import io.processhub.state.Snapshot;
  * @param oversized the snapshot of a state that is too large for the directory, or
  * {@code null}; {@code state} is then the fallback in case the snapshot cannot be
  * delivered
- * @since 0.1.0
  */
 public record CapturedState(long epoch, byte @Nullable [] state, @Nullable Snapshot oversized) {
 

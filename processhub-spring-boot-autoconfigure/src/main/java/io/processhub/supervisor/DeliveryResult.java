@@ -7,8 +7,6 @@ package io.processhub.supervisor;
 
 /**
  * The result of delivering a message to a process on this node.
- *
- * @since 0.1.0
  */
 public enum DeliveryResult {
 

@@ -21,8 +21,6 @@ import io.processhub.supervisor.persistence.StoreCommits;
 /**
  * A durable message in a mailbox. It is never forwarded to another node: if it is not
  * handled here, it stays in the store and is read again.
- *
- * @since 0.1.0
  */
 public final class DurableDelivery implements Envelope {
 

@@ -14,8 +14,6 @@ import io.processhub.ProcessNotFoundException;
 
 /**
  * A message for a process, together with its metadata and the means to reply.
- *
- * @since 0.1.0
  */
 public interface Envelope {
 

@@ -16,8 +16,6 @@ import io.processhub.supervisor.persistence.StatePersistence;
 /**
  * The streams that one instance publishes. Stream operations that run user code or depend
  * on the state are executed between two messages. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class InstanceStreams {
 

@@ -21,7 +21,6 @@ import io.processhub.wire.WireWriter;
  * @param method the name of the method
  * @param parameterTypes the class names of the parameters
  * @param arguments the serialized arguments, concatenated
- * @since 0.1.0
  */
 public record MethodCall(String interfaceName, String method, String[] parameterTypes, byte[] arguments) {
 

@@ -23,8 +23,6 @@ import io.processhub.state.Snapshot;
  * Handles states that are too large for the directory. When a node shuts down, such a
  * state is serialized with a higher limit and sent directly to the next owner, where it
  * is staged until the process starts. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class OversizedStates {
 

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the serialized return value, or {@code null} if there is none
  * @param sendAction the action that sends the reply
- * @since 0.1.0
  * @see Envelope#prepareReply
  */
 public record PreparedReply(byte @Nullable [] value, Runnable sendAction) {

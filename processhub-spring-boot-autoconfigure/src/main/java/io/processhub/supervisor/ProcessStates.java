@@ -22,8 +22,6 @@ import io.processhub.supervisor.persistence.SaveStatistics;
  * Gives the engine access to the state of the processes on this node: which state has
  * changed, which has been persisted, and which was left behind by a network partition.
  * Thread-safe; no method blocks.
- *
- * @since 0.1.0
  */
 public final class ProcessStates {
 

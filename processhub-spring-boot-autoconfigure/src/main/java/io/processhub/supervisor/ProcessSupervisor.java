@@ -50,8 +50,6 @@ import io.processhub.time.HubScheduler.Cancellable;
  * Runs the processes of a hub on this node: creates their instances, delivers their
  * messages one at a time, and restarts and stops them. Thread-safe; no method blocks, and
  * only {@link #deliver} may run user code on the calling thread.
- *
- * @since 0.1.0
  */
 public final class ProcessSupervisor {
 

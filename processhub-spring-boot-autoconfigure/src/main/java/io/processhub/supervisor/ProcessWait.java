@@ -15,7 +15,6 @@ import java.util.Collection;
  * @param number identifies the wait on this node
  * @param since the value of the monotonic clock when the wait began
  * @param abort aborts the wait when it turns out to be part of a deadlock
- * @since 0.1.0
  */
 public record ProcessWait(Collection<String> ids, boolean starts, long number, long since, Runnable abort) {
 

@@ -13,8 +13,6 @@ import io.processhub.supervisor.definition.ProcessType;
 /**
  * The instance that durable messages are read for. The messages are never delivered to
  * another instance, whose state may already reflect some of them or lack earlier ones.
- *
- * @since 0.1.0
  */
 public final class Recipient {
 

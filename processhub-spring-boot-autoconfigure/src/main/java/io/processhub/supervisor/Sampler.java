@@ -9,8 +9,6 @@ package io.processhub.supervisor;
  * Selects the 1st, 2nd, 4th, 8th and so on of a series of events, up to the 4096th. After
  * that, asking costs one read. Updates are not atomic, so concurrent callers may skip or
  * repeat a sample.
- *
- * @since 0.1.0
  */
 public final class Sampler {
 

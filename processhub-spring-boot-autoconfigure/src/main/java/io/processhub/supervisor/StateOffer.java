@@ -18,7 +18,6 @@ import io.processhub.wire.WireException;
  * network partition. It only has fields that every codec can serialize.
  *
  * @param state the serialized state
- * @since 0.1.0
  */
 public record StateOffer(byte[] state) {
 

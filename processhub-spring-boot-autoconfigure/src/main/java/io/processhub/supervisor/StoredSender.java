@@ -18,8 +18,6 @@ import io.processhub.work.Worker;
 /**
  * The instance of a stored process whose handler sends durable messages, which are
  * committed together with its state. To be used on the thread of that handler.
- *
- * @since 0.1.0
  */
 public final class StoredSender {
 

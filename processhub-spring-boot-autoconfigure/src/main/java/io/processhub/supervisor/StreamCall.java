@@ -16,7 +16,6 @@ import io.processhub.supervisor.handler.MessageNames;
  * @param subscription identifies the subscription on that member
  * @param lastItem the last serialized item that the subscriber has received from a
  * previous instance, or an empty array if there is none
- * @since 0.1.0
  */
 public record StreamCall(MethodCall call, String member, long subscription,
 		byte[] lastItem) implements MessageNames.Named {

@@ -19,7 +19,6 @@ import io.processhub.annotation.OnOverflow;
  * declares none
  * @param readOnly whether the method leaves the state unchanged
  * @param instance the streams of the publishing instance
- * @since 0.1.0
  */
 public record StreamSource(Flow.Publisher<?> publisher, @Nullable OnOverflow overflow, boolean readOnly,
 		InstanceStreams instance) {

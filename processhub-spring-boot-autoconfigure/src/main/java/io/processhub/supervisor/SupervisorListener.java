@@ -16,8 +16,6 @@ import io.processhub.supervisor.persistence.StateWriter;
 /**
  * The callbacks through which a supervisor reports events that no caller has requested,
  * and obtains services from the engine. Called on worker threads; must not block.
- *
- * @since 0.1.0
  */
 public interface SupervisorListener {
 

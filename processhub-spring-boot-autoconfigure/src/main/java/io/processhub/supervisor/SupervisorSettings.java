@@ -20,7 +20,6 @@ import io.processhub.time.Backoff;
  * overrides this
  * @param mailboxCapacity the maximum number of messages that wait for one process
  * @param maxConcurrentStarts the maximum number of processes that start concurrently
- * @since 0.1.0
  */
 public record SupervisorSettings(int maxRestarts, Duration restartWindow, Backoff backoff, Duration shutdownTimeout,
 		int mailboxCapacity, int maxConcurrentStarts) {

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Receives the events of the application's read-write transactions, on the thread of each
  * transaction. The name of a declarative transaction is the qualified name of its method.
- *
- * @since 0.1.0
  */
 public interface TransactionListener {
 

@@ -10,8 +10,6 @@ import io.processhub.supervisor.persistence.Assignment;
 /**
  * The state of an instance that was stopped because this side of a network partition has
  * no quorum, or because another instance has replaced it. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class UnmergedState {
 

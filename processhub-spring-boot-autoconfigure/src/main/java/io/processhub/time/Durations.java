@@ -10,8 +10,6 @@ import java.time.Duration;
 /**
  * Limits durations to a range that does not overflow a 64-bit nanosecond clock. A value
  * such as {@code ChronoUnit.FOREVER.getDuration()} can then be used to mean no limit.
- *
- * @since 0.1.0
  */
 public final class Durations {
 

@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the properties of JDK containers that have no accessor. The probes use only
  * public API and documented serialized forms, and never modify the container.
- *
- * @since 0.1.0
  */
 public final class ContainerProbes {
 

@@ -20,8 +20,6 @@ import org.springframework.util.LinkedCaseInsensitiveMap;
  * Unwraps the unmodifiable and the checked views of {@link Collections}. The codecs do
  * not preserve such a view, but they preserve the behavior of the underlying container
  * that is observable through it.
- *
- * @since 0.1.0
  */
 public final class ContainerViews {
 

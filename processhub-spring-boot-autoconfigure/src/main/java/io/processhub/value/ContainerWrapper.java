@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * A behavior that the JDK adds to another collection or map. Both codecs keep such a
  * container as the name of its wrapper and the container inside it, so the names of the
  * constants are part of their formats.
- *
- * @since 0.1.0
  */
 public enum ContainerWrapper {
 

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts clients and references of processes, which are bound to a node, to values that
  * a codec can send, and back. Thread-safe.
- *
- * @since 0.1.0
  */
 public interface ProcessHandles {
 

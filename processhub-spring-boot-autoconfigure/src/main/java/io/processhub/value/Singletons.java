@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the only instance of a class such as a Kotlin {@code object}.
- *
- * @since 0.1.0
  */
 public final class Singletons {
 

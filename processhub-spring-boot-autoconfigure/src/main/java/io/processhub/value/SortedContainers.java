@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the comparators of the JDK's sorted collections and maps.
- *
- * @since 0.1.0
  */
 public final class SortedContainers {
 

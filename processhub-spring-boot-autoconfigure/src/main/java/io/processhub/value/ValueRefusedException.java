@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * A codec that writes recursively throws it with an empty path, and prepends a segment on
  * each level with {@link #inField(String)}, {@link #inElement(int)} or
  * {@link #inEntry(Object)}.
- *
- * @since 0.1.0
  */
 public final class ValueRefusedException extends RuntimeException {
 

@@ -7,8 +7,6 @@ package io.processhub.wire;
 
 /**
  * Thrown when bytes from the network are malformed or corrupted.
- *
- * @since 0.1.0
  */
 public class WireException extends RuntimeException {
 

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * Reads the values of a message that a {@link WireWriter} wrote. Every length is checked
  * against the remaining bytes, so that malformed input cannot make the reader read past
  * the end, or allocate more than a small multiple of the message size. Not thread-safe.
- *
- * @since 0.1.0
  */
 public final class WireReader {
 

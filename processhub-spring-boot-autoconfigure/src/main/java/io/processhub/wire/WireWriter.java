@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the values of a message into a growing byte array. Numbers use a variable-length
  * encoding. Not thread-safe.
- *
- * @since 0.1.0
  */
 public final class WireWriter {
 

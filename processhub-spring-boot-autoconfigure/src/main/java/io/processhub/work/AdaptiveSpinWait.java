@@ -18,8 +18,6 @@ import java.util.function.LongSupplier;
  * threads keep the processor for a whole time slice, in which case a parked thread would
  * wake up sooner. An occasional trial then checks whether conditions have changed.
  * Thread-safe; lost updates only make the score less precise.
- *
- * @since 0.1.0
  */
 public final class AdaptiveSpinWait {
 

@@ -8,8 +8,6 @@ package io.processhub.work;
 /**
  * A task that belongs to a group, such as a process type. A {@link WorkerPool} does not
  * let the tasks of one group starve those of another. All other tasks form one group.
- *
- * @since 0.1.0
  */
 public interface GroupedTask extends Runnable {
 

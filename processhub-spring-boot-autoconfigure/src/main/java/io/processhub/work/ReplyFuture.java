@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * thread is waiting, a worker completes the future.
  *
  * @param <T> the type of the reply
- * @since 0.1.0
  */
 public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A thread that runs user code for a hub. It counts the requests to hubs that its current
  * task has in flight, to detect whether the thread is blocked on one of them.
- *
- * @since 0.1.0
  */
 public final class Worker {
 

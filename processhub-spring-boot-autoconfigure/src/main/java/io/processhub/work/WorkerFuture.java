@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * in the same way.
  *
  * @param <T> the type of the result
- * @since 0.1.0
  */
 public class WorkerFuture<T extends @Nullable Object> extends CompletableFuture<T> {
 

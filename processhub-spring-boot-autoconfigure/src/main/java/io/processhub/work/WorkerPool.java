@@ -23,8 +23,6 @@ import io.processhub.time.HubScheduler;
  * threads. Threads that are blocked on a request to a hub do not count towards the pool
  * size: while tasks are queued, the pool adds threads to compensate for them. No
  * {@linkplain GroupedTask group of tasks} can starve the others.
- *
- * @since 0.1.0
  */
 public final class WorkerPool extends ThreadPoolExecutor {
 

@@ -13,8 +13,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Creates threads for user code. The thread that triggers their creation is an arbitrary
  * caller, so they inherit neither its inheritable thread-locals nor its context class
  * loader.
- *
- * @since 0.1.0
  */
 public final class WorkerThreads implements ThreadFactory {
 

@@ -11,8 +11,6 @@ import io.processhub.context.HubConfigurationException;
 
 /**
  * Thrown at startup when the value of a property is not valid.
- *
- * @since 0.1.0
  */
 public class InvalidHubPropertyException extends HubConfigurationException {
 

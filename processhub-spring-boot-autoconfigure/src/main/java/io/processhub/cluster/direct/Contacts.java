@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks up the address and secret that are needed to connect to another member. Members
  * exchange these details through the cluster library, so that only members know them.
- *
- * @since 0.1.0
  */
 public interface Contacts {
 

@@ -35,8 +35,6 @@ import io.processhub.wire.WireException;
  * connection breaks, the messages in flight are retransmitted over a new connection or
  * through the fallback. Switching transports does not lose, duplicate or reorder
  * messages.
- *
- * @since 0.1.0
  */
 public final class DirectMessaging implements Messaging, AutoCloseable {
 

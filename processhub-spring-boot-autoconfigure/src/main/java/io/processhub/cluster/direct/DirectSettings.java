@@ -21,7 +21,6 @@ import io.processhub.time.HubScheduler;
  * @param random the source of incarnation ids, which distinguish hubs that run on the
  * same member one after the other
  * @param memory the budget for the messages that wait to be sent
- * @since 0.1.0
  */
 public record DirectSettings(Links links, int port, HubScheduler scheduler, Executor control, RandomGenerator random,
 		MemoryBudget memory) {

@@ -11,8 +11,6 @@ import io.processhub.cluster.Messaging;
 /**
  * Messaging through the cluster library, which is slower than a direct connection but
  * always available.
- *
- * @since 0.1.0
  */
 public interface FallbackMessaging extends Messaging, AutoCloseable {
 

@@ -21,8 +21,6 @@ import io.processhub.logging.RateLimitedLog;
 /**
  * Delegates to the currently registered handler and logs its exceptions, so that they do
  * not reach the threads of the transport.
- *
- * @since 0.1.0
  */
 public final class GuardedReceiver implements MessageReceiver {
 

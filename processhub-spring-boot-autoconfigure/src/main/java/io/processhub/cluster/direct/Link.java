@@ -8,8 +8,6 @@ package io.processhub.cluster.direct;
 /**
  * A connection to the same hub on another member. Packets arrive in the order in which
  * they were written. Packets that are in flight when the connection breaks are lost.
- *
- * @since 0.1.0
  */
 public interface Link {
 

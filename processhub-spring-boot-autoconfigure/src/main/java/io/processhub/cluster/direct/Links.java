@@ -12,8 +12,6 @@ import io.processhub.cluster.direct.Contacts.Contact;
 
 /**
  * Opens and accepts direct connections. Only members of the cluster can connect.
- *
- * @since 0.1.0
  */
 public interface Links extends AutoCloseable {
 

@@ -21,7 +21,6 @@ import io.processhub.wire.WireWriter;
  * cumulative acknowledgement)
  * @param key the ordering key: messages with the same key keep their order
  * @param body the message
- * @since 0.1.0
  */
 public record Packet(Kind kind, Lane lane, long sequence, long received, int key, byte[] body) {
 

@@ -11,8 +11,6 @@ import java.util.function.BooleanSupplier;
 /**
  * Waits for a condition by polling. A hub uses it at shutdown to wait until its outgoing
  * messages have been delivered.
- *
- * @since 0.1.0
  */
 public final class PollingWait {
 

@@ -39,8 +39,6 @@ import io.processhub.cluster.tls.NodeTls;
  * Provides the direct connections for all hubs of a member, which share one port. A
  * client must prove that it knows the secret of this member, which it obtains through the
  * cluster library.
- *
- * @since 0.1.0
  */
 public final class NettyLinks implements Links {
 

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The key material and trust material of a node. The constructor verifies that two nodes
  * with these credentials would authenticate each other.
- *
- * @since 0.1.0
  */
 public final class NodeCredentials {
 

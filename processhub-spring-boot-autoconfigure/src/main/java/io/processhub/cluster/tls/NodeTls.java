@@ -29,8 +29,6 @@ import io.processhub.logging.RateLimitedLog;
  * Provides TLS for the connections of a node. Each new connection uses the current
  * credentials. This class also logs failed handshakes and plain-text connections.
  * Thread-safe.
- *
- * @since 0.1.0
  */
 public final class NodeTls {
 

@@ -21,8 +21,6 @@ import org.springframework.util.Assert;
  * A trust manager that accepts only certificates with a given DNS name. It is needed if
  * the CA also signs the certificates of other applications. A wildcard in a certificate
  * does not match.
- *
- * @since 0.1.0
  */
 public final class PeerNameTrustManager extends X509ExtendedTrustManager {
 

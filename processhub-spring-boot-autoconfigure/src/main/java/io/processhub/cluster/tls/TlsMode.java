@@ -10,8 +10,6 @@ import java.util.Locale;
 /**
  * Whether a node requires TLS. To migrate a running plain-text cluster to TLS, deploy the
  * modes in their declared order. Only nodes with equal or adjacent modes can communicate.
- *
- * @since 0.1.0
  */
 public enum TlsMode {
 

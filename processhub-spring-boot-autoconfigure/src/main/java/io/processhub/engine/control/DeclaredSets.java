@@ -51,8 +51,6 @@ import io.processhub.wire.WireReader;
  * Reconciles the processes that have a tag with the specs that a caller declares: starts
  * the missing processes, stops the undeclared ones, and restarts the changed ones with
  * their state. Several nodes may reconcile the same tag concurrently.
- *
- * @since 0.1.0
  */
 public final class DeclaredSets {
 

@@ -47,8 +47,6 @@ import io.processhub.time.Backoff;
  * Passivates the processes of this node that have been idle for too long. A passivated
  * process has no directory record and exists at most in the store. The next message finds
  * the process missing and starts it again.
- *
- * @since 0.1.0
  */
 public final class IdlePassivator {
 

@@ -41,8 +41,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Moves individual processes to nodes that a user has chosen. The process is first pinned
  * on the target node, so that it stays there, and is then moved by its current node.
- *
- * @since 0.1.0
  */
 public final class ManualMoves {
 

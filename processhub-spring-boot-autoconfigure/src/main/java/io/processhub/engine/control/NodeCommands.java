@@ -41,8 +41,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Executes the drain, undrain and rebalance commands of a user, on this node or on other
  * nodes.
- *
- * @since 0.1.0
  */
 public final class NodeCommands {
 

@@ -20,8 +20,6 @@ import io.processhub.registry.Registry;
 /**
  * Finds out whether a process exists, without starting it. A miss in the registry proves
  * nothing: the registry lags behind the directory, and neither has passivated processes.
- *
- * @since 0.1.0
  */
 public final class ProcessPresence {
 

@@ -24,8 +24,6 @@ import io.processhub.engine.support.TimeLimit;
 /**
  * Restarts a process with an empty state, to recover from a state that makes it fail
  * repeatedly.
- *
- * @since 0.1.0
  */
 public final class ProcessReset {
 

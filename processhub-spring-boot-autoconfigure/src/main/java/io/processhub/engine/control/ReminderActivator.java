@@ -22,8 +22,6 @@ import io.processhub.engine.view.Nodes;
 
 /**
  * Activates passivated processes whose reminders are due.
- *
- * @since 0.1.0
  */
 public final class ReminderActivator {
 

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletionStage;
  * @param poller finds the messages for which no notification has arrived
  * @param backlog lists, redrives and drops unhandled messages
  * @param groups counts unhandled messages by status and error
- * @since 0.1.0
  */
 public record DurableMessages(MessageTable table, DurableSender sender, MessageWriter writer, MessageReader reader,
 		MessageResults results, MessagePoller poller, MessageBacklog backlog, MessageGroups groups) {

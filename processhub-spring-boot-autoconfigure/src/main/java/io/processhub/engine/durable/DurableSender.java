@@ -39,8 +39,6 @@ import io.processhub.work.Worker;
  * Sends durable messages. A message is committed in the sender's transaction if there is
  * one, together with the state of a sending stored process, or else in a commit of its
  * own.
- *
- * @since 0.1.0
  */
 public final class DurableSender {
 

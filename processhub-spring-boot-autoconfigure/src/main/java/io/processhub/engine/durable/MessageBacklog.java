@@ -20,8 +20,6 @@ import io.processhub.store.MessageStore;
 
 /**
  * Lists, redrives and drops the durable messages that have not been handled.
- *
- * @since 0.1.0
  */
 public final class MessageBacklog {
 

@@ -30,8 +30,6 @@ import io.processhub.store.MessageStore;
  * Counts the durable messages of a hub by their status and error, and retries such
  * groups. Messages are read in pages, so no statement takes long however large the table
  * is.
- *
- * @since 0.1.0
  */
 public final class MessageGroups {
 

@@ -40,8 +40,6 @@ import io.processhub.wire.WireWriter;
  * Notifies the node of a process that durable messages are waiting for it, and starts
  * on-demand processes that have waiting messages. A lost notification only causes a
  * delay, because the {@link MessagePoller} repeats it.
- *
- * @since 0.1.0
  */
 public final class MessageNotifier {
 

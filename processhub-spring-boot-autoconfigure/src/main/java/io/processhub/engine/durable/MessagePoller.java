@@ -24,8 +24,6 @@ import io.processhub.store.MessageStore.Slice;
  * have become due, and messages whose notification was lost or whose process was
  * unavailable. The nodes take turns of one second each, so the polling rate does not
  * depend on the cluster size. Two nodes polling at the same time is harmless.
- *
- * @since 0.1.0
  */
 public final class MessagePoller {
 

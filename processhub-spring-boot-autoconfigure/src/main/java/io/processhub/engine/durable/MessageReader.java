@@ -40,8 +40,6 @@ import io.processhub.time.Backoff;
  * batch in flight, and the next batch is read when the outcome of every message in the
  * previous one has been stored. A read therefore needs no cursor, and never skips a
  * message that was committed late.
- *
- * @since 0.1.0
  */
 public final class MessageReader {
 

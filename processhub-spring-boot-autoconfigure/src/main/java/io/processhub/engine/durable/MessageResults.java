@@ -32,8 +32,6 @@ import io.processhub.supervisor.DurableDelivery.Result;
 /**
  * Records the outcomes of durable messages in the store, except for outcomes that were
  * already committed together with the state of the process.
- *
- * @since 0.1.0
  */
 public final class MessageResults {
 

@@ -26,8 +26,6 @@ import io.processhub.value.PeerVersions;
 /**
  * Asynchronous access to the durable messages of one hub in the store, for threads that
  * must not block.
- *
- * @since 0.1.0
  */
 public final class MessageTable {
 

@@ -34,8 +34,6 @@ import io.processhub.time.Backoff;
  * Commits the durable messages that belong to neither a transaction nor a state. Only one
  * commit is in flight at a time, which keeps the messages in order. Each commit contains
  * the messages that were queued during the previous one.
- *
- * @since 0.1.0
  */
 public final class MessageWriter {
 

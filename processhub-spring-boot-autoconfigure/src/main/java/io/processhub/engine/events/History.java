@@ -34,8 +34,6 @@ import io.processhub.strategy.HubView;
 /**
  * Keeps the recent events of processes and nodes. Process events are derived from
  * registry changes, so every node knows the events of the whole cluster.
- *
- * @since 0.1.0
  */
 public final class History {
 

@@ -52,8 +52,6 @@ import io.processhub.strategy.HubView;
 /**
  * Publishes the events of this node to hooks, and records them in the metrics, the event
  * history and the log.
- *
- * @since 0.1.0
  */
 public final class HookEvents {
 

@@ -27,8 +27,6 @@ import io.processhub.hook.StartCause;
  * Logs which nodes have joined or left, and how many processes have migrated as a result.
  * A single line is logged once the hub has settled, regardless of the number of
  * processes.
- *
- * @since 0.1.0
  */
 public final class MembershipLog {
 

@@ -27,8 +27,6 @@ import io.processhub.supervisor.handler.MessageNames;
 /**
  * Creates the observations of messages, migrations and other operations. No context
  * objects are created while observations are inactive.
- *
- * @since 0.1.0
  */
 public final class Observer {
 

@@ -17,8 +17,6 @@ import io.processhub.supervisor.ProcessSupervisor;
 
 /**
  * Stops the processes on this node and rejects operations while this node has no quorum.
- *
- * @since 0.1.0
  */
 public final class QuorumGuard {
 

@@ -41,8 +41,6 @@ import io.processhub.time.Backoff;
  * Recovers this node after a pause, or after it has joined another side of a network
  * partition. While its view may be stale, the node neither takes over nor migrates
  * processes. After a pause, it does not handle messages either.
- *
- * @since 0.1.0
  */
 public final class Recovery {
 

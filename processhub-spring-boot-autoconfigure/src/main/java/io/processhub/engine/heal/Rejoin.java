@@ -39,8 +39,6 @@ import io.processhub.supervisor.persistence.Assignment;
  * Synchronizes this node with the side of a network partition that it has joined.
  * Replaces the registry with the directory of that side, and adds the records and
  * removals that only this node's former side knows to that directory.
- *
- * @since 0.1.0
  */
 public final class Rejoin {
 

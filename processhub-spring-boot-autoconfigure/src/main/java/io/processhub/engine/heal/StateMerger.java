@@ -34,8 +34,6 @@ import io.processhub.time.Backoff;
  * Resolves split-brain conflicts. If both sides of a network partition ran a process and
  * the instance on this node was stopped, this class offers its state to the surviving
  * instance for merging.
- *
- * @since 0.1.0
  */
 public final class StateMerger {
 

@@ -50,8 +50,6 @@ import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * Runs the instances of processes that the directory has assigned to this node.
- *
- * @since 0.1.0
  */
 public final class Activator {
 

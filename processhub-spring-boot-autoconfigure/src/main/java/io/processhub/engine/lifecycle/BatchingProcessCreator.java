@@ -37,8 +37,6 @@ import io.processhub.engine.support.NodeReadiness;
  * Starts processes that receive a message while they do not exist or are passivated.
  * Concurrent starts are combined into a limited number of batches, so that neither the
  * store nor the directory is overloaded.
- *
- * @since 0.1.0
  */
 public final class BatchingProcessCreator implements ProcessCreator {
 

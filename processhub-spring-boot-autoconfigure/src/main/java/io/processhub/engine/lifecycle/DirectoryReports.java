@@ -34,8 +34,6 @@ import io.processhub.registry.RegistryChange;
  * Reports restarts, terminations and failures of local processes to the directory.
  * Reports are collected briefly, sent as a batch, and retried until the directory has
  * accepted them.
- *
- * @since 0.1.0
  */
 public final class DirectoryReports {
 

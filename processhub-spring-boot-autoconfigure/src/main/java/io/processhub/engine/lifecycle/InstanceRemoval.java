@@ -32,8 +32,6 @@ import io.processhub.supervisor.ProcessSupervisor;
 /**
  * Removes the directory records of instances that this node has failed to start or no
  * longer needs.
- *
- * @since 0.1.0
  */
 public final class InstanceRemoval {
 

@@ -47,8 +47,6 @@ import io.processhub.supervisor.ProcessSupervisor;
 
 /**
  * Starts processes on this node: claims their ids in the directory, then runs them.
- *
- * @since 0.1.0
  */
 public final class LocalStart {
 

@@ -55,8 +55,6 @@ import io.processhub.supervisor.ProcessSupervisor;
 
 /**
  * Starts and stops processes for callers on this node, and returns the results.
- *
- * @since 0.1.0
  */
 public final class ProcessCommands {
 

@@ -33,8 +33,6 @@ import io.processhub.registry.RegistryChange;
 /**
  * Reassigns processes whose state this node cannot deserialize to nodes that may be able
  * to. If no node can read the state, the process waits and the directory keeps its state.
- *
- * @since 0.1.0
  */
 public final class ProcessRedirector {
 

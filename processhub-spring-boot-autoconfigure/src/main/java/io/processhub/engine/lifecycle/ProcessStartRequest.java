@@ -24,7 +24,6 @@ import io.processhub.wire.WireWriter;
  * crashed, instead of being reported as failed
  * @param activating whether the request activates passivated processes, in which case a
  * process that was stopped in the meantime is not started
- * @since 0.1.0
  */
 public record ProcessStartRequest(long token, int hops, boolean checkExisting, List<StoredSpec> specs, boolean retrying,
 		boolean activating) {

@@ -39,8 +39,6 @@ import io.processhub.supervisor.ProcessSupervisor;
 
 /**
  * Adds missing replicas of the processes whose first instance is on this node.
- *
- * @since 0.1.0
  */
 public final class Replicator {
 

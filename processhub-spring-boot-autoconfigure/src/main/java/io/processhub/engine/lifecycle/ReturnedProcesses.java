@@ -18,7 +18,6 @@ import io.processhub.wire.WireWriter;
  * @param reasons the reasons by process id
  * @param unreadable the ids of the processes whose state the node cannot read, which
  * should therefore not be sent there again
- * @since 0.1.0
  */
 public record ReturnedProcesses(Map<String, String> reasons, Set<String> unreadable) {
 

@@ -17,8 +17,6 @@ import io.processhub.engine.protocol.TraceFields;
 
 /**
  * Asks other nodes to run the processes that the directory has assigned to them.
- *
- * @since 0.1.0
  */
 public final class RunRequests {
 

@@ -47,8 +47,6 @@ import io.processhub.time.Durations;
 /**
  * Validates the specs of processes to start, and fills in defaults from their process
  * types.
- *
- * @since 0.1.0
  */
 public final class SpecReader {
 

@@ -27,8 +27,6 @@ import io.processhub.logging.ErrorText;
 
 /**
  * Creates the errors of processes that could not be started.
- *
- * @since 0.1.0
  */
 public final class StartErrors {
 

@@ -17,8 +17,6 @@ import io.processhub.wire.WireWriter;
 
 /**
  * The outcome of the start of one process.
- *
- * @since 0.1.0
  */
 public sealed interface StartOutcome {
 

@@ -33,8 +33,6 @@ import io.processhub.registry.RegistryChange;
 /**
  * Builds the {@link StartResult} for the caller of a start, and adds the started
  * processes to the registry.
- *
- * @since 0.1.0
  */
 public final class StartResults {
 

@@ -38,8 +38,6 @@ import io.processhub.wire.WireReader;
 /**
  * Starts processes on the nodes that the distribution strategy chooses. Sends each node
  * its part of the request, and retries the parts that failed because a node was lost.
- *
- * @since 0.1.0
  */
 public final class Starter {
 

@@ -48,8 +48,6 @@ import io.processhub.wire.WireWriter;
 
 /**
  * Stops processes: removes their records from the directory, then stops the instances.
- *
- * @since 0.1.0
  */
 public final class Stopper {
 

@@ -23,8 +23,6 @@ import io.processhub.registry.RegistryChange;
  * Runs processes that the directory has reassigned without a move. These are replicas
  * that are promoted because their first instance has failed permanently, and processes
  * whose new spec requires labels that this node lacks.
- *
- * @since 0.1.0
  */
 public final class SuccessorActivator {
 

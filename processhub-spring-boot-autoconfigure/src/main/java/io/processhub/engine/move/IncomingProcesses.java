@@ -39,8 +39,6 @@ import io.processhub.wire.WireReader;
  * Runs the processes that other nodes move to this node, either unconditionally or on
  * trial while the sender keeps their old instances. Processes that cannot run here are
  * returned to the sender.
- *
- * @since 0.1.0
  */
 public final class IncomingProcesses {
 

@@ -50,8 +50,6 @@ import io.processhub.supervisor.ProcessSupervisor;
  * assignment and the state. After a failure before that operation, the process stays
  * here. After a later failure, it belongs to the target node, or to the node that takes
  * over from the target.
- *
- * @since 0.1.0
  */
 public final class MoveBatches {
 

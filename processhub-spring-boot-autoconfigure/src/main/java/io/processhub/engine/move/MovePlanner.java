@@ -38,8 +38,6 @@ import io.processhub.supervisor.definition.ProcessType;
 /**
  * Decides which processes of this node move now, selects their target nodes, and groups
  * them into batches.
- *
- * @since 0.1.0
  */
 public final class MovePlanner {
 

@@ -30,8 +30,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Sends the requests of a move to the target node, and records which states that node
  * cannot read.
- *
- * @since 0.1.0
  */
 public final class MoveRequests {
 

@@ -43,8 +43,6 @@ import io.processhub.time.Backoff;
  * Resolves processes that were suspended on this node but have not moved. Each process
  * resumes here if the directory still assigns it to this node; otherwise its messages are
  * rerouted.
- *
- * @since 0.1.0
  */
 public final class MoveRollback {
 

@@ -39,8 +39,6 @@ import io.processhub.strategy.MigrationStrategy;
 /**
  * Moves processes of this node to the nodes where they belong, a limited number at a
  * time.
- *
- * @since 0.1.0
  */
 public final class Mover {
 

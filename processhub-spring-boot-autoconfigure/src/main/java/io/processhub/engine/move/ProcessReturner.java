@@ -24,8 +24,6 @@ import io.processhub.state.UnreadableStateException;
 
 /**
  * Returns processes that this node cannot run to the node that they came from.
- *
- * @since 0.1.0
  */
 public final class ProcessReturner {
 

@@ -38,8 +38,6 @@ import io.processhub.supervisor.ProcessSupervisor;
  * can run them. This happens if a process may only run on this node, if no other node can
  * read its state, or if all other nodes are starting or leaving. The processes resume
  * when this node returns or another suitable node joins.
- *
- * @since 0.1.0
  */
 public final class ShutdownStateSaver {
 

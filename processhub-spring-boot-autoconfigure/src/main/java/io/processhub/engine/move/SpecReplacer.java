@@ -38,8 +38,6 @@ import io.processhub.wire.WireReader;
 /**
  * Restarts processes of this node with new specs. The processes keep their state and the
  * messages that arrive during the restart.
- *
- * @since 0.1.0
  */
 public final class SpecReplacer {
 

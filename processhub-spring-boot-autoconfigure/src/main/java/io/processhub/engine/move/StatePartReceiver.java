@@ -22,7 +22,6 @@ import io.processhub.wire.WireReader;
  * Assembles the parts of oversized states, and stages each complete state for the start
  * of its process. Thread-safe.
  *
- * @since 0.1.0
  * @see StatePartSender
  */
 public final class StatePartReceiver {

@@ -24,7 +24,6 @@ import io.processhub.wire.WireReader;
 /**
  * Sends an oversized state to the next owner of its process, one part at a time.
  *
- * @since 0.1.0
  * @see StatePartReceiver
  */
 public final class StatePartSender {

@@ -39,8 +39,6 @@ import io.processhub.time.Backoff;
  * Writes state to the directory for processes that wait for the write to complete. Each
  * slot has at most one command in flight, which batches all writes that have accumulated
  * since the previous one. A failed write is retried for as long as its instance exists.
- *
- * @since 0.1.0
  */
 public final class DirectoryStateWriter implements StateWriter {
 

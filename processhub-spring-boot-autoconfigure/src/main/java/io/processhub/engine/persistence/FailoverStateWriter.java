@@ -41,8 +41,6 @@ import io.processhub.supervisor.persistence.StateWriter;
  * copies</em>, so that replies need not wait. The store receives the newest snapshot of
  * each process when it is available again. Until then, a new instance starts from the
  * outage copy.
- *
- * @since 0.1.0
  */
 public final class FailoverStateWriter implements StateWriter {
 

@@ -19,7 +19,6 @@ import io.processhub.supervisor.ProcessSupervisor;
  * @param supervisor runs the instances
  * @param trigger triggers a reconciliation after an instance has stopped
  * @param monitor is notified of each fenced instance
- * @since 0.1.0
  */
 public record Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubMonitor monitor) {
 

@@ -27,8 +27,6 @@ import io.processhub.supervisor.definition.ProcessType;
 /**
  * Maintains the copies that {@link MixedClusterStateWriter} writes: at a handover, and
  * when nodes that do not store a process type join or leave.
- *
- * @since 0.1.0
  */
 public final class MixedClusterCopies {
 

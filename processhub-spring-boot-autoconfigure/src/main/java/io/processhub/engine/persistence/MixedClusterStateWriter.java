@@ -24,8 +24,6 @@ import io.processhub.supervisor.persistence.StateWriter;
  * Decorates the writer of a stored type. While the cluster has nodes that do not store
  * the type, as it does during a change of {@code durable}, each snapshot is also written
  * to the directory, because one of these nodes may run the next instance.
- *
- * @since 0.1.0
  */
 public final class MixedClusterStateWriter implements StateWriter {
 

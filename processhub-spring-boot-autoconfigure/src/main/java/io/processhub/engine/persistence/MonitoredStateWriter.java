@@ -20,8 +20,6 @@ import io.processhub.supervisor.persistence.StateWriter;
 
 /**
  * Decorates a writer to report the duration of its writes.
- *
- * @since 0.1.0
  */
 public final class MonitoredStateWriter implements StateWriter {
 

@@ -37,8 +37,6 @@ import io.processhub.supervisor.ProcessSupervisor;
  * Periodically writes checkpoints of changed state to the directory, so that a process
  * whose node is lost continues from its last checkpoint. Checkpoints become less frequent
  * under load, and no message waits for them to be written.
- *
- * @since 0.1.0
  */
 public final class PeriodicCheckpointer {
 

@@ -28,8 +28,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Looks up when the state of a process was last saved, either locally or by asking the
  * node that runs the process.
- *
- * @since 0.1.0
  */
 public final class StateInfoLookup {
 

@@ -49,8 +49,6 @@ import io.processhub.time.Backoff;
  * they were busy. After a failure they retry with smaller batches, so that one snapshot
  * that cannot be saved does not block the others. A snapshot that the store refuses
  * permanently is not retried.
- *
- * @since 0.1.0
  */
 public final class StoreStateWriter implements StateWriter {
 

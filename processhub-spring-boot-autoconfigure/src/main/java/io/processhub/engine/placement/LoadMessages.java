@@ -18,8 +18,6 @@ import io.processhub.wire.WireWriter;
 
 /**
  * Reads and writes the messages about load. Fractions are sent in thousandths.
- *
- * @since 0.1.0
  */
 public final class LoadMessages {
 

@@ -40,8 +40,6 @@ import io.processhub.wire.WireReader;
  * reports to the leader, which is the oldest node that accepts processes, and the leader
  * sends the result to all nodes. Placing a process therefore needs no request to another
  * node.
- *
- * @since 0.1.0
  */
 public final class Loads {
 

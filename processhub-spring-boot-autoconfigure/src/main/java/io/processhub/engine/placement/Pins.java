@@ -16,8 +16,6 @@ import io.processhub.registry.Registry;
  * Tracks the processes that were manually migrated to this node. They stay here until the
  * hub is rebalanced or this node stops accepting processes. Pins are local, so after a
  * failover such a process is placed like any other.
- *
- * @since 0.1.0
  */
 public final class Pins {
 

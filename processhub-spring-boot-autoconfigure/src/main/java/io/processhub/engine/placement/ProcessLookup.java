@@ -36,7 +36,6 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param unreachable identifies the processes that are waiting for their replicated state
  * @param defaultShutdownTimeout how long a process may take to stop if neither its spec
  * nor its type sets a timeout
- * @since 0.1.0
  */
 public record ProcessLookup(PayloadSerializer payloads, Map<String, ProcessType> types, Registry registry, Nodes nodes,
 		Replicas replicas, UnreachableStates unreachable, Duration defaultShutdownTimeout) {

@@ -41,7 +41,6 @@ import io.processhub.directory.ReplicaId;
  * @param dropped the ids of the records to remove, because their instances were lost, or
  * have permanently failed on nodes where they no longer belong
  * @param added the nodes of additional instances, by replica number
- * @since 0.1.0
  */
 public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves, Set<String> surplus,
 		Map<String, HubNode> replaced, Set<String> dropped, Map<Integer, HubNode> added) {

@@ -34,8 +34,6 @@ import io.processhub.supervisor.definition.Replica;
 /**
  * Determines, based on this node's view, where the instances of each process belong and
  * which roles they have.
- *
- * @since 0.1.0
  */
 public final class Replicas {
 

@@ -16,8 +16,6 @@ import io.processhub.supervisor.ProcessSupervisor;
 
 /**
  * Finds the processes of this node whose state cannot be handed over.
- *
- * @since 0.1.0
  */
 public final class StateDiagnosis {
 

@@ -22,8 +22,6 @@ import io.processhub.registry.Registry;
  * Tracks which nodes cannot read the state of which local processes, so that these
  * processes are not migrated there. Also tracks the processes that are waiting because no
  * node can read their state.
- *
- * @since 0.1.0
  */
 public final class UnreadableStates {
 

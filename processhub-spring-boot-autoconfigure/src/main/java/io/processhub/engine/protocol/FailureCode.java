@@ -32,8 +32,6 @@ import io.processhub.wire.WireWriter;
  * The codes with which nodes report failures to each other. A failure of the hub is sent
  * as a code and a message, not as a serialized exception. Only an exception thrown by a
  * handler can be appended in serialized form.
- *
- * @since 0.1.0
  */
 public enum FailureCode {
 

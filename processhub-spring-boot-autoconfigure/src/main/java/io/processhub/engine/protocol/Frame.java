@@ -18,7 +18,6 @@ import io.processhub.wire.WireWriter;
  * @param correlation the id that matches a reply to its request, or 0 if no reply is
  * expected
  * @param body the rest of the message
- * @since 0.1.0
  */
 public record Frame(MessageKind kind, long correlation, WireReader body) {
 

@@ -9,8 +9,6 @@ import io.processhub.wire.WireException;
 
 /**
  * The kinds of messages between the nodes of a hub.
- *
- * @since 0.1.0
  */
 public enum MessageKind {
 

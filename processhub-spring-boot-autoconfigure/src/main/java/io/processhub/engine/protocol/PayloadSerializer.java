@@ -19,7 +19,6 @@ import io.processhub.supervisor.handler.MethodInvocation;
  *
  * @param hub the hub id
  * @param codec performs the serialization
- * @since 0.1.0
  */
 public record PayloadSerializer(String hub, PayloadCodec codec) {
 

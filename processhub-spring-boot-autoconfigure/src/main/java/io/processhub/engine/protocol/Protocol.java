@@ -10,8 +10,6 @@ package io.processhub.engine.protocol;
  * it supports, and the hub uses the highest version that all its nodes support. A new
  * feature must therefore not be used before {@code Cluster.protocol()} has reached its
  * version. The message format is versioned separately, see {@link Frame}.
- *
- * @since 0.1.0
  */
 public final class Protocol {
 

@@ -32,8 +32,6 @@ import io.processhub.wire.WireWriter;
  * Sends control messages to other nodes and correlates requests with their replies. A
  * request completes when its reply arrives, and fails when it times out or the receiving
  * member leaves the cluster.
- *
- * @since 0.1.0
  */
 public final class Requests {
 

@@ -34,7 +34,6 @@ import io.processhub.wire.WireWriter;
  * @param node the name of the node on which the handler ran
  * @param fields the fields that Java serialization cannot handle, serialized separately
  * by name
- * @since 0.1.0
  */
 public record SentException(byte[] exception, @Nullable String cause, String node, byte[] fields) {
 

@@ -15,8 +15,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Reads and writes the trace context of a message between nodes: a few short strings, or
  * a single byte if there are none.
- *
- * @since 0.1.0
  */
 public final class TraceFields {
 

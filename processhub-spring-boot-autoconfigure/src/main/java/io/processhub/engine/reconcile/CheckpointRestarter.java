@@ -20,8 +20,6 @@ import io.processhub.time.Backoff;
  * Restarts local processes from their last checkpoint after they have crashed and lost
  * their state. Only the directory has the checkpoint, and it returns the checkpoint with
  * a new assignment, so this node claims the process as in a takeover.
- *
- * @since 0.1.0
  */
 public final class CheckpointRestarter {
 

@@ -42,8 +42,6 @@ import io.processhub.supervisor.persistence.Assignment;
 /**
  * Compares the instances on this node with the directory. Starts the instances that are
  * missing, and stops those that are not assigned to this node.
- *
- * @since 0.1.0
  */
 public final class InstanceReview {
 

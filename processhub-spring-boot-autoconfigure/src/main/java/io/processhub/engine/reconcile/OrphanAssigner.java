@@ -26,8 +26,6 @@ import io.processhub.wire.WireReader;
  * Finds new nodes for orphans, which are processes whose node is gone. Takes over the
  * orphans that belong on this node, and asks the respective target nodes to take over the
  * others.
- *
- * @since 0.1.0
  */
 public final class OrphanAssigner {
 

@@ -31,8 +31,6 @@ import io.processhub.engine.view.Nodes;
  * Reconciles the processes on this node with the directory and the strategies, in
  * repeated rounds of takeovers, migrations and replication. Events merely cause a round
  * to start earlier.
- *
- * @since 0.1.0
  */
 public final class Reconciler {
 

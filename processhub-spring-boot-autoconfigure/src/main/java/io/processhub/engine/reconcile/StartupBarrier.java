@@ -13,8 +13,6 @@ import io.processhub.engine.view.Cluster;
 /**
  * Makes a newly started node wait for other nodes before it takes over processes.
  * Otherwise, the first node after a full cluster restart would start all processes.
- *
- * @since 0.1.0
  */
 public final class StartupBarrier {
 

@@ -37,8 +37,6 @@ import io.processhub.supervisor.ProcessSupervisor;
  * next instance starts from the row in the store, or from the copy that was written to
  * the directory during the outage. Calls whose replies are still buffered here are
  * retried on the new node and deduplicated.
- *
- * @since 0.1.0
  */
 public final class StoreFailover {
 

@@ -25,8 +25,6 @@ import io.processhub.engine.view.Cluster;
 /**
  * Repairs inconsistencies that event handling has missed. Takes over or starts processes
  * that have no instance, and stops instances that have no assignment.
- *
- * @since 0.1.0
  */
 public final class Sweep {
 

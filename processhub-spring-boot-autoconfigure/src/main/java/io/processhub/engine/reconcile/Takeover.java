@@ -46,8 +46,6 @@ import io.processhub.supervisor.persistence.Assignment;
  * Takes over the processes of departed nodes (failover). Each surviving node claims the
  * processes that now belong on it, and the directory lets only one claim per process
  * succeed.
- *
- * @since 0.1.0
  */
 public final class Takeover {
 

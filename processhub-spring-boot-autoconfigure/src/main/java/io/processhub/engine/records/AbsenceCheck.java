@@ -43,8 +43,6 @@ import io.processhub.wire.WireWriter;
  * <p>
  * One round of requests is in flight at a time, and covers the ids that have accumulated
  * since the previous round.
- *
- * @since 0.1.0
  */
 public final class AbsenceCheck {
 

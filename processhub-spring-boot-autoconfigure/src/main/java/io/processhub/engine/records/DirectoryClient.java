@@ -30,8 +30,6 @@ import io.processhub.registry.Registry;
 /**
  * Sends changes and queries for many ids to the directory, with one command for each
  * slot.
- *
- * @since 0.1.0
  */
 public final class DirectoryClient {
 

@@ -14,8 +14,6 @@ import io.processhub.supervisor.persistence.Assignment;
 /**
  * The result of comparing the instance of a process on this node with its record. Every
  * decision to fence, adopt or keep an instance is based on it.
- *
- * @since 0.1.0
  */
 public enum InstanceCheck {
 

@@ -53,8 +53,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Keeps the registries in sync with the directory. Publishes the changes that this node
  * makes, compares digests at regular intervals, and fetches the slots that differ.
- *
- * @since 0.1.0
  */
 public final class Synchronizer {
 

@@ -19,8 +19,6 @@ import io.processhub.supervisor.persistence.StateWriter;
 /**
  * The writer of a type that is not stored. It writes to the registers while the type is
  * replicated, and to the directory in any case.
- *
- * @since 0.1.0
  */
 public final class ReplicatedStateWriter implements StateWriter {
 

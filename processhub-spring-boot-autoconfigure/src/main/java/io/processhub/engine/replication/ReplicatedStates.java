@@ -40,8 +40,6 @@ import io.processhub.wire.WireWriter;
 
 /**
  * The entry point to the replication of {@code CLUSTER} state for the rest of the engine.
- *
- * @since 0.1.0
  */
 public final class ReplicatedStates {
 

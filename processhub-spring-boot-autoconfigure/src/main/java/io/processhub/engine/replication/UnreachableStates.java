@@ -16,8 +16,6 @@ import io.processhub.HubNode;
 /**
  * Finds the processes that wait because their newest state may be on missing nodes. Every
  * node can do so, because every node knows the holder sets.
- *
- * @since 0.1.0
  */
 public final class UnreachableStates {
 

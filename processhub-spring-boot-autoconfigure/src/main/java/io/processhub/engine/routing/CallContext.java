@@ -16,7 +16,6 @@ import io.processhub.supervisor.ProcessSupervisor;
  * @param continuations runs the callbacks that user code attaches to a future
  * @param supervisor tracks which processes on this node are waiting for each other
  * @param deadlockDetector detects deadlocks between processes on different nodes
- * @since 0.1.0
  */
 public record CallContext(String hubId, Executor continuations, ProcessSupervisor supervisor,
 		DeadlockDetector deadlockDetector) {

@@ -24,7 +24,6 @@ import io.processhub.work.ReplyFuture;
  * is ended before the future completes.
  *
  * @param <T> the type of the result
- * @since 0.1.0
  */
 public class CallFuture<T extends @Nullable Object> extends ReplyFuture<T> {
 

@@ -28,8 +28,6 @@ import io.processhub.work.AdaptiveSpinWait;
 /**
  * Tracks the in-flight calls of this node, which are waiting for a reply from another
  * thread or node, and completes each with its reply or a timeout.
- *
- * @since 0.1.0
  */
 public final class CallTable {
 

@@ -31,8 +31,6 @@ import io.processhub.wire.WireWriter;
  * that wait for each other. If the probe returns to the wait where it began, it makes a
  * second round. A deadlock is reported only if the second round finds the same waits,
  * because that proves that all of them existed at the same time.
- *
- * @since 0.1.0
  */
 public final class DeadlockDetector {
 

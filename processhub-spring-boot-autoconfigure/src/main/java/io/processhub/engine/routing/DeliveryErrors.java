@@ -26,8 +26,6 @@ import io.processhub.registry.Registry;
 
 /**
  * Creates the exceptions for messages that cannot be delivered.
- *
- * @since 0.1.0
  */
 public final class DeliveryErrors {
 

@@ -14,8 +14,6 @@ import io.processhub.SendOptions;
 /**
  * Stores the messages of durable references. The interface exists because routing must
  * not depend on the package {@code engine.durable}.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface DurableMessageSink {

@@ -33,8 +33,6 @@ import io.processhub.supervisor.handler.MethodInvocation;
 /**
  * The entry point through which callers on this node send calls, one-way messages and
  * stream requests to processes.
- *
- * @since 0.1.0
  */
 public final class MessageSender {
 

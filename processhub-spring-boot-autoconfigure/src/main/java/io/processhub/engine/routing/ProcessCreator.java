@@ -11,8 +11,6 @@ import io.processhub.ProcessSpec;
 
 /**
  * Starts a process that receives a message before it exists.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface ProcessCreator {

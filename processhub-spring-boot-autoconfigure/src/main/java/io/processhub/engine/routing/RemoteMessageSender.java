@@ -33,8 +33,6 @@ import io.processhub.wire.WireWriter;
 /**
  * Sends messages to the members that host their processes, and replies back to the
  * members of their callers.
- *
- * @since 0.1.0
  */
 public final class RemoteMessageSender {
 

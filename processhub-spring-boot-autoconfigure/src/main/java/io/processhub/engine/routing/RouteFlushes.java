@@ -28,8 +28,6 @@ import io.processhub.registry.Registry;
  * marker behind the earlier messages, through the old node. Messages for the process wait
  * until the marker has arrived, but for three seconds at most. They do not wait if the
  * old or the new node has left, because messages are lost in that case anyway.
- *
- * @since 0.1.0
  */
 public final class RouteFlushes {
 

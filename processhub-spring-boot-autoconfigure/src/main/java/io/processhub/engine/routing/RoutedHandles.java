@@ -31,7 +31,6 @@ import io.processhub.value.ValueRefusedException;
  * @param hub the hub id
  * @param sender supplies the message sender of this node, which is created later than the
  * codec
- * @since 0.1.0
  */
 public record RoutedHandles(String hub, Supplier<MessageSender> sender) implements ProcessHandles {
 

@@ -14,8 +14,6 @@ import io.processhub.supervisor.Envelope;
 
 /**
  * A message that is being routed to a process on this node or another.
- *
- * @since 0.1.0
  */
 public interface RoutedMessage extends Envelope {
 

@@ -42,8 +42,6 @@ import io.processhub.wire.WireException;
 /**
  * Routes messages to processes, and replies to callers. A message is queued while its
  * process is moving or is failing over from a lost node.
- *
- * @since 0.1.0
  */
 public final class Router {
 

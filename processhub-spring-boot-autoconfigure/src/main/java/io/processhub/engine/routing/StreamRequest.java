@@ -25,7 +25,6 @@ import io.processhub.supervisor.handler.MethodInvocation;
  * @param context the values of the caller's thread that are propagated with each call of
  * the method
  * @param timeout the timeout of each call of the method
- * @since 0.1.0
  */
 public record StreamRequest(String processId, int replica, @Nullable ProcessSpec creation, MethodInvocation invocation,
 		Map<String, Object> context, Duration timeout) {

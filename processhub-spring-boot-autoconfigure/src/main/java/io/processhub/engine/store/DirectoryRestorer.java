@@ -38,8 +38,6 @@ import io.processhub.supervisor.definition.ProcessType;
  * Restores directory records from the store. After a full cluster restart, all records
  * are restored. If the owner and the backups of a slot were lost together, only the
  * records of that slot are.
- *
- * @since 0.1.0
  */
 public final class DirectoryRestorer {
 

@@ -15,8 +15,6 @@ import io.processhub.store.StateSave;
  * commit may still take effect after its instance has ended, so the next instance needs a
  * higher epoch. Under the same epoch, it could read the state from before that commit and
  * then overwrite the commit. Thread-safe.
- *
- * @since 0.1.0
  */
 public final class InDoubtCommits {
 

@@ -23,8 +23,6 @@ import io.processhub.store.StoredProcess;
 /**
  * Looks up processes in the store that no node knows, and starts the
  * {@linkplain OrphanedRowRecovery recovery} of their rows ahead of the next scan.
- *
- * @since 0.1.0
  */
 public final class OrphanedRowLookup {
 

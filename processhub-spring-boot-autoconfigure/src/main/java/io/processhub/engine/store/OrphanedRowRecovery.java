@@ -50,8 +50,6 @@ import io.processhub.supervisor.definition.ProcessType;
  * changed and then with a growing interval, because a node on the other side of a
  * partition can end unnoticed at any time. For the same reason, each scan also looks for
  * {@link SupersededInstances}.
- *
- * @since 0.1.0
  */
 public final class OrphanedRowRecovery {
 

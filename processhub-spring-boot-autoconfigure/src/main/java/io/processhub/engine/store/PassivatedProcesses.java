@@ -32,8 +32,6 @@ import io.processhub.time.Backoff;
 /**
  * Manages passivated processes, which have been idle for a while and exist only in the
  * store.
- *
- * @since 0.1.0
  */
 public final class PassivatedProcesses {
 

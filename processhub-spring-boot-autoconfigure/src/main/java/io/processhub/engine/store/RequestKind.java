@@ -8,8 +8,6 @@ package io.processhub.engine.store;
 /**
  * The kinds of requests to the store, ordered by how much their success proves. A
  * database that has become read-only, or whose disk is full, still answers queries.
- *
- * @since 0.1.0
  */
 public enum RequestKind {
 

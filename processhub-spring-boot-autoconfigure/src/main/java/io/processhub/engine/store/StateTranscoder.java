@@ -33,7 +33,6 @@ import io.processhub.supervisor.definition.ProcessType;
  * changes {@code durable}. All methods run code of the application.
  *
  * @param codec the codec for the binary form
- * @since 0.1.0
  */
 public record StateTranscoder(PayloadCodec codec) {
 

@@ -25,8 +25,6 @@ import io.processhub.store.StoreTransaction;
 /**
  * Sends blocking requests to the store, and tracks their {@linkplain StoreLag lag}. If
  * the store refuses one entry of a batch, the other entries are not affected.
- *
- * @since 0.1.0
  */
 public final class StoreAccess {
 

@@ -27,8 +27,6 @@ import io.processhub.store.StoredState;
 
 /**
  * Lists the stored processes and reads their state, without activating any of them.
- *
- * @since 0.1.0
  */
 public final class StoreCatalog {
 

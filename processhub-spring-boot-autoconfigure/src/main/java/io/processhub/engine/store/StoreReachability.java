@@ -42,8 +42,6 @@ import io.processhub.wire.WireReader;
  * <p>
  * A probe is a write that matches no row, because a node that can only read the store,
  * for example from a standby, cannot run stored processes either.
- *
- * @since 0.1.0
  */
 public final class StoreReachability {
 

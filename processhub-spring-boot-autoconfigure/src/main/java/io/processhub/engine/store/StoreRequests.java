@@ -31,8 +31,6 @@ import io.processhub.time.Backoff;
 /**
  * Sends requests to the store asynchronously, on threads that may block, and optionally
  * retries them when they fail.
- *
- * @since 0.1.0
  */
 public final class StoreRequests {
 

@@ -47,8 +47,6 @@ import io.processhub.time.Backoff;
  * Manages the rows of the hub's stored processes: takes ownership of a row when its
  * process starts on this node, and removes the row when the process has ended. Failed
  * requests to the store are retried.
- *
- * @since 0.1.0
  */
 public final class StoredProcesses {
 

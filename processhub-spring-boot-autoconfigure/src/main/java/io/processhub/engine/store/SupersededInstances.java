@@ -33,8 +33,6 @@ import io.processhub.time.Backoff;
  * a partition without a quorum, and goes unnoticed if the other node ends before it has
  * rejoined. Such an instance can neither save nor confirm a reply, but it would serve
  * {@code readOnly} calls from its old state and miss the reminders in its row until then.
- *
- * @since 0.1.0
  */
 public final class SupersededInstances {
 

@@ -30,8 +30,6 @@ import io.processhub.supervisor.StreamCall;
 
 /**
  * Manages the subscriptions whose subscribers are on this node.
- *
- * @since 0.1.0
  */
 public final class Inlets {
 

@@ -19,8 +19,6 @@ import io.processhub.supervisor.StreamSource;
 
 /**
  * Manages the subscriptions to the processes of this node.
- *
- * @since 0.1.0
  */
 public final class Outlets {
 

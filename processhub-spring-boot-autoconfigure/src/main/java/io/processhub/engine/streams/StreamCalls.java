@@ -24,8 +24,6 @@ import io.processhub.supervisor.StreamCall;
  * Calls streaming methods. The first call of a subscription starts a missing process like
  * any other call. A later call activates a passivated process, but must not recreate a
  * process that was stopped.
- *
- * @since 0.1.0
  */
 public final class StreamCalls {
 

@@ -33,7 +33,6 @@ import io.processhub.wire.WireWriter;
  * @param membership the cluster membership
  * @param messaging sends messages to other members
  * @param localReceiver receives the messages that are addressed to this member
- * @since 0.1.0
  */
 public record StreamTransport(HubContext context, PayloadSerializer payloads, Membership membership,
 		Messaging messaging, BiConsumer<String, Frame> localReceiver) {

@@ -16,8 +16,6 @@ import io.processhub.directory.ReplicaId;
  * Tracks the ids of the processes that this node is currently starting, migrating, taking
  * over or reporting to the directory. Marks are counted, so an id stays busy until its
  * last mark is removed.
- *
- * @since 0.1.0
  */
 public final class BusyIds {
 

@@ -16,8 +16,6 @@ import org.apache.commons.logging.LogFactory;
 /**
  * Runs an asynchronous task on request, one run at a time. All requests that arrive
  * during a run are coalesced into a single further run.
- *
- * @since 0.1.0
  */
 public final class CoalescingTask {
 

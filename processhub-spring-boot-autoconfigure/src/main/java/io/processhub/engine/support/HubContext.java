@@ -37,7 +37,6 @@ import io.processhub.time.HubScheduler.Cancellable;
  * must not block
  * @param background runs the hub's internal tasks, which do not block
  * @param random the source of random numbers
- * @since 0.1.0
  */
 public record HubContext(String hubId, HubNode node, Map<String, ProcessType> types, Duration directoryTimeout,
 		HubScheduler scheduler, Executor background, RandomGenerator random) {

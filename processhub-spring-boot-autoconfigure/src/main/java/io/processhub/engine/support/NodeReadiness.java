@@ -10,8 +10,6 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Reports whether this node is currently ready to act on processes.
- *
- * @since 0.1.0
  */
 public interface NodeReadiness {
 

@@ -18,8 +18,6 @@ import io.processhub.time.Backoff;
 
 /**
  * Triggers reconciliation rounds and sweeps ahead of their regular schedule.
- *
- * @since 0.1.0
  */
 public final class ReconcileTrigger {
 

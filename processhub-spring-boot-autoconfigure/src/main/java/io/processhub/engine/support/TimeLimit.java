@@ -19,8 +19,6 @@ import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * Applies timeouts to asynchronous results, using the scheduler of the hub.
- *
- * @since 0.1.0
  */
 public final class TimeLimit {
 

@@ -19,7 +19,6 @@ import io.processhub.wire.WireWriter;
  * @param record the node and its status
  * @param history the cluster history that the node has recorded for the quorum
  * calculation
- * @since 0.1.0
  */
 public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 

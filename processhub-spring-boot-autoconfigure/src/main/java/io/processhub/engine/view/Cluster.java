@@ -43,7 +43,6 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param sharedSettings the settings that are known to be the same on all nodes
  * @param topology the zones and labels of the nodes
  * @param replication the process types whose state the nodes replicate
- * @since 0.1.0
  */
 public record Cluster(HubView view, Placement placement, int replicas, boolean quorum, Map<String, String> members,
 		Map<String, HubNode> foreign, boolean complete, int silent, Map<String, Set<String>> types, int protocol,

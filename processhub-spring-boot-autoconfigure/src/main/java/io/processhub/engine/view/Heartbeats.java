@@ -22,8 +22,6 @@ import io.processhub.engine.protocol.Requests;
  * <p>
  * Silence is measured in heartbeats sent by this node rather than in elapsed time, so a
  * node that was paused does not wrongly suspect the others. This class is thread-safe.
- *
- * @since 0.1.0
  */
 public final class Heartbeats {
 

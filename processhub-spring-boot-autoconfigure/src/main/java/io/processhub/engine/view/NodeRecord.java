@@ -28,7 +28,6 @@ import io.processhub.wire.WireWriter;
  * @param drained whether a user has drained the node, so that it accepts no processes but
  * stays in the cluster
  * @param traits the zone and the labels of the node
- * @since 0.1.0
  */
 public record NodeRecord(HubNode node, Status status, long version, Set<String> types, SharedSettings sharedSettings,
 		int protocol, boolean drained, NodeTraits traits) {

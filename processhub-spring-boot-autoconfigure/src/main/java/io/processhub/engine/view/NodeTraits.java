@@ -22,7 +22,6 @@ import io.processhub.wire.WireWriter;
  * @param labels the labels of the node, by name
  * @param typesWithoutStore the stored process types that the node currently cannot run,
  * because it cannot reach the store while other nodes can
- * @since 0.1.0
  */
 public record NodeTraits(@Nullable String zone, Map<String, String> labels, List<String> typesWithoutStore) {
 

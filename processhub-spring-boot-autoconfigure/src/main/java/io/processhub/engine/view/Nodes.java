@@ -44,8 +44,6 @@ import io.processhub.time.HubScheduler;
  * Tracks which members of the cluster are nodes of the hub, and the status of each. Every
  * node announces itself to the others when its status changes, when a member joins, and
  * at regular intervals.
- *
- * @since 0.1.0
  */
 public final class Nodes {
 

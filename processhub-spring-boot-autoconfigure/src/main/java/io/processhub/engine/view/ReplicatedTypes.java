@@ -19,7 +19,6 @@ import io.processhub.engine.protocol.Protocol;
  * processes have several instances
  * @param offered the types that at least one node replicates
  * @param excluded the types that at least one node has but does not replicate
- * @since 0.1.0
  */
 public record ReplicatedTypes(boolean isUsed, Set<String> offered, Set<String> excluded) {
 

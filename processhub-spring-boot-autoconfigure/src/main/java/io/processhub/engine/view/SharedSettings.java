@@ -26,7 +26,6 @@ import io.processhub.wire.WireWriter;
  * The settings of a node that should be the same on all nodes of the hub.
  *
  * @param settings the settings by name
- * @since 0.1.0
  */
 public record SharedSettings(Map<String, String> settings) {
 

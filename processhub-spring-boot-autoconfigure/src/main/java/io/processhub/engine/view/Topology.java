@@ -19,8 +19,6 @@ import io.processhub.supervisor.definition.ProcessType;
 /**
  * The zones and labels of the nodes in a view, and the labels that the process types of
  * this node require.
- *
- * @since 0.1.0
  */
 public final class Topology {
 

@@ -25,7 +25,6 @@ import io.processhub.supervisor.persistence.StatePersistence;
  * @param restarts the number of earlier restarts of the process, on any node
  * @param source the origin of the state
  * @param cause the reason for the start
- * @since 0.1.0
  */
 public record Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
 		Replica replica, int restarts, StateSource source, ProcessStart cause) {

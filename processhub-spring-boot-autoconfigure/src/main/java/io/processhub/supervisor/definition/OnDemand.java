@@ -20,7 +20,6 @@ import org.springframework.util.PatternMatchUtils;
  * called, in which {@code *} matches any characters
  * @param idle the time without a message after which a process is passivated, or
  * {@code null} for never
- * @since 0.1.0
  */
 public record OnDemand(String pattern, @Nullable Duration idle) {
 

@@ -47,7 +47,6 @@ import io.processhub.value.PeerVersions;
  * start on demand
  * @param labels the labels that a node must have to run the processes
  * @param maxConcurrency how many handlers may run at once on this node, or 0 for no limit
- * @since 0.1.0
  */
 public record ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 		ErrorPolicy onError, InstanceFactory factory, MessageHandlers handlers, ProcessMonitor monitor,

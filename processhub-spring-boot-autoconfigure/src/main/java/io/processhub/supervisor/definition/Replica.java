@@ -13,7 +13,6 @@ import io.processhub.ProcessRole;
  * @param number the number of the replica, which is 0 for the primary
  * @param role the role of the instance
  * @param notifiedOfRole whether the instance is notified of its role
- * @since 0.1.0
  */
 public record Replica(int number, ProcessRole role, boolean notifiedOfRole) {
 

@@ -19,8 +19,6 @@ import org.springframework.core.ResolvableType;
 /**
  * Converts collections and maps to the class that a method declares. Serialization
  * between nodes may have replaced them with a different implementation.
- *
- * @since 0.1.0
  */
 public final class DeclaredCollections {
 

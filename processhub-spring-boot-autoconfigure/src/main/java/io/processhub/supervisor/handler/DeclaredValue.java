@@ -20,7 +20,6 @@ import io.processhub.process.ProcessContext;
  *
  * @param description names the value and its method, for log messages
  * @param type the declared type, without the future or the stream around it
- * @since 0.1.0
  */
 public record DeclaredValue(String description, ResolvableType type) {
 

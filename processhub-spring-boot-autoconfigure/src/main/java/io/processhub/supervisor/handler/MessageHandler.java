@@ -16,8 +16,6 @@ import io.processhub.process.ProcessContext;
  * The handler for one kind of message of a process type. It tracks its recent execution
  * time, which decides whether it is quick enough to run on the thread of a caller.
  * Thread-safe.
- *
- * @since 0.1.0
  */
 public final class MessageHandler {
 

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The message handlers of a process type. Thread-safe.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface MessageHandlers {

@@ -9,8 +9,6 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Provides human-readable names for message types.
- *
- * @since 0.1.0
  */
 public final class MessageNames {
 

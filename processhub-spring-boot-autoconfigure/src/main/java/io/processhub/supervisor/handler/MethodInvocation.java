@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The message for a call of an interface method within a node, with arguments that are
  * not serialized.
- *
- * @since 0.1.0
  */
 public final class MethodInvocation {
 

@@ -36,8 +36,6 @@ import io.processhub.process.ProcessContext;
 /**
  * The message handlers of a class with {@link OnMessage} methods, and the interface
  * methods that proxies may call.
- *
- * @since 0.1.0
  */
 public final class OnMessageHandlers implements MessageHandlers {
 

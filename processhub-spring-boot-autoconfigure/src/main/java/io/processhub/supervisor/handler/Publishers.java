@@ -18,8 +18,6 @@ import org.springframework.util.ClassUtils;
 /**
  * Converts between {@link Flow.Publisher} and the stream types that methods declare. Any
  * multi-value reactive type for which Spring has an adapter is supported.
- *
- * @since 0.1.0
  */
 public final class Publishers {
 

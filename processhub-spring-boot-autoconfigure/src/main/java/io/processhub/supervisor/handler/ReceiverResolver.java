@@ -11,8 +11,6 @@ import java.lang.reflect.Method;
  * Selects the object on which a method of a process is invoked. This object differs from
  * the instance if the instance is a proxy that does not delegate the method to its
  * target.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface ReceiverResolver {

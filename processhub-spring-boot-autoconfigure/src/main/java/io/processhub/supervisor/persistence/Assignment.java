@@ -11,7 +11,6 @@ package io.processhub.supervisor.persistence;
  * @param epoch the epoch, which is the fencing token
  * @param token the token of the request that made the assignment, or 0 if it is unknown
  * @param replica the replica number, 0 for the first instance
- * @since 0.1.0
  */
 public record Assignment(long epoch, long token, int replica) {
 }

@@ -14,8 +14,6 @@ import io.processhub.state.Reminders;
 /**
  * The view that a {@link StatePersistence} has of its cell. The monitor of this object is
  * the monitor of the cell.
- *
- * @since 0.1.0
  */
 public interface CellHandle {
 

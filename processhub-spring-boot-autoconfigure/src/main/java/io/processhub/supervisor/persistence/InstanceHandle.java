@@ -12,8 +12,6 @@ import io.processhub.state.Snapshot;
 
 /**
  * The view that a {@link StatePersistence} has of one instance of its process.
- *
- * @since 0.1.0
  */
 public interface InstanceHandle {
 

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The effects of handling one message that others can observe: the messages that the
  * handler has sent, followed by the reply or the acknowledgement.
- *
- * @since 0.1.0
  */
 public interface MessageOutput {
 

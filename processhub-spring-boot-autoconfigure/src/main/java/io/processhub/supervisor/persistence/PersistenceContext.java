@@ -24,7 +24,6 @@ import io.processhub.time.HubScheduler;
  * @param workers the executor for continuations of the application
  * @param changed the ids of the processes whose periodic checkpoint is out of date
  * @param memory the budget for buffered output
- * @since 0.1.0
  */
 public record PersistenceContext(String hub, PayloadCodec codec, HubScheduler scheduler, Executor workers,
 		Set<String> changed, MemoryBudget memory) {

@@ -11,7 +11,6 @@ package io.processhub.supervisor.persistence;
  * @param saves the number of snapshots
  * @param size the size of the last one in bytes
  * @param at the reading of the monotonic clock when the last one was acknowledged
- * @since 0.1.0
  */
 public record SaveStatistics(long saves, int size, long at) {
 

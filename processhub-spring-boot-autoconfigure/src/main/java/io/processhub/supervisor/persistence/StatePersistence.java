@@ -22,8 +22,6 @@ import io.processhub.state.Snapshot;
  * <p>
  * Methods are called by the thread that has the turn, without the monitor of the cell,
  * unless their section or their documentation says otherwise.
- *
- * @since 0.1.0
  */
 public abstract sealed class StatePersistence permits VolatilePersistence, DurablePersistence {
 

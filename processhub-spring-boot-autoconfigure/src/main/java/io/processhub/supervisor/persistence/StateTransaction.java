@@ -13,8 +13,6 @@ import io.processhub.state.Snapshot;
 
 /**
  * A transaction of the application in which a snapshot can be written.
- *
- * @since 0.1.0
  */
 public interface StateTransaction {
 

@@ -16,8 +16,6 @@ import io.processhub.state.Snapshot;
  * Writes the snapshots of one process type to where the next instance finds them.
  * Implementations are thread-safe, and retry a failed write for as long as its instance
  * exists.
- *
- * @since 0.1.0
  */
 public interface StateWriter {
 

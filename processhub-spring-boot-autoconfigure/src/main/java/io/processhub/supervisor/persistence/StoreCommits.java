@@ -20,8 +20,6 @@ import io.processhub.store.MessageChange;
  * The parts of a {@code STORE} process's commits besides its snapshot: the durable
  * messages that the instance has sent and handled since the last commit, and the
  * transaction around the current handler.
- *
- * @since 0.1.0
  */
 public final class StoreCommits {
 

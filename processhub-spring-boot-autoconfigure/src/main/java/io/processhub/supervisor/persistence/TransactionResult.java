@@ -7,8 +7,6 @@ package io.processhub.supervisor.persistence;
 
 /**
  * The effect of a handler's transactions on its changes to the state.
- *
- * @since 0.1.0
  */
 public enum TransactionResult {
 

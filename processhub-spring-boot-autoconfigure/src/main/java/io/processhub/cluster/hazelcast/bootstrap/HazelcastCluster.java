@@ -47,8 +47,6 @@ import io.processhub.memory.MemoryBudget;
  * the maps of all hubs. Any other data member needs that configuration as well, even if
  * it never opens a hub, because it would otherwise apply Hazelcast's default merge
  * policy. Opening a hub sends the configuration to all current members.
- *
- * @since 0.1.0
  */
 public final class HazelcastCluster implements AutoCloseable {
 

@@ -17,8 +17,6 @@ import io.processhub.cluster.hazelcast.serialization.InstancePayloadCodec;
 
 /**
  * Creates the codec that a Hazelcast member would use, without starting a member.
- *
- * @since 0.1.0
  */
 public final class HazelcastClusterCodec {
 

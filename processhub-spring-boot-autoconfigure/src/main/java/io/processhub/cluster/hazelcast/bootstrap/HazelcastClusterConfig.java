@@ -38,8 +38,6 @@ import io.processhub.cluster.hazelcast.discovery.PodAddress;
 
 /**
  * Creates the Hazelcast configuration for applications that do not provide their own.
- *
- * @since 0.1.0
  */
 public final class HazelcastClusterConfig {
 

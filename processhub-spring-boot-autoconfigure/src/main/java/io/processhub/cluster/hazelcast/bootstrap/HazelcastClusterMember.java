@@ -38,8 +38,6 @@ import io.processhub.logging.StartupWatchdog;
 /**
  * Starts a Hazelcast member, and explains the failure if the member cannot join the
  * cluster.
- *
- * @since 0.1.0
  */
 public final class HazelcastClusterMember {
 

@@ -21,7 +21,6 @@ import io.processhub.cluster.Registration;
  * @param broadcast the broadcast to the hub on all other members
  * @param codec the codec for application values
  * @param registration releases the resources of these services
- * @since 0.1.0
  */
 public record HazelcastClusterPorts(Membership membership, Directory directory, Messaging messaging,
 		Broadcast broadcast, PayloadCodec codec, Registration registration) implements AutoCloseable {

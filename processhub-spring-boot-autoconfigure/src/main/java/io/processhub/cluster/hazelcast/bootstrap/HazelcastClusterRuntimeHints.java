@@ -23,8 +23,6 @@ import io.processhub.wire.WireException;
 /**
  * Registers runtime hints for the classes that Hazelcast instantiates by name: those that
  * it deserializes on another member, and the merge policies of the hubs' maps.
- *
- * @since 0.1.0
  */
 public final class HazelcastClusterRuntimeHints implements RuntimeHintsRegistrar {
 

@@ -11,8 +11,6 @@ import io.processhub.ProcessHubException;
 
 /**
  * Thrown when the members of the cluster cannot be looked up through the Kubernetes API.
- *
- * @since 0.1.0
  */
 public class HazelcastClusterKubernetesException extends ProcessHubException {
 

@@ -12,8 +12,6 @@ import io.processhub.ProcessHubException;
 /**
  * Thrown when a member cannot join its cluster because the cluster runs a different minor
  * version of Hazelcast.
- *
- * @since 0.1.0
  */
 public class HazelcastClusterVersionException extends ProcessHubException {
 

@@ -23,8 +23,6 @@ import io.processhub.value.ProcessHandles;
 /**
  * The codec of a Hazelcast instance. A value is either deserialized with its original
  * class, content and ordering, or refused when it is serialized.
- *
- * @since 0.1.0
  */
 public final class InstancePayloadCodec implements PayloadCodec {
 

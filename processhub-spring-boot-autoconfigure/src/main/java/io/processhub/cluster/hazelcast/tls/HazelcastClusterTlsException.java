@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when TLS cannot be enabled for the version or edition of Hazelcast on the class
  * path.
- *
- * @since 0.1.0
  */
 public final class HazelcastClusterTlsException extends RuntimeException {
 
