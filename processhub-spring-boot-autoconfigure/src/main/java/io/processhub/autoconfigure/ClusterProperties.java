@@ -21,8 +21,8 @@ import io.processhub.cluster.tls.TlsMode;
 
 /**
  * Properties of the cluster membership. If the hubs use the application's Hazelcast
- * instance, only the properties for direct messages, the zone and the labels have an
- * effect.
+ * instance, only the properties for direct messages and their TLS, the number of control
+ * threads, the zone and the labels have an effect.
  *
  * @param name Name of the cluster, which must be the same on all nodes. By default
  * 'processhub' or, on the loopback address, 'processhub-' followed by the name of the

@@ -91,7 +91,7 @@ class HubHazelcastConfiguration {
 	 * instance. Hyphens are removed from the names.
 	 */
 	private static final Set<String> USED_WITH_ANY_INSTANCE = Set.of("owninstance", "directmessages", "directport",
-			"ssl.bundle", "ssl.mode", "ssl.peername", "zone");
+			"ssl.bundle", "ssl.mode", "ssl.peername", "threads.control", "zone");
 
 	private static final Log logger = LogFactory.getLog(HubHazelcastConfiguration.class);
 

@@ -109,7 +109,8 @@ final class DashboardRoutes {
 			return act(request);
 		}
 		if (!request.isRead()) {
-			return DashboardResponse.text(HttpURLConnection.HTTP_BAD_METHOD, "The dashboard is read-only.");
+			return DashboardResponse.text(HttpURLConnection.HTTP_BAD_METHOD,
+					this.readOnly ? "The dashboard is read-only." : "The dashboard does not support this method.");
 		}
 		Matcher file = FILE.matcher(request.path());
 		if (request.path().isEmpty() || request.path().equals("/")) {

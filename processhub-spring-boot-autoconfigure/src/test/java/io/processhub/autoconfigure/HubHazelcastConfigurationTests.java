@@ -372,8 +372,8 @@ class HubHazelcastConfigurationTests {
 		String warning = "under 'processhub.cluster' have no effect: 'discovery', 'name', 'port'";
 		this.runner.run((context) -> assertThat(output).doesNotContain("have no effect"));
 		this.runner.withBean(Config.class, this::ownConfig)
-			.withPropertyValues("processhub.cluster.direct-messages=false")
-			.run((context) -> assertThat(output).containsOnlyOnce(warning));
+			.withPropertyValues("processhub.cluster.direct-messages=false", "processhub.cluster.threads.control=3")
+			.run((context) -> assertThat(output).containsOnlyOnce(warning).doesNotContain("threads.control"));
 		this.runner.withBean(Config.class, this::ownConfig)
 			.withConfiguration(AutoConfigurations.of(HazelcastAutoConfiguration.class))
 			.run((context) -> assertThat(output.getAll().split(warning, -1)).as("printed twice").hasSize(3));
