@@ -81,12 +81,18 @@ final class KillRun implements AutoCloseable {
 		this.changes = new Changes(types, this::violated);
 		this.nodes = new Nodes(classes, database.url().replace(":" + port, ":" + this.network.port()), directory,
 				(node) -> this.started.thenRun(() -> this.changes.begin(node)));
-		this.nodes.get(0).ready().thenCompose(this.changes::start).join();
-		this.started.complete(null);
-		while (!this.changes.areUnderWay()) {
-			sleep(10);
+		try {
+			this.nodes.get(0).ready().thenCompose(this.changes::start).join();
+			this.started.complete(null);
+			while (!this.changes.areUnderWay()) {
+				sleep(10);
+			}
+			check();
 		}
-		check();
+		catch (RuntimeException | Error ex) {
+			close();
+			throw ex;
+		}
 	}
 
 	/**
