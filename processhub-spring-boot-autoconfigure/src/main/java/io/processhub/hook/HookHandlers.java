@@ -23,6 +23,8 @@ import io.processhub.logging.RateLimitedLog;
 
 /**
  * The hook handlers of one hub on this node, in calling order. Thread-safe.
+ *
+ * @since 0.1.0
  */
 public class HookHandlers implements HookOperations {
 
