@@ -453,7 +453,7 @@ final class HubParts {
 		MoveRequests moveOrders = new MoveRequests(this.context, this.nodes, this.requests, orders, this.unreadable);
 		MoveBatches batches = new MoveBatches(this.context, this.registry, this.directory, this.synchronizer,
 				this.supervisor, this.router, this.sharedCopies, moveOrders,
-				new StatePartSender(this.nodes, this.requests), rollback);
+				new StatePartSender(this.context, this.nodes, this.requests), rollback);
 		this.mover = new Mover(this.context, planner, batches, removal, observer, this.events, strategies.migration(),
 				settings.maxConcurrentMigrations());
 		Takeover takeover = new Takeover(this.context, this.registry, this.directory, this.synchronizer, this.nodes,

@@ -7,7 +7,7 @@ package io.processhub.supervisor;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -104,15 +104,23 @@ final class StateSerializationMonitor {
 			synchronized (instance.cell()) {
 				if (isFailing(instance.id())) {
 					Measurement last = this.oversized.get(instance.id());
-					Set<MethodStatistics> growing = new HashSet<>();
+					Map<MethodStatistics, Boolean> enlarging = new HashMap<>();
 					if (last != null && isAtGrowthLimit()) {
-						growing.addAll(last.growing());
-						if (suspect != null && size > last.size()) {
-							growing.add(suspect);
+						// The measurement ends at the memory limit, so growth beyond that
+						// limit is invisible
+						boolean grown = size > last.size() || size >= this.context.memory.limit();
+						enlarging.putAll(last.enlarging());
+						if (suspect != null) {
+							enlarging.put(suspect, grown);
+						}
+						else if (grown) {
+							// One of the methods that seemed harmless is responsible, so
+							// check them all again
+							enlarging.values().removeIf((enlarges) -> !enlarges);
 						}
 					}
 					this.oversized.put(instance.id(),
-							new Measurement(size, now + MEASUREMENT_INTERVAL_FACTOR * (now - began), growing));
+							new Measurement(size, now + MEASUREMENT_INTERVAL_FACTOR * (now - began), enlarging));
 				}
 			}
 		}
@@ -128,7 +136,7 @@ final class StateSerializationMonitor {
 	 */
 	boolean isRefused(String id, MethodStatistics method) {
 		Measurement last = this.oversized.isEmpty() ? null : this.oversized.get(id);
-		return last != null && last.growing().contains(method) && isAtGrowthLimit();
+		return last != null && last.enlarging().getOrDefault(method, false) && isAtGrowthLimit();
 	}
 
 	private boolean isAtGrowthLimit() {
@@ -163,9 +171,9 @@ final class StateSerializationMonitor {
 		if (isFailing(cell.id)) {
 			Measurement last = this.oversized.get(cell.id);
 			if (last != null && !instance.isRunnable()) {
-				boolean atLimit = isAtGrowthLimit();
-				if (atLimit || this.context.scheduler.nanoTime() - last.nextAt() >= 0) {
-					measure(instance, atLimit ? method : null);
+				boolean unchecked = isAtGrowthLimit() && !last.enlarging().containsKey(method);
+				if (unchecked || this.context.scheduler.nanoTime() - last.nextAt() >= 0) {
+					measure(instance, unchecked ? method : null);
 				}
 			}
 			recheckLater(instance);
@@ -267,9 +275,10 @@ final class StateSerializationMonitor {
 	 *
 	 * @param size the size in bytes
 	 * @param nextAt the time from which a change causes another measurement
-	 * @param growing the methods that have enlarged the state beyond the growth limit
+	 * @param enlarging whether a method has enlarged the state, for the methods that have
+	 * been checked at the growth limit
 	 */
-	private record Measurement(long size, long nextAt, Set<MethodStatistics> growing) {
+	private record Measurement(long size, long nextAt, Map<MethodStatistics, Boolean> enlarging) {
 
 	}
 

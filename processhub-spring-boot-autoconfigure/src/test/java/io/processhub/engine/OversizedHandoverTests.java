@@ -158,6 +158,35 @@ class OversizedHandoverTests {
 	}
 
 	@Test
+	void stateIsReclaimedFromATargetThatDiesBeforeTheStart() {
+		this.owner = this.cluster.join("m1");
+		this.other = this.cluster.join("m2");
+		this.cluster.join("m3");
+		grow();
+		AtomicInteger requests = new AtomicInteger();
+		this.cluster.dropped = (sent) -> {
+			boolean fatal = sent.kind() == MessageKind.RUN && requests.getAndIncrement() == 0;
+			if (fatal) {
+				Member target = this.cluster.members.get(sent.to());
+				this.cluster.scheduler.schedule(Duration.ofMillis(1), () -> this.cluster.kill(target));
+			}
+			return fatal;
+		};
+		this.cluster.leave(this.owner);
+		assertThat(this.cluster.members).hasSize(1);
+		assertWholeStateOn(this.cluster.members.values().iterator().next());
+	}
+
+	@Test
+	void moveIsPlannedAgainIfTheTargetDoesNotRespond(CapturedOutput output) {
+		startAndGrow();
+		this.cluster.dropped = (sent) -> sent.kind() == MessageKind.STATE_PART && partsSent() <= 4;
+		this.cluster.await(this.owner.engine.stop(Duration.ofSeconds(30)));
+		assertWholeStateOn(this.other);
+		assertThat(output).doesNotContain(LOSS);
+	}
+
+	@Test
 	void stateSurvivesAFailedStartOnTheNewNode() {
 		AtomicInteger failures = new AtomicInteger(2);
 		this.cluster.instances = (member) -> () -> new ShelfProcess(member) {

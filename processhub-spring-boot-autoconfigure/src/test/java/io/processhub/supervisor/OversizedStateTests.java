@@ -78,6 +78,15 @@ class OversizedStateTests {
 	}
 
 	@Test
+	void growthIsRefusedEvenIfTheStateExceedsTheMemoryLimit() {
+		start("p", Durability.AUTO);
+		this.fixture.ask("p", 130);
+		copy();
+		this.fixture.ask("p", 1);
+		assertThatThrownBy(() -> this.fixture.ask("p", 1)).hasCauseInstanceOf(MailboxFullException.class);
+	}
+
+	@Test
 	void processRecoversWhenATimerShrinksItsState() {
 		start("p", Durability.AUTO);
 		this.fixture.ask("p", 45);

@@ -33,6 +33,7 @@ import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.registry.Registry;
@@ -251,14 +252,17 @@ public final class MoveBatches {
 			CompletionStage<String> sent = (MoveBatches.this.registry.on(this.target.id(), id) != null)
 					? CompletableFuture.completedStage("its new node has another instance of the process")
 					: MoveBatches.this.stateParts.send(this.target, id, this.token, snapshot);
-			return sent.thenAccept((refusal) -> {
-				// If the target has left, the process resumes here and moves to another
-				// node
-				if (!refusal.isEmpty() && !this.suspension.isTargetGone()) {
+			return sent.handle((refusal, failure) -> {
+				if (failure != null) {
+					// The process resumes on this node, and its move is planned again
+					this.aborted.put(id, ErrorText.message(FailureCode.unwrap(failure)));
+				}
+				else if (!refusal.isEmpty()) {
 					logger.error(("Hub '%s', process '%s': its state could not be handed over and is lost. The "
 							+ "process continues from its last copy, if there is one: the state is too large, and %s")
 						.formatted(MoveBatches.this.context.hubId(), id, refusal));
 				}
+				return null;
 			});
 		}
 
@@ -269,6 +273,9 @@ public final class MoveBatches {
 			}
 			List<SlotOperation> assignments = new ArrayList<>();
 			this.suspended.forEach((id, process) -> {
+				if (process.oversized() != null && this.aborted.containsKey(id)) {
+					return;
+				}
 				if (withState && process.state() == null) {
 					// The process has no state now, so discard any older handover state
 					// that the directory still holds
@@ -339,7 +346,22 @@ public final class MoveBatches {
 				.run(this.target, this.transferred.values(), this.observation.trace())
 				.toCompletableFuture();
 			pollRegistry(running);
-			return running.thenAccept(this::recordReturned);
+			return running.thenAccept(this::recordReturned).whenComplete((started, failure) -> reclaimOversized());
+		}
+
+		/**
+		 * Take back the processes with an oversized state if the target has left, because
+		 * a failover would start them from their last checkpoint.
+		 */
+		private void reclaimOversized() {
+			this.suspended.forEach((id, process) -> {
+				ProcessRecord record = this.transferred.get(id);
+				if (process.oversized() != null && record != null && this.suspension.isTargetGone()) {
+					this.transferred.remove(id);
+					this.aborted.put(id, "its new node has left");
+					this.suspension.reclaim(Map.of(id, record));
+				}
+			});
 		}
 
 		private void recordReturned(ReturnedProcesses back) {

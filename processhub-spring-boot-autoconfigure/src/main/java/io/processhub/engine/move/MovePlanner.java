@@ -262,7 +262,8 @@ public final class MovePlanner {
 		boolean cold = (type != null && type.states().isWriteThrough()) || (leaving && this.deferred.wasAborted(id))
 				|| !this.registry.replicas(id).isEmpty();
 		return new Group(this.supervisor.isBackgroundProcess(id) || this.supervisor.isHandling(id),
-				type != null && this.stored.isStored(type.name()), cold);
+				type != null && this.stored.isStored(type.name()), cold,
+				this.supervisor.states().unserializable().containsKey(id));
 	}
 
 	/**
@@ -345,8 +346,14 @@ public final class MovePlanner {
 
 	/**
 	 * The properties that all processes of a batch share.
+	 *
+	 * @param slow whether the processes may take long to stop
+	 * @param stored whether the processes are kept in the store
+	 * @param cold whether the processes move without preparation
+	 * @param stateProblem whether the state could not be copied. If it is oversized, its
+	 * transfer takes long and must not delay other processes
 	 */
-	private record Group(boolean slow, boolean stored, boolean cold) {
+	private record Group(boolean slow, boolean stored, boolean cold, boolean stateProblem) {
 
 	}
 

@@ -11,14 +11,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.processhub.HubNode;
-import io.processhub.engine.protocol.FailureCode;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
-import io.processhub.logging.ErrorText;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
+import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
 
 /**
@@ -32,11 +33,16 @@ public final class StatePartSender {
 
 	private static final int MAX_ATTEMPTS = 4;
 
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(250));
+
+	private final HubContext context;
+
 	private final Nodes nodes;
 
 	private final Requests requests;
 
-	public StatePartSender(Nodes nodes, Requests requests) {
+	public StatePartSender(HubContext context, Nodes nodes, Requests requests) {
+		this.context = context;
 		this.nodes = nodes;
 		this.requests = requests;
 	}
@@ -45,24 +51,26 @@ public final class StatePartSender {
 	 * Send a snapshot.
 	 * @param token the token of the assignment that is to start with the snapshot
 	 * @return completes with an empty string when the target has staged the snapshot, and
-	 * otherwise with the reason for the failure
+	 * otherwise with the reason why the target cannot accept it. Fails if the target is
+	 * unreachable
 	 */
 	CompletionStage<String> send(HubNode target, String id, long token, Snapshot snapshot) {
 		String member = this.nodes.cluster().member(target.id());
 		if (member == null) {
-			return CompletableFuture.completedStage("its new node has left");
+			return CompletableFuture
+				.failedStage(new ProcessUnavailableException(this.context.hubId(), id, "its new node has left"));
 		}
 		if (this.nodes.cluster().protocol() < Protocol.STATE_PARTS) {
 			return CompletableFuture.completedStage("the hub has nodes of an earlier release");
 		}
-		return new Transfer(member, id, token, snapshot).sendFrom(0)
-			.exceptionally((failure) -> ErrorText.message(FailureCode.unwrap(failure)));
+		return new Transfer(member, id, token, snapshot).sendFrom(0);
 	}
 
 	private CompletionStage<WireReader> send(String member, StatePart part, int attempt) {
 		return this.requests
 			.ask(member, MessageKind.STATE_PART, part.content().bytes().length + 512, TIMEOUT, part::writeTo)
-			.exceptionallyCompose((failure) -> (attempt < MAX_ATTEMPTS) ? send(member, part, attempt + 1)
+			.exceptionallyCompose((failure) -> (attempt < MAX_ATTEMPTS)
+					? this.context.retry(BACKOFF, () -> send(member, part, attempt + 1))
 					: CompletableFuture.failedStage(failure));
 	}
 

@@ -59,7 +59,7 @@ public final class StoreStateWriter implements StateWriter {
 	 */
 	private static final int REVISION_BITS = 20;
 
-	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(200), Duration.ofSeconds(2));
+	private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), 1.3, Duration.ofSeconds(2), 0.2);
 
 	private final HubContext context;
 
