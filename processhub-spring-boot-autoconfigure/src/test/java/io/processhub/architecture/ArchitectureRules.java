@@ -56,7 +56,7 @@ final class ArchitectureRules {
 			"strategy.partition", "time", "logging", "memory", "diagnostics", "value", "wire", "directory", "registry",
 			"cluster", "cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast",
 			"cluster.hazelcast.bootstrap", "cluster.hazelcast.discovery", "cluster.hazelcast.membership",
-			"cluster.hazelcast.serialization", "cluster.hazelcast.tls", "cluster.hazelcast.transport", "observation",
+			"cluster.hazelcast.value", "cluster.hazelcast.tls", "cluster.hazelcast.transport", "observation",
 			"propagation", "work", "store", "store.jackson", "store.jdbc", "client", "supervisor",
 			"supervisor.definition", "supervisor.handler", "supervisor.persistence", "state", "engine",
 			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.store", "engine.persistence",

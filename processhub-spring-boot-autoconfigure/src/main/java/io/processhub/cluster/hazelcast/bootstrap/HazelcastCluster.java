@@ -24,11 +24,11 @@ import io.processhub.cluster.hazelcast.MapDirectory;
 import io.processhub.cluster.hazelcast.discovery.OpenPortDiscovery;
 import io.processhub.cluster.hazelcast.membership.InstanceMembership;
 import io.processhub.cluster.hazelcast.membership.PromotionGuard;
-import io.processhub.cluster.hazelcast.serialization.InstancePayloadCodec;
 import io.processhub.cluster.hazelcast.transport.DirectPort;
 import io.processhub.cluster.hazelcast.transport.ExecutorMessaging;
 import io.processhub.cluster.hazelcast.transport.MapBroadcast;
 import io.processhub.cluster.hazelcast.transport.MemberContacts;
+import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 import io.processhub.logging.StartupWatchdog;
 import io.processhub.memory.MemoryBudget;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.cluster.PayloadCodec;
-import io.processhub.cluster.hazelcast.serialization.InstancePayloadCodec;
+import io.processhub.cluster.hazelcast.value.InstancePayloadCodec;
 
 /**
  * Creates the codec that a Hazelcast member would use, without starting a member.

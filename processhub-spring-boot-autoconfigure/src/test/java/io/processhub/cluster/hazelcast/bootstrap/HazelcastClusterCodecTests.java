@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link HazelcastClusterCodec}. That members understand what it writes is
  * tested with that of members, in
- * {@link io.processhub.cluster.hazelcast.serialization.InstancePayloadCodecTests}.
+ * {@link io.processhub.cluster.hazelcast.value.InstancePayloadCodecTests}.
  */
 class HazelcastClusterCodecTests {
 

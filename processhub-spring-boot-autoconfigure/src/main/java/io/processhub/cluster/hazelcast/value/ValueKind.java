@@ -1,0 +1,107 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.value;
+
+import io.processhub.value.ContainerWrapper;
+import io.processhub.wire.WireException;
+
+/**
+ * The tags that identify how a value is encoded. Their ordinals are part of the wire
+ * format.
+ */
+enum ValueKind {
+
+	NULL,
+
+	/**
+	 * Bytes that Hazelcast's serialization has produced.
+	 */
+	OBJECT,
+
+	/**
+	 * A constant of an enum, by its name.
+	 */
+	ENUM,
+
+	LIST,
+
+	SET,
+
+	MAP,
+
+	OPTIONAL,
+
+	/**
+	 * The parts of an object by their names: the components of a record, or the fields of
+	 * another class.
+	 */
+	RECORD,
+
+	/**
+	 * An array of objects.
+	 */
+	ARRAY,
+
+	/**
+	 * A JDK collection whose class is preserved, such as a sorted one.
+	 */
+	JDK_COLLECTION,
+
+	/**
+	 * A JDK map whose class is preserved.
+	 */
+	JDK_MAP,
+
+	/**
+	 * A key and its value.
+	 */
+	ENTRY,
+
+	/**
+	 * An optional number or a {@code JsonNode} as text.
+	 */
+	TEXT,
+
+	/**
+	 * The name of a {@link ValueAdapter} and a simpler value. This kind and the following
+	 * ones need protocol 6.
+	 */
+	ADAPTED,
+
+	/**
+	 * A stream of {@link JavaSerialization}, followed by its embedded objects.
+	 */
+	JAVA_STREAM,
+
+	/**
+	 * The list of the nodes of one of the {@link JsonTrees}.
+	 */
+	JSON_TREE,
+
+	/**
+	 * The description of a client or a reference of a process.
+	 */
+	PROCESS_HANDLE,
+
+	/**
+	 * The name of a {@link ContainerWrapper} and the container inside it.
+	 */
+	WRAPPED;
+
+	private static final ValueKind[] KINDS = values();
+
+	static ValueKind of(int code) {
+		if (code >= KINDS.length) {
+			throw new WireException("Unknown kind of value " + code);
+		}
+		return KINDS[code];
+	}
+
+	boolean needsProtocol6() {
+		return compareTo(ADAPTED) >= 0;
+	}
+
+}

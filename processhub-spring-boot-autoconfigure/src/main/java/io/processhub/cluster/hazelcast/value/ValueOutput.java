@@ -1,0 +1,131 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.value;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.memory.SizeLimit;
+import io.processhub.memory.SizeLimitException;
+import io.processhub.wire.WireWriter;
+
+/**
+ * The output buffer for one value. It also tracks the objects that enclose the current
+ * part, to detect cycles and excessive nesting. Not thread-safe.
+ */
+final class ValueOutput {
+
+	private final WireWriter writer = new WireWriter(128);
+
+	private final int limit = SizeLimit.current(PayloadCodec.MAX_SIZE);
+
+	private final VisitedObjects visited = new VisitedObjects(this.limit);
+
+	private final List<Object> enclosing = new ArrayList<>(0);
+
+	private final boolean olderNodes;
+
+	private boolean cyclic;
+
+	private int keyDepth;
+
+	ValueOutput(boolean olderNodes) {
+		this.olderNodes = olderNodes;
+	}
+
+	WireWriter writer() {
+		return this.writer;
+	}
+
+	VisitedObjects visited() {
+		return this.visited;
+	}
+
+	/**
+	 * Return whether a part that was refused may still be sent as older nodes expect it.
+	 */
+	boolean mayWriteAsBefore() {
+		return this.olderNodes && !this.cyclic;
+	}
+
+	/**
+	 * Write the tag that starts a value.
+	 * @param value the value, whose class is named if older nodes cannot read this kind
+	 */
+	WireWriter begin(ValueKind kind, Object value) {
+		if (this.olderNodes && kind.needsProtocol6()) {
+			throw Refusals.olderNodes(value.getClass());
+		}
+		return this.writer.writeByte(kind.ordinal());
+	}
+
+	void writeNull() {
+		this.writer.writeByte(ValueKind.NULL.ordinal());
+	}
+
+	/**
+	 * Write bytes in the format of Hazelcast.
+	 */
+	void writeData(byte[] data) {
+		this.writer.writeByte(ValueKind.OBJECT.ordinal()).writeBytes(data);
+		checkSize();
+	}
+
+	void checkSize() {
+		checkSize(0);
+	}
+
+	/**
+	 * Fail if the value would exceed the limit.
+	 * @param more the least number of bytes that are about to be written
+	 */
+	void checkSize(int more) {
+		if ((long) this.writer.size() + more > this.limit) {
+			throw new SizeLimitException(this.limit);
+		}
+	}
+
+	/**
+	 * Write the parts of an object, one level deeper.
+	 */
+	void inside(Object value, boolean hasParts, Runnable parts) {
+		for (Object each : this.enclosing) {
+			if (each == value) {
+				this.cyclic = true;
+				throw Refusals.cycle(value.getClass());
+			}
+		}
+		if (hasParts && this.enclosing.size() >= ValueReader.MAX_DEPTH) {
+			throw Refusals.tooDeep(value.getClass());
+		}
+		this.enclosing.add(value);
+		try {
+			parts.run();
+		}
+		finally {
+			this.enclosing.remove(this.enclosing.size() - 1);
+		}
+	}
+
+	/**
+	 * Write the key of a map or the elements of a set.
+	 */
+	void asKey(Runnable key) {
+		this.keyDepth++;
+		try {
+			key.run();
+		}
+		finally {
+			this.keyDepth--;
+		}
+	}
+
+	boolean isInKey() {
+		return this.keyDepth > 0;
+	}
+
+}

@@ -1,0 +1,352 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.value;
+
+import java.io.Serializable;
+import java.lang.reflect.Array;
+import java.lang.reflect.Proxy;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.LinkedCaseInsensitiveMap;
+import org.springframework.util.StringUtils;
+
+import io.processhub.memory.SizeLimitException;
+import io.processhub.value.ProcessHandles;
+import io.processhub.value.ValueRefusedException;
+
+/**
+ * Writes one value, each of its parts in the {@link Form} of its run-time class. Not
+ * thread-safe.
+ */
+final class ValueWriter {
+
+	private final CodecContext context;
+
+	private final ValueOutput out;
+
+	/**
+	 * Whether the value is near the size limit, so that the shortest encoding is worth
+	 * waiting for.
+	 */
+	private final boolean brief;
+
+	private ValueWriter(CodecContext context, boolean brief) {
+		this.context = context;
+		this.out = new ValueOutput(context.peers().hasOlderNodes());
+		this.brief = brief;
+	}
+
+	static byte[] toBytes(@Nullable Object value, CodecContext context) {
+		try {
+			return new ValueWriter(context, false).toBytes(value);
+		}
+		catch (SizeLimitException ex) {
+			return new ValueWriter(context, true).toBytes(value);
+		}
+	}
+
+	private byte[] toBytes(@Nullable Object value) {
+		write(value);
+		this.out.checkSize();
+		List<Object> shared = this.out.visited().shared();
+		if (value != null && !shared.isEmpty()) {
+			this.context.warnings().shared(value, shared);
+		}
+		return this.out.writer().toByteArrayWithChecksum();
+	}
+
+	/**
+	 * Return the form of a value. Only plain collections need more than their class: the
+	 * key set of a {@code ConcurrentHashMap} is a concurrent set if it supports
+	 * additions, and a wrapper can hide any container.
+	 */
+	static Form formOf(Object value, ValueType type) {
+		if (type.form() != Form.PLAIN_COLLECTION) {
+			return type.form();
+		}
+		if (value instanceof ConcurrentHashMap.KeySetView<?, ?> keys && keys.getMappedValue() != null) {
+			return Form.JAVA;
+		}
+		return WrapperWriter.isWrapped(value) ? Form.WRAPPED : Form.PLAIN_COLLECTION;
+	}
+
+	void write(@Nullable Object value) {
+		this.out.checkSize();
+		if (value == null) {
+			this.out.writeNull();
+			return;
+		}
+		ValueType type = this.context.types().of(value.getClass());
+		int start = this.out.writer().size();
+		try {
+			this.out.visited().add(value, type);
+			if (!type.handle() || !writeHandle(value)) {
+				write(value, type);
+			}
+		}
+		catch (SizeLimitException ex) {
+			throw ex;
+		}
+		catch (RuntimeException ex) {
+			ValueRefusedException refusal = (ex instanceof ValueRefusedException refused) ? refused
+					: Refusals.failed(value.getClass(), ex);
+			this.out.writer().truncate(start);
+			if (!this.out.mayWriteAsBefore() || !new LegacyForms(this, this.out, this.context).write(value, type)) {
+				throw refusal;
+			}
+			this.context.warnings().sentAsBefore(value.getClass(), refusal);
+		}
+	}
+
+	private void write(Object value, ValueType type) {
+		switch (formOf(value, type)) {
+			case SCALAR -> writeByHazelcast(value);
+			case STRING -> writeString((String) value);
+			case ENUM -> this.out.begin(ValueKind.ENUM, value)
+				.writeString(((Enum<?>) value).getDeclaringClass().getName())
+				.writeString(((Enum<?>) value).name());
+			case OPTIONAL -> writeNested(ValueKind.OPTIONAL, value, ((Optional<?>) value).orElse(null));
+			case ENTRY -> collections().writeEntry((Map.Entry<?, ?>) value);
+			case ARRAY -> collections().writeArray((Object[]) value);
+			case PLAIN_COLLECTION -> collections().writePlain(value);
+			case CONTAINER -> collections().writeContainer(value, value.getClass());
+			case WRAPPED -> wrappers().writeWrapped(value);
+			case SORTED_VIEW -> wrappers().writeView(value, () -> collections().writeSubstitute(value));
+			case LIBRARY_COLLECTION -> collections().writeSubstitute(value);
+			case CONFIGURED -> writeConfigured(value, type);
+			case PARTS -> writeObject(value);
+			case JAVA -> writeSerializable(value, type);
+			case TEXT -> writeText(value, TextValues.write(value));
+			case JSON_TREE -> writeTree(value);
+			case ADAPTED -> writeAdapted(value);
+			case REFUSED -> {
+				if (!this.context.allowed().isDeclaredException(value.getClass())) {
+					throw Refusals.of(value.getClass());
+				}
+				writeSerializable(value, type);
+			}
+		}
+	}
+
+	private CollectionWriter collections() {
+		return new CollectionWriter(this, this.out, this.context, this.brief);
+	}
+
+	private WrapperWriter wrappers() {
+		return new WrapperWriter(this, this.out, collections(), this.context.warnings());
+	}
+
+	private void writeByHazelcast(Object value) {
+		// Check the size first, because Hazelcast makes two copies of the value
+		this.out.checkSize((value instanceof String text) ? text.length()
+				: value.getClass().isArray() ? Array.getLength(value) : 0);
+		this.out.writeData(this.context.serialization().toBytes(value));
+	}
+
+	private void writeString(String value) {
+		if (ValueAdapter.isWellFormed(value)) {
+			writeByHazelcast(value);
+		}
+		else {
+			writeAdapted(value);
+		}
+	}
+
+	void writeText(Object value, String text) {
+		this.out.begin(ValueKind.TEXT, value).writeString(value.getClass().getName()).writeString(text);
+	}
+
+	private void writeTree(Object tree) {
+		if (JsonTrees.isExactAsText(tree)) {
+			writeText(tree, tree.toString());
+		}
+		else {
+			writeNested(ValueKind.JSON_TREE, tree, JsonTrees.flatten(tree));
+		}
+	}
+
+	private void writeAdapted(Object value) {
+		ValueAdapter adapter = Objects.requireNonNull(ValueAdapter.of(value.getClass()));
+		this.out.begin(ValueKind.ADAPTED, value).writeString(adapter.name());
+		this.out.inside(value, true, () -> write(adapter.simplify(value)));
+	}
+
+	private boolean writeHandle(Object value) {
+		ProcessHandles handles = this.context.handles();
+		Object description = (handles != null) ? handles.describe(value) : null;
+		if (description != null) {
+			writeNested(ValueKind.PROCESS_HANDLE, value, description);
+		}
+		return description != null;
+	}
+
+	private void writeNested(ValueKind kind, Object value, @Nullable Object content) {
+		this.out.begin(kind, value);
+		this.out.inside(value, true, () -> write(content));
+	}
+
+	private void writeConfigured(Object value, ValueType type) {
+		try {
+			writeByHazelcast(value);
+		}
+		catch (HazelcastSerializationException ex) {
+			// A global serializer need not support every class
+			if (!type.byFields() || this.context.serialization().isConfigured(value.getClass())
+					|| !this.context.types().mayBeCreatedFromParts(value.getClass())) {
+				throw ex;
+			}
+			writeParts(value);
+		}
+	}
+
+	private void writeObject(Object value) {
+		VisitedObjects visited = this.out.visited();
+		int mark = visited.mark();
+		visited.resetContentSize();
+		if (this.context.compact().holds(value, visited) && writeCompact(value, mark)) {
+			return;
+		}
+		visited.reset(mark);
+		int start = this.out.writer().size();
+		try {
+			writeParts(value);
+		}
+		catch (ValueRefusedException ex) {
+			if (!collections().isSubstitutable(value.getClass())) {
+				throw ex;
+			}
+			visited.reset(mark);
+			this.out.writer().truncate(start);
+			collections().writeSubstitute(value);
+		}
+	}
+
+	private boolean writeCompact(Object value, int mark) {
+		InstanceSerialization serialization = this.context.serialization();
+		try {
+			this.out.writeData(this.brief ? serialization.toBytes(value) : serialization.toBytesIfShared(value));
+			return true;
+		}
+		catch (HazelcastSerializationException ex) {
+			if (!SharedSchemas.isPending(ex)) {
+				return false;
+			}
+		}
+		int start = this.out.writer().size();
+		try {
+			this.out.visited().reset(mark);
+			writeParts(value);
+		}
+		catch (ValueRefusedException ex) {
+			// Only Compact allows this depth, so it is worth waiting for the schema
+			this.out.writer().truncate(start);
+			writeByHazelcast(value);
+		}
+		return true;
+	}
+
+	void writeParts(Object value) {
+		ClassParts type = this.context.classes().parts(value.getClass());
+		List<ClassParts.Part> parts = type.parts();
+		this.out.begin(ValueKind.RECORD, value).writeString(value.getClass().getName()).writeInt(parts.size());
+		WrapperWriter wrappers = wrappers();
+		this.out.inside(value, !parts.isEmpty(), () -> {
+			for (int i = 0; i < parts.size(); i++) {
+				ClassParts.Part part = parts.get(i);
+				this.out.writer().writeString(part.name());
+				try {
+					Object content = part.of(value);
+					CollectionWriter.checkDeclared(content, part.type(), this.context.types());
+					wrappers.writePart(value, type, i, content);
+				}
+				catch (ValueRefusedException ex) {
+					// The map inside Spring's case-insensitive map is not part of the
+					// path
+					throw (value instanceof LinkedCaseInsensitiveMap) ? ex : ex.inField(part.name());
+				}
+			}
+		});
+	}
+
+	private void writeSerializable(Object value, ValueType type) {
+		Class<?> valueClass = value.getClass();
+		byte[] known = (value instanceof EnumSet<?> set) ? this.context.enumSets().bytesOf(set) : null;
+		if (known != null) {
+			this.out.writeData(known);
+			return;
+		}
+		JavaSerialization.Result stream = JavaSerialization.write(value, this.context.allowed());
+		if (stream.isSelfContained()) {
+			byte[] bytes = this.context.serialization().toBytes(value, stream.bytes());
+			if (value instanceof EnumSet<?> set) {
+				this.context.enumSets().remember(set, bytes);
+			}
+			this.out.writeData(bytes);
+		}
+		else if (type.byFields()) {
+			writeParts(value);
+		}
+		else if (ClassTraits.isOfHibernate(valueClass) && ValueTypes.isListSetOrMap(valueClass)) {
+			collections().writeSubstitute(value);
+		}
+		else if (Proxy.isProxyClass(valueClass) || ClassTraits.isOfHibernate(valueClass)) {
+			throw Refusals.of(valueClass);
+		}
+		else if (stream.forbidden() != null) {
+			throw Refusals.notAllowed(stream.forbidden());
+		}
+		else {
+			this.out.begin(ValueKind.JAVA_STREAM, value).writeBytes(stream.bytes()).writeInt(stream.embedded().size());
+			this.out.inside(value, true, () -> stream.embedded().forEach((each) -> writeEmbedded(each, value)));
+		}
+	}
+
+	private void writeEmbedded(Object embedded, Object owner) {
+		try {
+			if (this.context.types().of(embedded.getClass()).form() == Form.PARTS && embedded instanceof Serializable
+					&& ClassTraits.hasReadResolve(embedded.getClass())
+					&& ClassTraits.ownFields(embedded.getClass()).findAny().isPresent()) {
+				// This is the serialization proxy of another object, and the receiver
+				// would not call its readResolve method
+				throw Refusals.notAllowed(embedded.getClass());
+			}
+			write(embedded);
+		}
+		catch (ValueRefusedException ex) {
+			String path = pathOf(embedded, owner);
+			throw path.isEmpty() ? ex : ex.inField(path);
+		}
+	}
+
+	private String pathOf(Object embedded, Object owner) {
+		List<String> paths = ObjectPaths.find(owner, List.of(embedded)).get(embedded);
+		if (paths != null) {
+			return paths.get(0);
+		}
+		// The object is hidden inside a JDK class, like the comparator behind a view of a
+		// sorted map
+		String holder = ObjectPaths.findInnermost(owner, (part) -> embeds(part, embedded));
+		return StringUtils.trimLeadingCharacter((embedded instanceof Comparator) ? holder + ".comparator" : holder,
+				'.');
+	}
+
+	private boolean embeds(Object part, Object embedded) {
+		return part instanceof Serializable && JavaSerialization.write(part, this.context.allowed())
+			.embedded()
+			.stream()
+			.anyMatch((each) -> each == embedded);
+	}
+
+}
