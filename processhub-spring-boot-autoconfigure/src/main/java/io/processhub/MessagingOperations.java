@@ -36,11 +36,11 @@ public interface MessagingOperations {
 	 * @param <R> the type of the reply
 	 * @param id the process id
 	 * @param message the message
-	 * @param answerType the expected type of the reply
+	 * @param replyType the expected type of the reply
 	 * @return the reply, as described for {@link #call(String, Object, Class, Duration)}
 	 */
-	default <R> CompletableFuture<R> call(String id, Object message, Class<R> answerType) {
-		return DefaultMethods.expect(call(id, message), answerType);
+	default <R> CompletableFuture<R> call(String id, Object message, Class<R> replyType) {
+		return DefaultMethods.expect(call(id, message), replyType);
 	}
 
 	/**
@@ -59,7 +59,7 @@ public interface MessagingOperations {
 	 * @param <R> the type of the reply
 	 * @param id the process id
 	 * @param message the message
-	 * @param answerType the expected type of the reply
+	 * @param replyType the expected type of the reply
 	 * @param timeout the maximum time to wait for the reply
 	 * @return the reply. The future fails with {@link ProcessCallException} if the
 	 * handler threw an exception, or with {@link ProcessNotFoundException},
@@ -68,7 +68,7 @@ public interface MessagingOperations {
 	 * {@link ProcessUnavailableException}, {@link HubPartitionedException} or
 	 * {@link HubNotRunningException}
 	 */
-	<R> CompletableFuture<R> call(String id, Object message, Class<R> answerType, Duration timeout);
+	<R> CompletableFuture<R> call(String id, Object message, Class<R> replyType, Duration timeout);
 
 	/**
 	 * Call a process, starting it first if it does not exist, and using the call timeout
@@ -91,12 +91,12 @@ public interface MessagingOperations {
 	 * @param <R> the type of the reply
 	 * @param spec the process to call and, if necessary, to start
 	 * @param message the message
-	 * @param answerType the expected type of the reply
+	 * @param replyType the expected type of the reply
 	 * @return the reply, as described for
 	 * {@link #call(ProcessSpec, Object, Class, Duration)}
 	 */
-	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> answerType) {
-		return DefaultMethods.expect(call(spec, message), answerType);
+	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType) {
+		return DefaultMethods.expect(call(spec, message), replyType);
 	}
 
 	/**
@@ -108,15 +108,15 @@ public interface MessagingOperations {
 	 * @param <R> the type of the reply
 	 * @param spec the process to call and, if necessary, to start
 	 * @param message the message
-	 * @param answerType the expected type of the reply
+	 * @param replyType the expected type of the reply
 	 * @param timeout the maximum time to wait for the start and the reply together
 	 * @return the reply. The future fails like that of any other call, or with the
 	 * failure of the start, such as {@link ProcessStartException} or
 	 * {@link UnknownProcessTypeException}
 	 */
-	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> answerType, Duration timeout) {
+	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType, Duration timeout) {
 		return DefaultMethods.startIfAbsent(this, spec, StartOptions.defaults().withTimeout(timeout))
-			.thenCompose((started) -> call(spec.id(), message, answerType, timeout))
+			.thenCompose((started) -> call(spec.id(), message, replyType, timeout))
 			.toCompletableFuture();
 	}
 

@@ -57,27 +57,27 @@ public interface ProcessReference {
 	 * reference or else the call timeout of the hub.
 	 * @param <R> the type of the reply
 	 * @param message the message
-	 * @param answerType the expected type of the reply
+	 * @param replyType the expected type of the reply
 	 * @return the reply, as described for
 	 * {@link MessagingOperations#call(String, Object, Class, Duration)}
 	 * @throws UnsupportedOperationException if this reference is durable
 	 */
-	default <R> CompletableFuture<R> call(Object message, Class<R> answerType) {
-		return DefaultMethods.expect(call(message), answerType);
+	default <R> CompletableFuture<R> call(Object message, Class<R> replyType) {
+		return DefaultMethods.expect(call(message), replyType);
 	}
 
 	/**
 	 * Call the process with the given timeout.
 	 * @param <R> the type of the reply
 	 * @param message the message
-	 * @param answerType the expected type of the reply
+	 * @param replyType the expected type of the reply
 	 * @param timeout the maximum time to wait for the reply, which overrides the timeout
 	 * of this reference
 	 * @return the reply, as described for
 	 * {@link MessagingOperations#call(String, Object, Class, Duration)}
 	 * @throws UnsupportedOperationException if this reference is durable
 	 */
-	<R> CompletableFuture<R> call(Object message, Class<R> answerType, Duration timeout);
+	<R> CompletableFuture<R> call(Object message, Class<R> replyType, Duration timeout);
 
 	/**
 	 * Send a one-way message to the process. The message is delivered at most once,

@@ -134,19 +134,19 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	@SuppressWarnings("unchecked")
-	public <R> CompletableFuture<R> call(String id, Object message, Class<R> answerType) {
+	public <R> CompletableFuture<R> call(String id, Object message, Class<R> replyType) {
 		check(id, message);
-		Assert.notNull(answerType, "'answerType' must not be null");
-		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(id, message, answerType, null);
+		Assert.notNull(replyType, "'answerType' must not be null");
+		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(id, message, replyType, null);
 	}
 
 	@Override
 	@SuppressWarnings("unchecked")
-	public <R> CompletableFuture<R> call(String id, Object message, Class<R> answerType, Duration timeout) {
+	public <R> CompletableFuture<R> call(String id, Object message, Class<R> replyType, Duration timeout) {
 		check(id, message);
-		Assert.notNull(answerType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'answerType' must not be null");
 		Assert.notNull(timeout, "'timeout' must not be null");
-		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(id, message, answerType, timeout);
+		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(id, message, replyType, timeout);
 	}
 
 	@Override
@@ -158,19 +158,19 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	@SuppressWarnings("unchecked")
-	public <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> answerType, Duration timeout) {
+	public <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType, Duration timeout) {
 		check(spec, message);
-		Assert.notNull(answerType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'answerType' must not be null");
 		Assert.notNull(timeout, "'timeout' must not be null");
-		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(spec, message, answerType, timeout);
+		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(spec, message, replyType, timeout);
 	}
 
 	@Override
 	@SuppressWarnings("unchecked")
-	public <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> answerType) {
+	public <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType) {
 		check(spec, message);
-		Assert.notNull(answerType, "'answerType' must not be null");
-		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(spec, message, answerType, null);
+		Assert.notNull(replyType, "'answerType' must not be null");
+		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(spec, message, replyType, null);
 	}
 
 	@Override

@@ -92,8 +92,8 @@ public class InMemoryProcessStore implements ProcessStore {
 			StateSave copy = request.copy();
 			boolean late = copy != null && (missing || !copy.isIn(entry.epoch, entry.revision));
 			if (taken) {
-				boolean anew = entry.epoch < request.epoch();
-				entry.revision = anew ? -Math.abs(entry.revision) : entry.revision;
+				boolean newEpoch = entry.epoch < request.epoch();
+				entry.revision = newEpoch ? -Math.abs(entry.revision) : entry.revision;
 				entry.passivated = false;
 				entry.wakeAt = null;
 				entry.epoch = request.epoch();

@@ -41,7 +41,7 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 
 	private final Worker.@Nullable Requests requests = Worker.request();
 
-	private final AtomicReference<@Nullable Arrival<T>> answer = new AtomicReference<>();
+	private final AtomicReference<@Nullable Arrival<T>> arrival = new AtomicReference<>();
 
 	/**
 	 * The waiting thread if it is parked, or {@link #SPINNING} while it spins. Only one
@@ -78,7 +78,7 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	 * Return whether the reply has arrived, which can be before this future completes.
 	 */
 	public final boolean hasReply() {
-		return this.answer.get() != null || isDone();
+		return this.arrival.get() != null || isDone();
 	}
 
 	/**
@@ -96,7 +96,7 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	private void arrive(Arrival<T> arrived) {
-		if (isDone() || !this.answer.compareAndSet(null, arrived)) {
+		if (isDone() || !this.arrival.compareAndSet(null, arrived)) {
 			return;
 		}
 		Object waiting = this.waiter.get();
@@ -125,7 +125,7 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	private void completeFromReply() {
-		Arrival<T> arrived = this.answer.get();
+		Arrival<T> arrived = this.arrival.get();
 		if (arrived == null) {
 			return;
 		}
@@ -200,7 +200,7 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 			parkForReply(nanos);
 		}
 		this.waiter.set(null);
-		if (this.answer.get() != null && !isDone()) {
+		if (this.arrival.get() != null && !isDone()) {
 			if (getNumberOfDependents() == 0) {
 				completeFromReply();
 			}

@@ -71,7 +71,7 @@ public final class DeclaredSets {
 
 	private final Requests requests;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final ProcessCommands commands;
 
@@ -89,7 +89,7 @@ public final class DeclaredSets {
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.commands = commands;
 		this.stopper = stopper;
 		this.specs = specs;
@@ -105,7 +105,7 @@ public final class DeclaredSets {
 		CompletionStage<List<StoredSpec>> read = this.specs.read(tagged, options);
 		long from = this.context.now();
 		long deadline = from + options.timeout().toNanos();
-		return this.clearance.whenViewCurrent(options.timeout())
+		return this.readiness.whenViewCurrent(options.timeout())
 			.thenCompose((certain) -> read)
 			.thenCompose((wanted) -> {
 				this.specs.checkNeverPassivated(wanted);

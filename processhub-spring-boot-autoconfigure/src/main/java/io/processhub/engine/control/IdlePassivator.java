@@ -80,7 +80,7 @@ public final class IdlePassivator {
 
 	private final InstanceRemoval removal;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final PassivatedProcesses sleeping;
 
@@ -101,7 +101,7 @@ public final class IdlePassivator {
 		this.copies = copies;
 		this.rollback = rollback;
 		this.removal = removal;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.sleeping = sleeping;
 		Duration shortest = context.types()
 			.values()
@@ -131,14 +131,14 @@ public final class IdlePassivator {
 
 	private void scheduleCheck() {
 		this.context.later(this.interval, () -> {
-			if (this.clearance.isRunning()) {
+			if (this.readiness.isRunning()) {
 				passivate().whenComplete((done, failure) -> scheduleCheck());
 			}
 		});
 	}
 
 	private CompletionStage<Void> passivate() {
-		if (!this.clearance.mayAct() || !this.stored.isStoreResponsive()) {
+		if (!this.readiness.mayAct() || !this.stored.isStoreResponsive()) {
 			return CompletableFuture.completedStage(null);
 		}
 		return passivate(List.copyOf(this.supervisor.idle()), 0);

@@ -58,7 +58,7 @@ public final class ManualMoves {
 
 	private final Requests requests;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final UnreadableStates unreadable;
 
@@ -77,7 +77,7 @@ public final class ManualMoves {
 		this.absence = absence;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.unreadable = unreadable;
 		this.pins = pins;
 		this.mover = mover;
@@ -92,7 +92,7 @@ public final class ManualMoves {
 	 */
 	public CompletionStage<Void> move(String id, String node) {
 		long deadline = this.context.now() + this.timeout.toNanos();
-		return this.clearance.whenViewCurrent(this.timeout)
+		return this.readiness.whenViewCurrent(this.timeout)
 			.thenCompose((certain) -> TimeLimit.withDirectoryDeadline(this.context,
 					this.synchronizer.learn(List.of(id)), deadline))
 			.thenCompose((learned) -> learned.isEmpty() ? this.absence.awaitAbsent(List.of(id), deadline)

@@ -31,7 +31,7 @@ public final class ProcessReset {
 
 	private final Synchronizer synchronizer;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final ProcessCommands commands;
 
@@ -39,7 +39,7 @@ public final class ProcessReset {
 			ProcessCommands commands) {
 		this.context = context;
 		this.synchronizer = synchronizer;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.commands = commands;
 	}
 
@@ -52,7 +52,7 @@ public final class ProcessReset {
 	public CompletionStage<Void> reset(String id) {
 		Duration timeout = StartOptions.defaults().timeout();
 		long deadline = this.context.now() + timeout.toNanos();
-		return this.clearance.whenViewCurrent(timeout)
+		return this.readiness.whenViewCurrent(timeout)
 			.thenCompose((certain) -> TimeLimit.withDirectoryDeadline(this.context,
 					this.synchronizer.learn(List.of(id)), deadline))
 			.thenCompose((records) -> reset(id,

@@ -33,7 +33,7 @@ public final class ReminderActivator {
 
 	private final Nodes nodes;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final ProcessCommands commands;
 
@@ -43,7 +43,7 @@ public final class ReminderActivator {
 			PassivatedProcesses sleeping) {
 		this.context = context;
 		this.nodes = nodes;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.commands = commands;
 		this.sleeping = sleeping;
 	}
@@ -59,7 +59,7 @@ public final class ReminderActivator {
 
 	private void schedulePoll(Duration delay) {
 		this.context.later(delay, () -> {
-			if (this.clearance.isRunning()) {
+			if (this.readiness.isRunning()) {
 				activateDue().whenComplete(
 						(more, failure) -> schedulePoll(Boolean.TRUE.equals(more) ? Duration.ZERO : INTERVAL));
 			}
@@ -72,7 +72,7 @@ public final class ReminderActivator {
 	 * @return whether more processes may be due
 	 */
 	private CompletionStage<Boolean> activateDue() {
-		if (!this.clearance.mayAct() || !isFirst(this.nodes.cluster())) {
+		if (!this.readiness.mayAct() || !isFirst(this.nodes.cluster())) {
 			return CompletableFuture.completedStage(false);
 		}
 		return this.sleeping.due(BATCH).thenCompose((due) -> {

@@ -68,7 +68,7 @@ public final class MessageNotifier {
 
 	private final Requests requests;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final ProcessCreator creator;
 
@@ -80,7 +80,7 @@ public final class MessageNotifier {
 		this.registry = registry;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.creator = creator;
 		this.reader = reader;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
@@ -144,7 +144,7 @@ public final class MessageNotifier {
 
 	private CompletionStage<?> start(String id) {
 		ProcessSpec spec = this.context.onDemand(id);
-		if (spec == null || !this.clearance.mayAct() || this.unstartable.contains(id)
+		if (spec == null || !this.readiness.mayAct() || this.unstartable.contains(id)
 				|| this.starting.size() >= MAX_STARTING || !this.starting.add(id)) {
 			return CompletableFuture.completedStage(null);
 		}

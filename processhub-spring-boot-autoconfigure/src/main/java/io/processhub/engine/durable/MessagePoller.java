@@ -49,7 +49,7 @@ public final class MessagePoller {
 
 	private final Nodes nodes;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final MessageTable table;
 
@@ -59,7 +59,7 @@ public final class MessagePoller {
 			MessageNotifier notifier) {
 		this.context = context;
 		this.nodes = nodes;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.table = table;
 		this.notifier = notifier;
 		this.releaseTask = new CoalescingTask(context.background(), "Releasing messages", this::release);
@@ -72,7 +72,7 @@ public final class MessagePoller {
 	void start() {
 		long untilNextTurn = TURN_MILLIS - Math.floorMod(this.context.scheduler().currentTimeMillis(), TURN_MILLIS);
 		this.context.later(Duration.ofMillis(untilNextTurn), () -> {
-			if (this.clearance.isRunning()) {
+			if (this.readiness.isRunning()) {
 				start();
 				if (hasTurn()) {
 					this.releaseTask.trigger();
@@ -85,7 +85,7 @@ public final class MessagePoller {
 	private boolean hasTurn() {
 		List<HubNode> all = this.nodes.cluster().view().nodes();
 		long turn = this.context.scheduler().currentTimeMillis() / TURN_MILLIS;
-		return this.clearance.mayAct() && !all.isEmpty()
+		return this.readiness.mayAct() && !all.isEmpty()
 				&& all.get(Math.floorMod(turn, all.size())).equals(this.context.node());
 	}
 

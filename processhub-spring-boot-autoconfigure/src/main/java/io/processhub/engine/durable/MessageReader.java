@@ -81,7 +81,7 @@ public final class MessageReader {
 
 	private final ProcessSupervisor supervisor;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final MessageTable table;
 
@@ -94,7 +94,7 @@ public final class MessageReader {
 		this.memory = memory;
 		this.context = context;
 		this.supervisor = supervisor;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.table = table;
 		this.results = results;
 		this.readTask = new CoalescingTask(context.background(), "Reading messages", this::readNext);
@@ -152,7 +152,7 @@ public final class MessageReader {
 		List<Batch> next = new ArrayList<>();
 		Iterator<String> ids = this.wanted.iterator();
 		while (ids.hasNext() && next.size() < PROCESSES_PER_READ && this.bytes < maxBytes
-				&& this.clearance.isRunning()) {
+				&& this.readiness.isRunning()) {
 			String id = ids.next();
 			ids.remove();
 			Recipient recipient = this.supervisor.recipient(id);

@@ -247,7 +247,7 @@ public final class Recovery {
 	 * Check whether the other nodes still consider this node a member.
 	 */
 	private CompletionStage<Boolean> checkMembership() {
-		return this.nodes.announce().thenApply((answered) -> answered && mayResume());
+		return this.nodes.announce().thenApply((replied) -> replied && mayResume());
 	}
 
 	private synchronized boolean mayResume() {
@@ -259,13 +259,13 @@ public final class Recovery {
 		Cluster cluster = this.nodes.cluster();
 		Set<String> members = new HashSet<>(this.membership.members());
 		Predicate<HubNode> isPresent = (node) -> cluster.isHere(node) || members.contains(cluster.member(node.id()));
-		Set<HubNode> left = this.nodesBefore.stream().filter(isPresent).collect(Collectors.toSet());
+		Set<HubNode> remaining = this.nodesBefore.stream().filter(isPresent).collect(Collectors.toSet());
 		// If a missing node has returned, its side of the partition has merged into this
 		// one
-		boolean joined = left.stream().anyMatch(this.missing::contains);
-		this.nodesBefore.stream().filter((node) -> !left.contains(node)).forEach(this.missing::add);
+		boolean joined = remaining.stream().anyMatch(this.missing::contains);
+		this.nodesBefore.stream().filter((node) -> !remaining.contains(node)).forEach(this.missing::add);
 		long waited = this.context.now() - this.stalledSince;
-		return joined || 2 * left.size() > this.nodesBefore.size() || isQuorum(cluster, isPresent)
+		return joined || 2 * remaining.size() > this.nodesBefore.size() || isQuorum(cluster, isPresent)
 				|| waited > REJOIN_TIMEOUT.toNanos();
 	}
 

@@ -55,7 +55,7 @@ public final class BatchingProcessCreator implements ProcessCreator {
 
 	private final HubContext context;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final SpecReader specs;
 
@@ -70,7 +70,7 @@ public final class BatchingProcessCreator implements ProcessCreator {
 	public BatchingProcessCreator(HubContext context, NodeReadiness readiness, SpecReader specs,
 			ProcessCommands commands, PassivatedProcesses sleeping) {
 		this.context = context;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.specs = specs;
 		this.commands = commands;
 		this.sleeping = sleeping;
@@ -128,7 +128,7 @@ public final class BatchingProcessCreator implements ProcessCreator {
 	}
 
 	private CompletionStage<Void> start(Map<String, PendingStart> batch) {
-		return this.clearance.whenViewCurrent(OPTIONS.timeout())
+		return this.readiness.whenViewCurrent(OPTIONS.timeout())
 			.thenCompose((certain) -> this.sleeping.find(batch.keySet()))
 			.thenCompose((passivatedSpecs) -> specs(batch, passivatedSpecs))
 			.thenCompose((specs) -> specs.isEmpty() ? CompletableFuture.completedStage(null)

@@ -173,7 +173,7 @@ public final class LocalStart {
 		return TimeLimit
 			.withTimeout(this.context, claimed.thenApply((replies) -> true),
 					TimeLimit.remaining(this.context, deadline), () -> false)
-			.thenCompose((answered) -> answered ? ended
+			.thenCompose((replied) -> replied ? ended
 					: CompletableFuture.completedStage(this.startErrors.timedOut(request.specs())))
 			.exceptionally((failure) -> this.startErrors.fail(request.specs(), Reason.UNAVAILABLE,
 					"The directory did not answer: " + FailureCode.unwrap(failure).getMessage()))

@@ -82,7 +82,7 @@ public final class ProcessCommands {
 
 	private final Observer observer;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final CallContext calls;
 
@@ -107,7 +107,7 @@ public final class ProcessCommands {
 		this.synchronizer = synchronizer;
 		this.absence = absence;
 		this.observer = observer;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.calls = calls;
 		this.stopper = stopper;
 		this.starter = starter;
@@ -188,7 +188,7 @@ public final class ProcessCommands {
 	private void start(List<StoredSpec> stored, StartOptions options, boolean retrying,
 			CallFuture<StartResult> result) {
 		long from = this.context.now();
-		this.clearance.whenViewCurrent(options.timeout())
+		this.readiness.whenViewCurrent(options.timeout())
 			.thenCompose((certain) -> start(stored, options, retrying, from))
 			.exceptionally((failure) -> {
 				List<ProcessError> errors = errors(stored.stream().map(StoredSpec::id).toList(), failure);
@@ -340,7 +340,7 @@ public final class ProcessCommands {
 			return CompletableFuture.completedStage(null);
 		}
 		Duration timeout = StopOptions.defaults().timeout();
-		CompletionStage<Void> takenBack = this.clearance.whenViewCurrent(timeout)
+		CompletionStage<Void> takenBack = this.readiness.whenViewCurrent(timeout)
 			.thenCompose((certain) -> this.stopper.undoStart(failed, request.token(), deadlineAfter(timeout)))
 			.exceptionally((failure) -> null);
 		return TimeLimit.withTimeout(this.context, takenBack, FOLLOW_UP_TIMEOUT, () -> null);
@@ -413,7 +413,7 @@ public final class ProcessCommands {
 			return result.submitted();
 		}
 		long from = this.context.now();
-		return result.follow(this.clearance.whenViewCurrent(options.timeout())
+		return result.follow(this.readiness.whenViewCurrent(options.timeout())
 			.thenCompose((certain) -> this.stopper.stop(distinct, from + options.timeout().toNanos()))
 			.exceptionally((failure) -> new StopResult(this.context.hubId(), Set.of(), errors(distinct, failure)))
 			.thenApply((stopped) -> {

@@ -63,7 +63,7 @@ public final class Starter {
 
 	private final Loads loads;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final LocalStart localStart;
 
@@ -76,7 +76,7 @@ public final class Starter {
 		this.requests = requests;
 		this.events = events;
 		this.loads = loads;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.localStart = localStart;
 		this.startErrors = startErrors;
 	}
@@ -206,7 +206,7 @@ public final class Starter {
 	 */
 	private CompletionStage<Map<String, StartOutcome>> startWhenCertain(ProcessStartRequest startRequest,
 			long deadline) {
-		return this.clearance.whenViewCurrent(TimeLimit.remaining(this.context, deadline))
+		return this.readiness.whenViewCurrent(TimeLimit.remaining(this.context, deadline))
 			.handle((certain, failure) -> (failure == null) ? start(startRequest, deadline)
 					: CompletableFuture.completedStage(this.startErrors.fail(startRequest.specs(), Reason.TIMEOUT,
 							String.valueOf(FailureCode.unwrap(failure).getMessage()))))

@@ -59,7 +59,7 @@ public final class DirectoryStateWriter implements StateWriter {
 
 	private final Nodes nodes;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final Fence fence;
 
@@ -77,7 +77,7 @@ public final class DirectoryStateWriter implements StateWriter {
 		this.directory = directory;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.fence = fence;
 		this.monitor = monitor;
 	}
@@ -214,7 +214,7 @@ public final class DirectoryStateWriter implements StateWriter {
 			writeNext(slot);
 			return;
 		}
-		CompletionStage<Map<String, DirectoryClient.RecordReply>> written = this.clearance.isRecovering()
+		CompletionStage<Map<String, DirectoryClient.RecordReply>> written = this.readiness.isRecovering()
 				? CompletableFuture.failedStage(new IllegalStateException("The view of this node may be stale"))
 				: this.directory.change(operations,
 						current.stream().anyMatch((write) -> write.mode() != Mode.SECONDARY));

@@ -76,7 +76,7 @@ public final class PeriodicCheckpointer {
 
 	private final ProcessSupervisor supervisor;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final Membership membership;
 
@@ -105,7 +105,7 @@ public final class PeriodicCheckpointer {
 		this.directory = directory;
 		this.nodes = nodes;
 		this.supervisor = supervisor;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.membership = membership;
 		this.interval = interval;
 	}
@@ -121,12 +121,12 @@ public final class PeriodicCheckpointer {
 	}
 
 	private void save() {
-		if (!this.clearance.isRunning()) {
+		if (!this.readiness.isRunning()) {
 			return;
 		}
 		// Write checkpoints even on a single node, so that a joining node does not find a
 		// stale one
-		boolean saving = this.clearance.mayAct() && this.nodes.cluster().replicas() == 1;
+		boolean saving = this.readiness.mayAct() && this.nodes.cluster().replicas() == 1;
 		if (saving) {
 			copyAgainIfLost();
 		}

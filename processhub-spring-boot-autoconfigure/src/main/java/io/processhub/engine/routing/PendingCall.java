@@ -430,10 +430,10 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 
 	@Override
 	public boolean cancel(boolean mayInterrupt) {
-		boolean answered = hasReply();
+		boolean replied = hasReply();
 		boolean cancelled = super.cancel(mayInterrupt);
 		retain(0);
-		if (cancelled && !answered) {
+		if (cancelled && !replied) {
 			this.router.cancel(this);
 		}
 		return cancelled;

@@ -77,7 +77,7 @@ public final class OrphanedRowRecovery {
 
 	private final Nodes nodes;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final ReconcileTrigger trigger;
 
@@ -104,7 +104,7 @@ public final class OrphanedRowRecovery {
 		this.registry = registry;
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.trigger = trigger;
 		this.store = store;
 		this.restorer = restorer;
@@ -137,7 +137,7 @@ public final class OrphanedRowRecovery {
 
 	private void checkLater() {
 		this.context.later(FIRST_INTERVAL, () -> {
-			if (!this.clearance.isRunning()) {
+			if (!this.readiness.isRunning()) {
 				return;
 			}
 			// Call scanIfDue() inside a stage, so that an exception does not end the
@@ -153,7 +153,7 @@ public final class OrphanedRowRecovery {
 	}
 
 	private CompletionStage<Void> scanIfDue() {
-		if (!this.clearance.mayAct() || !this.store.isResponsive()) {
+		if (!this.readiness.mayAct() || !this.store.isResponsive()) {
 			return CompletableFuture.completedStage(null);
 		}
 		NavigableSet<Integer> slots = share(this.nodes.cluster());
@@ -274,7 +274,7 @@ public final class OrphanedRowRecovery {
 			return CompletableFuture.completedStage(null);
 		}
 		CompletionStage<List<ProcessRecord>> restored = this.restorer.missing(candidates).thenCompose((orphans) -> {
-			if (!this.clearance.mayAct()) {
+			if (!this.readiness.mayAct()) {
 				throw new IllegalStateException("The view of this node may be stale");
 			}
 			// The directory refuses a record for which it has a tombstone

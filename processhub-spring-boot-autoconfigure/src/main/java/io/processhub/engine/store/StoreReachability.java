@@ -84,7 +84,7 @@ public final class StoreReachability {
 
 	private final Requests requests;
 
-	private final NodeReadiness clearance;
+	private final NodeReadiness readiness;
 
 	private final StoreAccess store;
 
@@ -127,7 +127,7 @@ public final class StoreReachability {
 		this.context = context;
 		this.nodes = nodes;
 		this.requests = requests;
-		this.clearance = readiness;
+		this.readiness = readiness;
 		this.store = store;
 		this.handOver = handOver;
 		this.storedTypes = context.types()
@@ -149,7 +149,7 @@ public final class StoreReachability {
 
 	private void checkLater() {
 		this.context.later(INTERVAL, () -> {
-			if (this.clearance.isRunning()) {
+			if (this.readiness.isRunning()) {
 				check().whenComplete((done, failure) -> checkLater());
 			}
 		});
@@ -234,7 +234,7 @@ public final class StoreReachability {
 	 */
 	private CompletionStage<Boolean> askPeers() {
 		Cluster cluster = this.nodes.cluster();
-		if (cluster.protocol() < Protocol.STORE_FAILOVER || !this.clearance.mayAct()) {
+		if (cluster.protocol() < Protocol.STORE_FAILOVER || !this.readiness.mayAct()) {
 			return CompletableFuture.completedStage(false);
 		}
 		List<HubNode> peers = new ArrayList<>(cluster.view().targets());
@@ -288,7 +288,7 @@ public final class StoreReachability {
 	}
 
 	private void handOver() {
-		if (this.clearance.mayAct()) {
+		if (this.readiness.mayAct()) {
 			this.handOver.run();
 		}
 	}
