@@ -8,7 +8,7 @@
 
 	<module name="SuppressionSingleFilter">
 		<property name="files" value="[\\/]src[\\/](test|jmh)[\\/]"/>
-		<property name="checks" value="Javadoc|MatchXpath|RegexpSinglelineJava"/>
+		<property name="checks" value="Javadoc|RegexpMultiline|RegexpSinglelineJava"/>
 	</module>
 
 	<!-- Only the packages of the API need @since -->
@@ -27,6 +27,11 @@
 		<property name="message" value="Line has trailing spaces."/>
 	</module>
 	<module name="JavadocPackage"/>
+	<module name="RegexpMultiline">
+		<property name="id" value="JavadocSince"/>
+		<property name="format" value="^/\*\*\n(?: \*(?!/| @since ).*\n)*+ \*/\n(?:[@\t].*\n)*+public "/>
+		<property name="message" value="Javadoc of a public type has no @since."/>
+	</module>
 
 	<module name="TreeWalker">
 		<!-- Imports -->
@@ -50,12 +55,6 @@
 		<!-- Javadoc -->
 		<module name="MissingJavadocType">
 			<property name="scope" value="public"/>
-		</module>
-		<module name="MatchXpath">
-			<property name="id" value="JavadocSince"/>
-			<property name="query"
-					value="/COMPILATION_UNIT/*[self::CLASS_DEF or self::INTERFACE_DEF or self::ENUM_DEF or self::RECORD_DEF or self::ANNOTATION_DEF][./MODIFIERS/LITERAL_PUBLIC][not(./MODIFIERS//COMMENT_CONTENT[contains(@text, '@since ')])]"/>
-			<message key="matchxpath.match" value="Javadoc of a public type has no @since."/>
 		</module>
 	</module>
 </module>
