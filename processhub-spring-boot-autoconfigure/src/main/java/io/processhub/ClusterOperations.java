@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reports and administers the nodes of a hub and the placement of processes on them. One
- * of the roles of {@link ProcessHubOperations}. Implementations are thread-safe.
+ * Reports and administers the nodes of a hub and the placement of processes on them. Part
+ * of {@link ProcessHubOperations}. Implementations are thread-safe.
  * <p>
  * Methods that do not return a future read local memory and do not use the network.
  *
@@ -78,13 +78,14 @@ public interface ClusterOperations {
 	boolean isAlive();
 
 	/**
-	 * Return whether this node is currently moving processes or taking them over, which
-	 * includes the time in which the hub starts or stops on this node. The hub remains
-	 * usable in the meantime.
+	 * Return whether this node is currently moving processes or taking them over from a
+	 * lost node. This is also the case while the hub is starting or stopping on this
+	 * node. The hub remains usable in the meantime.
 	 * @return whether the placement of processes is changing
 	 */
 	default boolean isRebalancing() {
-		// Existing implementations provide only the deprecated method
+		// Delegate to the deprecated method, because existing implementations provide
+		// only that one
 		return isLocked();
 	}
 
@@ -125,10 +126,10 @@ public interface ClusterOperations {
 	/**
 	 * Move the processes of the hub, on all nodes, to the nodes that the distribution
 	 * strategy selects for them.
-	 * @return a future that completes when every node has finished its moves; at that
-	 * point it fails with {@link ProcessUnavailableException} if processes could not move
-	 * because their state {@linkplain QueryOperations#stateProblems() cannot be handed
-	 * over}
+	 * @return a future that completes when every node has finished its moves. It fails
+	 * instead, also after all moves have finished, with
+	 * {@link ProcessUnavailableException} if processes could not move because their state
+	 * {@linkplain QueryOperations#stateProblems() cannot be handed over}
 	 */
 	CompletableFuture<Void> rebalance();
 

@@ -38,8 +38,8 @@ final class DefaultMethods {
 	}
 
 	/**
-	 * Start a process unless it exists. This requires an implementation that also has the
-	 * life cycle role, as every {@link ProcessHubOperations} does.
+	 * Start a process unless it exists. The given object must also implement
+	 * {@link LifecycleOperations}, as every {@link ProcessHubOperations} does.
 	 */
 	static CompletionStage<StartResult> startIfAbsent(MessagingOperations messaging, ProcessSpec spec,
 			StartOptions options) {

@@ -18,7 +18,7 @@ public final class EnsureFuture extends HubFuture<EnsureResult> {
 
 	/**
 	 * Create a new future.
-	 * @param result completed with the result
+	 * @param result the underlying future, which provides the result
 	 */
 	public EnsureFuture(CompletableFuture<EnsureResult> result) {
 		super(result);

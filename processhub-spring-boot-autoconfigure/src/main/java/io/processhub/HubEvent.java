@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry in the history of a hub, as observed by this node. It concerns either a node
- * or a group of processes that were affected together.
+ * An entry in the history of a hub, as observed by this node. An entry concerns either a
+ * node or a group of processes that were affected together.
  *
  * @param time when the event began, according to the clock of this node
  * @param kind the kind of event

@@ -28,7 +28,7 @@ public abstract class HubFuture<T> {
 
 	/**
 	 * Create a new future.
-	 * @param result completed with the result
+	 * @param result the underlying future, which provides the result
 	 */
 	protected HubFuture(CompletableFuture<T> result) {
 		this.result = result;

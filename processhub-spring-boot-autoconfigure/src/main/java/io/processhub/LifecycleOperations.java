@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Starts and stops the processes of a hub. One of the roles of
- * {@link ProcessHubOperations}. Implementations are thread-safe.
+ * Starts and stops the processes of a hub. Part of {@link ProcessHubOperations}.
+ * Implementations are thread-safe.
  * <p>
  * A request to start or stop processes is either rejected as a whole, with an exception
  * and before anything has changed, or carried out. In the second case, the result lists

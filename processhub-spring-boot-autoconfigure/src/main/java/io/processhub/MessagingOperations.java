@@ -12,11 +12,12 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Calls the processes of a hub and sends messages to them, on whichever node they run.
- * One of the roles of {@link ProcessHubOperations}. Implementations are thread-safe.
+ * Part of {@link ProcessHubOperations}. Implementations are thread-safe.
  * <p>
  * Use {@code call} for request and reply, {@code send} for one-way messages, and
  * {@code client} to call a process through an interface. A {@linkplain #reference(String)
- * reference} combines the options of these methods.
+ * reference} offers all three for one process, and lets you combine options such as a
+ * timeout and a spec.
  *
  * @since 0.1.0
  */
@@ -53,9 +54,10 @@ public interface MessagingOperations {
 	 * thread, such as a transaction.
 	 * <p>
 	 * Stages that depend on the reply run on the worker threads of the hub and may block.
-	 * A handler may wait for the reply of another process. If it waits for its own
-	 * process, or for a process on this node that is waiting for it, the call fails
-	 * immediately with a {@link CallTimeoutException}.
+	 * A handler may wait for the reply of another process. If that would deadlock,
+	 * because the handler waits for its own process or for a process on this node that is
+	 * in turn waiting for the handler, the call fails immediately with a
+	 * {@link CallTimeoutException}.
 	 * @param <R> the type of the reply
 	 * @param id the process id
 	 * @param message the message
@@ -152,10 +154,11 @@ public interface MessagingOperations {
 	 * has been handled. A process with {@code durable = STORE} handles it exactly once,
 	 * any other process at least once.
 	 * <p>
-	 * If a transaction is active, the message is stored in that transaction. In a handler
-	 * of a stored process, it is stored in the commit that saves the state. In both cases
-	 * the commit happens after the calling code has returned, so that code must not wait
-	 * for the future.
+	 * If a transaction is active, the message is stored in that transaction. If the
+	 * sender is a handler of a process with {@code durable = STORE}, the message is
+	 * stored in the commit that saves the state of that process. In both cases the commit
+	 * happens after the calling code has returned, so that code must not wait for the
+	 * future.
 	 * @param id the process id
 	 * @param message the message, which is stored as JSON
 	 * @param options {@link SendOptions#durable()}, optionally with a delay or an
@@ -205,11 +208,11 @@ public interface MessagingOperations {
 	 * A method that returns a {@link java.util.concurrent.CompletionStage} or a
 	 * {@link CompletableFuture} is asynchronous. Other methods, including {@code void}
 	 * methods, block until the process has replied or the call timeout of the hub has
-	 * elapsed. If the method of the process throws an exception, the client rethrows it;
-	 * from another node, it throws a copy with the same class, message and fields. If
-	 * that class is not allowed between nodes, the client throws a
-	 * {@link ProcessCallException} with the text of the exception. Other failures are the
-	 * same as for {@link #call(String, Object, Class, Duration)}.
+	 * elapsed. If the method of the process throws an exception, the client rethrows it.
+	 * If the process runs on another node, the client throws a copy with the same class,
+	 * message and fields. If that class is not allowed to be sent between nodes, the
+	 * client throws a {@link ProcessCallException} with the text of the exception. Other
+	 * failures are the same as for {@link #call(String, Object, Class, Duration)}.
 	 * <p>
 	 * A method that returns a {@code Flux} or a
 	 * {@link java.util.concurrent.Flow.Publisher} streams its items. It is invoked once
@@ -273,9 +276,10 @@ public interface MessagingOperations {
 	/**
 	 * Return a proxy whose {@code void} methods
 	 * {@linkplain #send(String, Object, SendOptions) send durable messages}. Each method
-	 * blocks until its message is committed, unless the message is committed later with a
-	 * transaction or with the state of the sending process. Methods that return a value
-	 * throw an {@link UnsupportedOperationException}.
+	 * blocks until its message is committed, except inside a transaction or a handler of
+	 * a stored process, where the message is committed later together with that
+	 * transaction or the state of that process. Methods that return a value throw an
+	 * {@link UnsupportedOperationException}.
 	 * @param <T> the type of the interface
 	 * @param type an interface of the process
 	 * @param id the process id

@@ -11,8 +11,8 @@ import java.util.Map;
  * All operations of a hub. A hub runs processes (actors with an id, a mailbox and state)
  * on the nodes of a cluster. Implementations are thread-safe.
  * <p>
- * This interface combines five roles. A class that needs only one of them can inject that
- * interface instead, with the same qualifier:
+ * This interface combines five narrower interfaces. A class that needs only one of them
+ * can inject that interface instead, with the same qualifier:
  * <ul>
  * <li>{@link MessagingOperations} calls processes and sends messages to them.</li>
  * <li>{@link LifecycleOperations} starts and stops processes.</li>
@@ -47,8 +47,8 @@ public interface ProcessHubOperations
 	 * @param id the process id
 	 * @return the proxy
 	 * @deprecated in favor of {@code reference(id).oneWay().as(type)}, see
-	 * {@link ProcessReference#oneWay()}. That client throws the exception of the process
-	 * itself, whereas this proxy wraps it in a {@link ProcessCallException}
+	 * {@link ProcessReference#oneWay()}. The replacement rethrows an exception from the
+	 * process as it is, whereas this proxy wraps it in a {@link ProcessCallException}
 	 */
 	@Deprecated(since = "0.1.0")
 	<T> T proxy(Class<T> type, String id);

@@ -125,8 +125,8 @@ public interface ProcessReference {
 	/**
 	 * Return a reference whose clients do not wait for {@code void} methods. Such a
 	 * method is sent like a {@linkplain #send(Object) one-way message}, so the caller
-	 * does not see an exception that it throws, and by default that exception crashes the
-	 * process. Methods that return a value remain calls.
+	 * does not see its exceptions. By default, such an exception crashes the process.
+	 * Methods that return a value remain calls.
 	 * @return the new reference
 	 */
 	default ProcessReference oneWay() {
@@ -148,8 +148,9 @@ public interface ProcessReference {
 	 * Return a reference that sends
 	 * {@linkplain MessagingOperations#send(String, Object, SendOptions) durable
 	 * messages}, both from {@link #send(Object)} and from the {@code void} methods of its
-	 * clients. Sending blocks until the message is committed, unless the message is
-	 * committed later with a transaction or with the state of the sending process.
+	 * clients. Sending blocks until the message is committed, except inside a transaction
+	 * or a handler of a stored process, where the message is committed later together
+	 * with that transaction or the state of that process.
 	 * <p>
 	 * A durable message has no reply, so calls and client methods that return a value
 	 * throw an {@link UnsupportedOperationException}. A durable reference cannot itself

@@ -51,7 +51,8 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	public ProcessSpec {
 		Assert.notNull(metadata, "'metadata' must not be null");
 		metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
-		// Labels are null in a spec that was stored or sent by an earlier release
+		// Replace null with an empty set, because a spec that was stored or sent by an
+		// earlier release has no labels
 		labels = (labels != null) ? Set.copyOf(labels) : Set.of();
 	}
 

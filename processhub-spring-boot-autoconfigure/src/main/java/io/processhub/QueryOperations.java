@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Finds the processes of a hub and reports their status. One of the roles of
+ * Finds the processes of a hub and reports their status. Part of
  * {@link ProcessHubOperations}. Implementations are thread-safe.
  * <p>
- * Every node has a complete copy of the registry. All methods except
- * {@link #stateInfo(String)} read local memory: they do not use the network, and may lag
- * slightly behind other nodes. They do reflect every completed operation that was
- * requested on this node. Passivated processes are not in the registry; use
- * {@link StoreOperations#stored(StoredQuery)} to list them.
+ * Every node has a complete copy of the registry, which lists the processes of the hub
+ * and the nodes that run them. All methods except {@link #stateInfo(String)} read local
+ * memory: they do not use the network, and may lag slightly behind other nodes. They do
+ * reflect every completed operation that was requested on this node. Passivated processes
+ * are not in the registry; use {@link StoreOperations#stored(StoredQuery)} to list them.
  *
  * @since 0.1.0
  */

@@ -18,7 +18,7 @@ public final class StartFuture extends HubFuture<StartResult> {
 
 	/**
 	 * Create a new future.
-	 * @param result completed with the result
+	 * @param result the underlying future, which provides the result
 	 */
 	public StartFuture(CompletableFuture<StartResult> result) {
 		super(result);

@@ -16,8 +16,8 @@ import java.util.Set;
 
 /**
  * The outcome of a start request for each process. Call {@link #orThrow()} to treat any
- * error as a failure. The methods that refer to the first process throw an exception if
- * no process was started.
+ * error as a failure. {@link #first()}, {@link #node()} and {@link #reference()} describe
+ * the first started process, and throw an exception if no process was started.
  *
  * @param hub the id of the hub
  * @param status the overall result

@@ -29,7 +29,7 @@ public record StateProblems(int unserializable, int unreadable, Map<String, Stri
 	public static final int MAX_REASONS = 10;
 
 	/**
-	 * The result for a node without such processes.
+	 * The result for a node on which the state of every process can be handed over.
 	 */
 	public static final StateProblems NONE = new StateProblems(0, 0, Map.of());
 
@@ -39,7 +39,7 @@ public record StateProblems(int unserializable, int unreadable, Map<String, Stri
 
 	/**
 	 * Return the number of affected processes.
-	 * @return the sum of both kinds
+	 * @return the sum of {@link #unserializable()} and {@link #unreadable()}
 	 */
 	public int count() {
 		return this.unserializable + this.unreadable;

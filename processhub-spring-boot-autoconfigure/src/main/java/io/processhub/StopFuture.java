@@ -18,7 +18,7 @@ public final class StopFuture extends HubFuture<StopResult> {
 
 	/**
 	 * Create a new future.
-	 * @param result completed with the result
+	 * @param result the underlying future, which provides the result
 	 */
 	public StopFuture(CompletableFuture<StopResult> result) {
 		super(result);

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Inspects the processes and durable messages in the database of a hub, and redrives or
- * deletes messages. One of the roles of {@link ProcessHubOperations}. Implementations are
- * thread-safe.
+ * Inspects the processes and durable messages in the database of a hub, and retries
+ * (redrives) or deletes messages. Part of {@link ProcessHubOperations}. Implementations
+ * are thread-safe.
  * <p>
  * Durable messages are sent with
  * {@link MessagingOperations#send(String, Object, SendOptions)}.
@@ -73,8 +73,9 @@ public interface StoreOperations {
 	}
 
 	/**
-	 * Return how long requests of this node have been waiting for the process store. A
-	 * successful read does not reset the waiting time of a write.
+	 * Return how long requests of this node have been waiting for the process store.
+	 * Reads and writes are measured separately and the longer wait is returned, so
+	 * successful reads do not hide blocked writes.
 	 * @return the time since the last successful request or since a request began to
 	 * wait, whichever is shorter; zero if no request is waiting or the hub has no store
 	 */

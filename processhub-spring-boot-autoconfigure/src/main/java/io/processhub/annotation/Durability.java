@@ -12,11 +12,10 @@ package io.processhub.annotation;
  * <p>
  * State is stored as JSON according to these rules:
  * <ul>
- * <li>The whole state is stored. Annotations that hide or format properties for web
- * responses, such as {@code @JsonIgnore} and {@code @JsonFormat}, have no effect.
- * {@code @JsonIgnore} excludes only services, locks and back references, and values that
- * might contain them: those of an interface with {@code @JsonTypeInfo} whose subtypes are
- * not listed. To exclude any other field, declare it {@code transient}.</li>
+ * <li>The whole state is stored. Annotations that format properties for web responses,
+ * such as {@code @JsonFormat}, have no effect. A field with {@code @JsonIgnore} is stored
+ * too, unless its value cannot be stored, as with a service, a lock or a back reference.
+ * To exclude a field, declare it {@code transient}.</li>
  * <li>A value is either restored with the same class, content and ordering, or rejected
  * when it is written. A sorted collection whose comparator is a lambda must be created by
  * the initializer of its field, or by the constructor of its record.</li>
@@ -36,10 +35,11 @@ public enum Durability {
 
 	/**
 	 * Changed state is backed up to other cluster members every second, and the process
-	 * resumes from the last backup. This does not apply to a
-	 * {@link io.processhub.process.HubRunnable}, nor to a
-	 * {@link io.processhub.process.ConflictAware} process, whose merge would apply the
-	 * changes in the backup twice. State is lost when all members stop.
+	 * resumes from the last backup. No periodic backups are taken of a
+	 * {@link io.processhub.process.HubRunnable} or of a
+	 * {@link io.processhub.process.ConflictAware} process. For the latter, merging an
+	 * instance that resumed from a backup with the original instance would apply the
+	 * backed-up changes twice. State is lost when all members stop.
 	 */
 	AUTO,
 

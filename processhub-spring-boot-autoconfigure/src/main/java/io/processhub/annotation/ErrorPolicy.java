@@ -14,8 +14,8 @@ public enum ErrorPolicy {
 
 	/**
 	 * An exception during a call is returned to the caller, and the process continues
-	 * with its state. An exception during any other message crashes the process, and the
-	 * next instance receives the state.
+	 * with its state. An exception while any other message is handled, such as a one-way
+	 * message, crashes the process, and the next instance receives the state.
 	 */
 	REPLY,
 

@@ -117,9 +117,10 @@ public @interface HubProcess {
 
 	/**
 	 * The number of handlers of this type that may run at once on a node. Further
-	 * messages wait in their mailboxes without holding a thread. A handler that waits for
-	 * a call to another process does not block the calls that it needs, even if those
-	 * exceed the limit. Placeholders are resolved. By default there is no limit.
+	 * messages wait in their mailboxes without holding a thread. To avoid a deadlock, the
+	 * limit may be exceeded while a handler waits for the reply to a call, so that the
+	 * calls on which it depends can run. The value may contain property placeholders. By
+	 * default there is no limit.
 	 * @return a whole number of 1 or more
 	 */
 	String maxConcurrency() default "";
@@ -154,7 +155,8 @@ public @interface HubProcess {
 	/**
 	 * The version of the state class. Increase it when the class changes. A node with a
 	 * lower version then never takes over a process that has run on a node with this
-	 * version, because it would discard the data that only the new class knows.
+	 * version, because its older state class would discard the fields that were added
+	 * since.
 	 * @return the version, 1 or higher
 	 * @see io.processhub.process.StateUpgrade
 	 */

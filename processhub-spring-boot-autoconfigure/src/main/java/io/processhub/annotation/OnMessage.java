@@ -32,11 +32,11 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface OnMessage {
 
 	/**
-	 * Whether the method leaves the state of the process unchanged, and may therefore
-	 * reply from memory. With {@link Durability#CLUSTER} and {@link Durability#STORE},
+	 * Whether the method leaves the state of the process unchanged, so that its reply can
+	 * be sent immediately. With {@link Durability#CLUSTER} and {@link Durability#STORE},
 	 * the reply then waits neither for a save nor for a confirmation that this node still
-	 * owns the process. As a result, the reply can be stale on a node that is isolated
-	 * and has not detected it yet. If the method does change the state, that change may
+	 * owns the process. As a result, the reply can be stale on a node that has not yet
+	 * detected that it is isolated. If the method does change the state, that change may
 	 * be lost.
 	 * @return whether the method is read-only
 	 */

@@ -23,7 +23,8 @@ import io.processhub.client.ProcessProxy.Mode;
  * they have the same hub id, address and options, regardless of how they were obtained.
  *
  * @param target delivers the messages; its address holds the timeout and the spec
- * @param mode the mode of the clients, unless the reference is durable
+ * @param mode how the clients of this reference treat {@code void} methods and
+ * exceptions; ignored if the reference is durable
  * @param sendOptions the options for durable messages, or {@code null} if the reference
  * is not durable
  */

@@ -101,9 +101,9 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Return the handler of a proxy.
+	 * Return the invocation handler of the given object, if it is a proxy for a process.
 	 * @param value any object
-	 * @return the handler, or {@code null} if the object is no proxy of a process
+	 * @return the handler, or {@code null} if the object is not such a proxy
 	 */
 	public static @Nullable ProcessProxy of(Object value) {
 		return (Proxy.isProxyClass(value.getClass()) && Proxy.getInvocationHandler(value) instanceof ProcessProxy proxy)
@@ -225,9 +225,10 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Unwrap a failure for the caller. A client rethrows the exception of the process
-	 * itself. An {@link Error} stays wrapped, because it would look like a problem of the
-	 * calling JVM.
+	 * Return the exception that the caller should see. Except in {@link Mode#PLAIN}, this
+	 * is the exception that the process threw, without the wrapping
+	 * {@link ProcessCallException}. An {@link Error} stays wrapped, because it would look
+	 * like a problem of the calling JVM.
 	 */
 	private Throwable unwrap(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
@@ -239,7 +240,8 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Return whether this node knows that the process class overrides a default method.
+	 * Return whether the process class overrides the given default method of the
+	 * interface. Returns {@code false} if this node does not know the process type.
 	 */
 	private boolean isOverridden(Method method) {
 		ProcessType processType = this.target.type();
@@ -281,8 +283,8 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * How a proxy treats {@code void} methods and exceptions. The names of the constants
-	 * are sent between nodes.
+	 * How a proxy treats {@code void} methods and exceptions. Do not rename the
+	 * constants, because their names are sent between nodes.
 	 */
 	public enum Mode {
 

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.SendOptions;
 
 /**
- * The target of a {@link DefaultProcessReference}, which supports all options of a
- * reference.
+ * Delivers the messages of a {@link DefaultProcessReference}. In addition to the
+ * operations of a proxy target, it can send durable messages and derive a target with
+ * another address.
  */
 public interface ReferenceTarget extends ProcessProxy.Target {
 

@@ -19,11 +19,11 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * The target of the clients and references that a template creates. Every message goes
- * through the engine, so the target can be created before the hub is running, and remains
- * valid when the hub is restarted.
+ * Delivers the messages of the clients and references that a {@link ProcessHubTemplate}
+ * creates. Every message goes through the engine, so the target can be created before the
+ * hub is running, and remains valid when the hub is restarted.
  *
- * @param engine the hub
+ * @param engine the engine of the hub
  * @param address the process, without a replica number
  */
 record EngineTarget(HubEngine engine, ProcessAddress address) implements ReferenceTarget {

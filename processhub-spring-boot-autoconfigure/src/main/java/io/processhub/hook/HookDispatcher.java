@@ -269,8 +269,9 @@ public final class HookDispatcher extends HookHandlers {
 		private final @Nullable CompletableFuture<Void> end;
 
 		/**
-		 * Continues dispatching on another thread if a handler of this event has timed
-		 * out.
+		 * The action that continues with the next event if a handler of this event has
+		 * timed out. It runs on another thread, after the remaining handlers of this
+		 * event have been called.
 		 */
 		private final Runnable next;
 

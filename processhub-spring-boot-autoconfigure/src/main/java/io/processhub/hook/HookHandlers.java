@@ -122,7 +122,8 @@ public class HookHandlers implements HookOperations {
 	}
 
 	/**
-	 * Common form of handlers and alterers, which returns the payload for the next one.
+	 * Adapts both handlers and alterers to one signature. A call returns the payload to
+	 * pass to the next handler or alterer.
 	 */
 	@FunctionalInterface
 	interface Call {

@@ -8,8 +8,9 @@ package io.processhub.hook;
 /**
  * The events of a hub for which handlers can be registered.
  * <p>
- * Each node calls the handlers of a hub, except for alterers, one at a time and in the
- * order in which the events occurred on that node. The sequences are:
+ * Each node calls the handlers of a hub one at a time, in the order in which the events
+ * occurred on that node. This does not apply to a {@link ChildDataAlterer}. Events occur
+ * in the following sequences:
  * <ul>
  * <li>A process is started. On the caller's node: {@code CHILD_DATA_ALTER}. On the node
  * that runs the process: {@code PRE_CHILDREN_START}, {@code REGISTRY_INSERTED},

@@ -43,9 +43,9 @@ public interface HookOperations {
 	/**
 	 * Register an alterer for the processes that are started on this node from now on.
 	 * @param handlerId the id of the alterer, unique among the alterers
-	 * @param priority the priority; alterers with a lower one are called first
+	 * @param priority the priority; alterers with lower values are called first
 	 * @param alterer the alterer
-	 * @throws IllegalArgumentException if there is an alterer of that id
+	 * @throws IllegalArgumentException if an alterer with this id is already registered
 	 */
 	void registerHook(String handlerId, int priority, ChildDataAlterer alterer);
 

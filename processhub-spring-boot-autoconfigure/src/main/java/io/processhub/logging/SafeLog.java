@@ -9,9 +9,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs exceptions from user code. The methods of such an exception may throw, and most
- * loggers propagate that failure. In that case, the message is logged without the stack
- * trace.
+ * Logs exceptions from user code safely. A method of such an exception, such as
+ * {@code getMessage()}, may itself throw, and most loggers propagate that failure. If
+ * that happens, this class logs the message again without the stack trace.
  */
 public final class SafeLog {
 

@@ -20,7 +20,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * A blocking step of the startup that runs on a thread of its own, so that the caller can
- * stop waiting for it. An interrupt alone does not end a read from a socket.
+ * stop waiting for it. Interrupting the step would not be enough, because a read from a
+ * socket ignores interrupts.
  *
  * @param <T> the type of the result
  */
@@ -71,7 +72,8 @@ final class StartupCall<T> {
 			throw new IllegalStateException(ex);
 		}
 		catch (TimeoutException ex) {
-			// The stack trace of the cause shows where the step is blocked
+			// Give the exception the stack trace of the step's thread, to show where the
+			// step is blocked
 			ex.setStackTrace(this.thread.getStackTrace());
 			throw abandon("it has waited %d s for %s".formatted(timeout.toSeconds(), this.awaited), ex);
 		}

@@ -67,9 +67,9 @@ public final class StartupWatchdog implements AutoCloseable {
 	}
 
 	/**
-	 * Run a step, and report it while it takes longer than {@link #INTERVAL}. The step
-	 * runs on another thread. It must not look up beans, because the caller may hold the
-	 * lock of the bean factory.
+	 * Run a startup step on another thread and wait for it, logging a warning every
+	 * {@link #INTERVAL} until it has ended. The step must not look up beans, because the
+	 * caller may hold the lock of the bean factory.
 	 * @param <T> the type of the result
 	 * @param awaited what the step is waiting for
 	 * @param step the step
@@ -96,7 +96,7 @@ public final class StartupWatchdog implements AutoCloseable {
 	}
 
 	/**
-	 * Return the innermost frames of the starting thread outside of the JDK.
+	 * Return the innermost non-JDK stack frames of the thread that runs the step.
 	 */
 	private String location() {
 		return Arrays.stream(this.starter.getStackTrace())

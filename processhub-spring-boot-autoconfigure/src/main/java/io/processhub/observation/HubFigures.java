@@ -54,8 +54,8 @@ public interface HubFigures {
 	}
 
 	/**
-	 * Return how many subscribers the processes of this node have.
-	 * @return the number
+	 * Return the number of subscribers to the streams of the processes on this node.
+	 * @return the number of subscribers
 	 */
 	default int subscribers() {
 		return 0;
@@ -63,8 +63,8 @@ public interface HubFigures {
 
 	/**
 	 * Return how long the process store has been unresponsive.
-	 * @return the time since its last response or, if that is later, since a request
-	 * began to wait for one; zero if no request is waiting
+	 * @return the time since its last response or since a request began to wait,
+	 * whichever is shorter; zero if no request is waiting
 	 */
 	default Duration storeLag() {
 		return Duration.ZERO;

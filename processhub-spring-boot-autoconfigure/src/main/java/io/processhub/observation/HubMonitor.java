@@ -38,7 +38,7 @@ public interface HubMonitor {
 	}
 
 	/**
-	 * Called when the hub is starting or has started on this node.
+	 * Called when the hub starts on this node, before it joins the other nodes.
 	 * @param figures the statistics of the hub, which can be read until {@link #gone()}
 	 * is called
 	 */
@@ -52,8 +52,9 @@ public interface HubMonitor {
 	}
 
 	/**
-	 * Called the first time, since the hub started on this node, that a method is handled
-	 * or a call to it fails.
+	 * Called when statistics for a handler method first become available, which is when
+	 * this node first handles a message for it or a call to it first fails. Called once
+	 * for each method after each start of the hub.
 	 * @param figures the live statistics of the method
 	 */
 	default void method(MethodFigures figures) {
@@ -89,8 +90,8 @@ public interface HubMonitor {
 	}
 
 	/**
-	 * Called when a call from this node has completed, if it had to wait for another
-	 * thread or node.
+	 * Called when a call from this node has completed. Only calls that had to wait for
+	 * another thread or node are reported.
 	 * @param remote whether the call was last routed to another node
 	 * @param failure the failure, or {@code null} if the call received a reply
 	 * @param duration how long the call took

@@ -125,8 +125,8 @@ public final class HubObservations {
 	}
 
 	/**
-	 * Reset the current scope, so that a failed observation handler cannot leave a scope
-	 * open on this thread.
+	 * Make the given scope the current one, so that a failed observation handler cannot
+	 * leave a scope open on this thread.
 	 */
 	void restore(Observation.@Nullable Scope scope) {
 		this.registry.setCurrentObservationScope(scope);

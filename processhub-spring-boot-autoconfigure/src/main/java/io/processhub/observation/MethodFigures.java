@@ -35,7 +35,7 @@ public interface MethodFigures {
 	long handled();
 
 	/**
-	 * Return the number of handlers on this node that have failed.
+	 * Return the number of invocations of the method that have failed on this node.
 	 * @return the number
 	 */
 	long errors();

@@ -126,9 +126,9 @@ public interface ProcessContext {
 	 * <p>
 	 * If the state is stored in a database on which the current thread has an active
 	 * transaction, the state is saved when that transaction commits. After a rollback,
-	 * the process restarts with the last saved state. A transaction that is declared on
-	 * the handler includes the state without this call, and its rollback does not crash
-	 * the process.
+	 * the process restarts with the last saved state. If the handler itself is declared
+	 * transactional, this method is not needed: the state is saved in that transaction
+	 * automatically, and a rollback does not crash the process.
 	 * @return a future that completes when the state would survive the loss of this node;
 	 * fails if state cannot currently be saved, or if it is awaited inside the
 	 * transaction that includes the checkpoint

@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bean that converts state stored by an earlier version of a state class to the current
- * version. It is needed only if leaving new fields {@code null} or 0 is not sufficient.
- * After you increase {@link io.processhub.annotation.HubProcess#stateVersion()}, the bean
- * is invoked for all state with a lower version, before
- * {@link HandoverAware#restoreState}.
+ * version. Without such a bean, new fields are left {@code null} or 0. After you increase
+ * {@link io.processhub.annotation.HubProcess#stateVersion()}, the bean is invoked for all
+ * state with a lower version, before {@link HandoverAware#restoreState}.
  *
  * @param <S> the type of the state, as declared for {@link HandoverAware}. For a process
  * with {@link io.processhub.annotation.ProcessState} fields, this is the process class,

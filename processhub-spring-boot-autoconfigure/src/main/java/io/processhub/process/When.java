@@ -31,7 +31,8 @@ public record When(@Nullable Instant time, @Nullable Duration delay, boolean rep
 		@Nullable ZoneId zone, @Nullable Duration patience) {
 
 	/**
-	 * A million years, which stands for never.
+	 * The duration that stands for "never", about a million years. Longer durations are
+	 * clamped to it.
 	 */
 	private static final Duration NEVER = Duration.ofDays(365_000_000);
 

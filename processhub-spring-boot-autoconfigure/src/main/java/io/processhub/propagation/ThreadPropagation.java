@@ -76,8 +76,9 @@ public final class ThreadPropagation implements Propagation {
 					ThreadValue current = value(name);
 					Object before = current.get();
 					if (before == null) {
-						// Check that the value can be cleared before setting it, or it
-						// would leak to the next task on this thread
+						// Try clearing the value before setting it, to fail early if the
+						// accessor cannot clear it. The value would otherwise leak to the
+						// next task on this thread
 						current.set(null);
 					}
 					restored.add(() -> restore(name, current, before));

@@ -90,8 +90,9 @@ public interface DistributionStrategy {
 		}
 
 		/**
-		 * Called with the node on which the most recently requested process was placed.
-		 * The default implementation does nothing.
+		 * Called after a process has been placed, with the node that was chosen for it,
+		 * so that later decisions can take it into account. The default implementation
+		 * does nothing.
 		 * @param node the chosen node; if several were chosen, this method is called for
 		 * each
 		 */

@@ -38,19 +38,19 @@ public interface MigrationStrategy {
 	}
 
 	/**
-	 * The steps of a move, each of which applies to the whole batch. "Here" is this node,
-	 * and "there" is the target node. A step skips the processes for which an earlier
-	 * step has failed. Such a process resumes on this node, unless the directory has
-	 * already assigned it to another node.
+	 * The steps of a move, each of which applies to the whole batch. In the method names,
+	 * "here" is this node, and "there" is the target node. A step skips the processes for
+	 * which an earlier step has failed. Such a process resumes on this node, unless the
+	 * directory has already assigned it to another node.
 	 */
 	interface Move {
 
 		/**
 		 * Return whether the processes should be stopped before their new instances are
 		 * created, as in a cold swap. This is the case if this node is leaving and an
-		 * earlier attempt to move them was aborted. It also applies to replicated
-		 * processes, and to those with {@code CLUSTER} or {@code STORE} durability.
-		 * @return {@code true} if the processes should move without preparation
+		 * earlier attempt to move them was aborted, if they are replicated, or if they
+		 * have {@code CLUSTER} or {@code STORE} durability.
+		 * @return {@code true} if the processes should move without {@link #prepareThere}
 		 */
 		boolean isUrgent();
 
@@ -109,9 +109,9 @@ public interface MigrationStrategy {
 		/**
 		 * Start the instances on the target node, and take back the processes that fail
 		 * to start there.
-		 * @param retention how long to wait for the reply of the target node before
-		 * leaving the processes to it; also how long the directory keeps the state after
-		 * they have started, in case the target node is lost
+		 * @param retention how long to wait for the reply of the target node, after which
+		 * the processes stay assigned to that node. This is also how long the directory
+		 * keeps their state after they have started, in case the target node is lost
 		 * @param confirm whether to wait until the timeout of the whole move instead of
 		 * the retention time, and take back the processes that have not started by then
 		 * @return a stage that completes when the processes are running or were taken

@@ -50,9 +50,9 @@ public interface PartitionToleranceStrategy {
 	}
 
 	/**
-	 * Return the time window within which node losses count as one event: a node counts
-	 * towards {@link ClusterHistory#lost()} if it was lost at most this long before the
-	 * most recent loss. While there is no quorum, a lost node is forgotten only when it
+	 * Return how long lost nodes are remembered. A node counts towards
+	 * {@link ClusterHistory#lost()} if it was lost at most this long before the most
+	 * recent loss. While there is no quorum, a lost node is forgotten only when it
 	 * returns.
 	 * @return the time window, zero by default
 	 */

@@ -50,7 +50,8 @@ public interface SynchronizationStrategy {
 	 * Return whether every node fetches the digests of the whole directory in each
 	 * interval and compares them with its registry. This is in addition to the digests
 	 * that it receives from the owners of the directory's partitions.
-	 * @return {@code true} if every node compares on its own; {@code false} by default
+	 * @return {@code true} if every node fetches and compares the digests itself;
+	 * {@code false} by default
 	 */
 	default boolean comparesOnEveryNode() {
 		return false;

@@ -46,14 +46,14 @@ public @interface AutoConfigureTestProcessHub {
 	 * the date or the time of day, as with cron reminders. The clock starts with the
 	 * application context, and is not set back between tests. Ignored with
 	 * {@link TestTime#SYSTEM}.
-	 * @return the start, or an empty string for the system time
+	 * @return the start time, or an empty string for the system time
 	 */
 	String startTime() default "";
 
 	/**
-	 * Whether values that would fail between nodes fail the test. Calls on the same node
-	 * then serialize their arguments, replies and exceptions, and the state of a process
-	 * is serialized and read back after each message.
+	 * Whether the test fails if a value could not be sent to another node. If enabled,
+	 * even calls on the same node serialize their arguments, replies and exceptions, and
+	 * the state of a process is serialized and read back after each message.
 	 * @return whether serialization is verified
 	 */
 	boolean verifySerialization() default false;

@@ -57,8 +57,9 @@ final class InMemoryCluster {
 	}
 
 	/**
-	 * Execute commands as the owners of their slots would. Commands and replies are
-	 * copied through serialization, so that no objects are shared.
+	 * Apply each command to its slot (a partition of the directory), as the member that
+	 * owns the slot would in a real cluster. Commands and replies are copied through
+	 * serialization, so that no objects are shared.
 	 */
 	Map<Integer, SlotReply> execute(Map<Integer, SlotCommand> commands) {
 		Map<Integer, SlotReply> replies = new HashMap<>();

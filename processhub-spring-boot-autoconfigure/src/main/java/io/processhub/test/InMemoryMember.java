@@ -29,7 +29,8 @@ import io.processhub.directory.Slots;
 
 /**
  * A member of an in-memory cluster. Incoming messages are handled on the executor, and
- * those of one lane are handled in the order in which they were sent.
+ * those of the same {@link Lane} (kind of traffic) are handled in the order in which they
+ * were sent.
  */
 final class InMemoryMember implements Membership, Directory, Messaging, Broadcast {
 

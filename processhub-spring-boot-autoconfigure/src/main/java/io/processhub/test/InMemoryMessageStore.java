@@ -34,7 +34,7 @@ import io.processhub.store.StoredMessage;
 
 /**
  * The durable messages of an {@link InMemoryProcessStore}. Code that needs the locks of
- * both stores must acquire that of the process store first.
+ * both stores must lock the process store first.
  */
 final class InMemoryMessageStore implements MessageStore {
 

@@ -308,7 +308,8 @@ public class InMemoryProcessStore implements ProcessStore {
 		private Instant changedAt = Instant.now();
 
 		/**
-		 * The incarnations of this process id that have been removed.
+		 * The incarnations of this process id that have been removed. An incarnation
+		 * distinguishes a process from earlier ones with the same id.
 		 */
 		private final Set<Long> ended = new HashSet<>();
 

@@ -35,8 +35,8 @@ import io.processhub.time.HubScheduler;
  * <p>
  * It also advances automatically while the test is blocked on a reply that cannot arrive
  * unless time passes. If a handler hangs, time starts to advance after ten seconds. If a
- * reminder of a passivated process is due, {@code advance} adds up to about one second
- * until the process has been activated.
+ * reminder of a passivated process is due, {@code advance} may go beyond the requested
+ * time by about one second, until the process has been activated.
  *
  * @since 0.1.0
  */
@@ -84,9 +84,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Create a time that starts at the given instant instead of the system time, for a
-	 * test whose result depends on the date or the time of day.
-	 * @param start the instant that the {@link #clock() clock} shows first
+	 * Create an instance that starts at the given instant instead of the system time, for
+	 * a test whose result depends on the date or the time of day.
+	 * @param start the initial instant of the {@link #clock() clock}
 	 */
 	public ManualTime(Instant start) {
 		this(start, () -> {
@@ -94,8 +94,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Create a time that starts at the given instant and waits for the effects of tasks.
-	 * @param start the instant that the {@link #clock() clock} shows first
+	 * Create an instance that starts at the given instant and waits for the effects of
+	 * tasks.
+	 * @param start the initial instant of the {@link #clock() clock}
 	 * @param settle waits until the tasks that were due have had their effect; run before
 	 * time advances, and after each task
 	 */
@@ -137,9 +138,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Set the check for overdue work that the hubs discover only by polling. While it
-	 * returns {@code true}, {@link #advance(Duration)} adds a limited number of small
-	 * steps.
+	 * Set the check for overdue work that the hubs discover only by polling. While the
+	 * check returns {@code true}, {@link #advance(Duration)} keeps advancing in small
+	 * steps, up to a limit, so that the next poll takes place.
 	 */
 	void setOverdueCheck(BooleanSupplier late) {
 		this.overdueCheck = late;
@@ -187,8 +188,8 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Return a clock that shows this time, for the code of the application. It starts at
-	 * the system time, unless the test has specified a start.
+	 * Return a clock that follows this manual time, for use in application code. The
+	 * clock starts at the system time, unless the test has specified a start time.
 	 * @return the clock, in UTC
 	 */
 	public Clock clock() {

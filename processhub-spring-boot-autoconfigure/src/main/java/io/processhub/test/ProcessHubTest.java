@@ -66,14 +66,14 @@ public @interface ProcessHubTest {
 	/**
 	 * The instant at which {@link ManualTime} starts, such as
 	 * {@code 2026-01-07T12:00:00Z}.
-	 * @return the start, or an empty string for the system time
+	 * @return the start time, or an empty string for the system time
 	 * @see AutoConfigureTestProcessHub#startTime()
 	 */
 	@AliasFor(annotation = AutoConfigureTestProcessHub.class)
 	String startTime() default "";
 
 	/**
-	 * Whether values that would fail between nodes fail the test.
+	 * Whether the test fails if a value could not be serialized for another node.
 	 * @return whether serialization is verified
 	 * @see AutoConfigureTestProcessHub#verifySerialization()
 	 */

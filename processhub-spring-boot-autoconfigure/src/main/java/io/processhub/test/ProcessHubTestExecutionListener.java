@@ -18,8 +18,8 @@ import org.springframework.test.context.support.AbstractTestExecutionListener;
 final class ProcessHubTestExecutionListener extends AbstractTestExecutionListener {
 
 	/**
-	 * Listeners run in reverse order after a test, so this one runs before mocks are
-	 * reset and contexts are closed.
+	 * Return a low precedence. After a test, listeners run in reverse order, so this
+	 * listener runs before mocks are reset and contexts are closed.
 	 */
 	@Override
 	public int getOrder() {

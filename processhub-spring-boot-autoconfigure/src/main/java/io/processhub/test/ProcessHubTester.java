@@ -270,8 +270,8 @@ public final class ProcessHubTester {
 			for (InMemoryHub hub : this.engines.hubs()) {
 				hub.nodes().stream().skip(1).forEach((node) -> discard(hub, node));
 				this.hubs.stop(hub.id());
-				// Wait first, because tasks in flight could write to the directory or the
-				// store after these have been cleared
+				// Wait for the tasks in flight first, because they could otherwise write
+				// to the directory or the store after those have been cleared
 				this.engines.work().await(PATIENCE);
 				hub.clear();
 				this.engines.clearStore(hub.id());

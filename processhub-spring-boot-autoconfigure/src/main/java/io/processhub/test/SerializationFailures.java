@@ -33,7 +33,8 @@ final class SerializationFailures implements Consumer<MessageSerializationExcept
 	}
 
 	/**
-	 * Wait for the messages that the test has sent, which a reset would discard.
+	 * Wait until the messages that the test has sent have been handled, because resetting
+	 * the hubs would discard them unchecked.
 	 */
 	void awaitMessages() {
 		this.work.await(ProcessHubTester.PATIENCE);

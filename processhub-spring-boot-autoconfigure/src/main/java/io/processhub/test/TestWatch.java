@@ -38,7 +38,7 @@ final class TestWatch {
 	/**
 	 * Create a new {@code TestWatch}.
 	 * @param hangTimeoutNanos how long to wait for a busy handler before assuming that it
-	 * hangs
+	 * hangs, as a {@link Duration}
 	 */
 	TestWatch(ManualTime time, TaskTracker work, Duration hangTimeoutNanos) {
 		this.time = time;

@@ -50,14 +50,14 @@ import io.processhub.strategy.NodeLoad;
 public final class LoadBalanced implements LoadAwareStrategy {
 
 	/**
-	 * The capacity of a saturated node, which should get no more processes while another
-	 * node is available.
+	 * The lower bound of the capacity. It is so small that a saturated node practically
+	 * gets no more processes while another node is available.
 	 */
 	private static final double MIN_CAPACITY = 0.01;
 
 	/**
-	 * The heap usage above which capacity decreases. Lower usage means little, because
-	 * the garbage collector has had no need to free much.
+	 * The heap usage above which capacity decreases. Usage below this threshold is
+	 * ignored, because much of it may be garbage that has not been collected yet.
 	 */
 	private static final double HEAP_THRESHOLD = 0.75;
 

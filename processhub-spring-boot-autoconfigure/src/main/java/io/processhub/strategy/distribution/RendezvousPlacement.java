@@ -51,9 +51,9 @@ final class RendezvousPlacement implements Placement {
 
 	private double score(long process, int node) {
 		double uniform = ((this.hashes.of(process, node) >>> 11) + 1) * 0x1p-53;
-		// StrictMath gives bit-identical results on every machine
+		// Use StrictMath, because all nodes must compute bit-identical scores
 		double score = -StrictMath.log(uniform);
-		// Nodes with a weight of zero come last
+		// Give nodes with a weight of zero a huge score, so that they are chosen last
 		return (this.weights[node] > 0) ? score / this.weights[node] : 1e300 * (1 + score);
 	}
 

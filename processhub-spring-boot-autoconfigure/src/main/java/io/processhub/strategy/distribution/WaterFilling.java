@@ -22,7 +22,8 @@ final class WaterFilling {
 
 	/**
 	 * Return how many additional processes each node gets, in the order of the given
-	 * loads. A node that is already above the common level gets none.
+	 * loads. A node whose ratio of processes to capacity already exceeds the resulting
+	 * common ratio gets none.
 	 * @param more the number of processes to distribute
 	 */
 	static double[] distribute(List<NodeLoad> loads, double more) {

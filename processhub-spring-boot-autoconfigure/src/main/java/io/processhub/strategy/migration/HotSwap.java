@@ -73,8 +73,8 @@ import io.processhub.time.Durations;
  * case the new instance fails
  * @param confirmHandover whether the old instance is kept until the new node has
  * confirmed that the new instance is running
- * @param handoverDataWait how long the new instance waits for the state of the old one
- * before the move is aborted
+ * @param handoverDataWait how long to wait for a busy instance to pause and provide its
+ * state before its move is aborted
  * @param childMigrationTimeout how long the move of a process may take before it is
  * aborted
  * @since 0.1.0
@@ -83,8 +83,8 @@ public record HotSwap(boolean handover, Duration retention, boolean confirmHando
 		Duration childMigrationTimeout) implements MigrationStrategy {
 
 	/**
-	 * Kept small, because the processes of a batch wait for each other while they are
-	 * paused.
+	 * The batch size, which is small because the processes of a batch wait for each other
+	 * while they are paused.
 	 */
 	private static final int BATCH_SIZE = 64;
 

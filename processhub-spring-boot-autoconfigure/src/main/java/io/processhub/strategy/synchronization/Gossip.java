@@ -25,9 +25,9 @@ import io.processhub.strategy.SynchronizationStrategy;
  * @param syncInterval how often digests are exchanged
  * @param recipients the number of nodes that each node sends to
  * @param restrictedInit whether only the owner of each directory partition initiates the
- * comparison of digests. If {@code false}, every node also compares on its own, which
- * needs no messages from other nodes but fetches all digests from the directory in each
- * interval
+ * comparison of digests. If {@code false}, every node also fetches all digests from the
+ * directory in each interval and compares them itself, without depending on messages from
+ * other nodes
  * @since 0.1.0
  */
 public record Gossip(Duration syncInterval, int recipients, boolean restrictedInit) implements SynchronizationStrategy {
