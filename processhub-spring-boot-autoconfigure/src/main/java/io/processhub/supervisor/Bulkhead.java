@@ -20,20 +20,26 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.work.GroupedTask;
 
 /**
- * Limits the handlers of one process type that run at once on this node. A cell needs a
- * permit for each message, and waits for it in a queue without a thread. Thread-safe;
- * methods may be called under the monitor of a cell, and never take one.
+ * Limits the number of handlers of one process type that run concurrently on this node. A
+ * cell needs a permit for each message, and waits for it in a queue without occupying a
+ * thread. Thread-safe; methods may be called under the monitor of a cell, and never
+ * acquire such a monitor themselves.
  * <p>
- * A handler keeps its permit while it waits for a call, which could deadlock if that call
- * needs a permit too. Every call therefore carries {@link Envelope#callers() flags} for
- * the handlers that wait for it. A handler that waits does not count against a call that
- * a handler of the same type has caused. After a while it does not count against the call
- * of any handler either, because a cycle can also lead through a busy process.
+ * A handler keeps its permit while it waits for the reply to a call, which could deadlock
+ * if that call needs a permit too. Every call therefore carries {@link Envelope#callers()
+ * flags} that identify the types of the handlers that wait for it, and two kinds of calls
+ * may exceed the limit:
+ * <ul>
+ * <li>For a call that a handler of the same type has caused, handlers that wait for a
+ * reply are not counted.</li>
+ * <li>For a call from any other handler, handlers that have waited for at least 500 ms
+ * are not counted, because a cycle can also lead through a busy process.</li>
+ * </ul>
  */
 final class Bulkhead {
 
 	/**
-	 * The flag of a call that any handler has made.
+	 * The flag that is set on every call that a handler makes, regardless of its type.
 	 */
 	static final int FROM_HANDLER = 1;
 
@@ -48,7 +54,8 @@ final class Bulkhead {
 	private final int limit;
 
 	/**
-	 * The flag of this type. It is derived from a hash, so types may share a flag.
+	 * The flag that marks the calls which a handler of this process type has caused. It
+	 * is derived from the hash of the type name, so different types may share a flag.
 	 */
 	private final int flag;
 
@@ -86,7 +93,8 @@ final class Bulkhead {
 	/**
 	 * Try to acquire a permit. If none is available, the cell is queued, and is scheduled
 	 * again when it has been granted one.
-	 * @param callers the flags of the calls in the mailbox
+	 * @param callers the combined {@linkplain Envelope#callers() caller flags} of the
+	 * calls in the mailbox of the cell
 	 */
 	synchronized boolean acquire(Cell cell, int callers) {
 		if (this.waiting.isEmpty() && this.permits.size() < this.limit) {
@@ -103,7 +111,8 @@ final class Bulkhead {
 	}
 
 	/**
-	 * Record the flags of a call that has arrived for a waiting cell.
+	 * Record the caller flags of a call that has arrived for a waiting cell. A call from
+	 * a handler may entitle the cell to a permit beyond the limit.
 	 */
 	synchronized void recordCall(Cell cell, int callers) {
 		if (callers != 0 && this.waiting.contains(cell)) {
@@ -195,8 +204,8 @@ final class Bulkhead {
 	final class Permit {
 
 		/**
-		 * The reply futures of the handler's calls, starting with the oldest one in
-		 * flight.
+		 * The reply futures of the calls that the handler has made, oldest first.
+		 * Completed futures are removed from the head.
 		 */
 		private final Deque<Future<?>> replies = new ArrayDeque<>(0);
 

@@ -12,13 +12,14 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handlers on whose behalf a call is made. The callbacks of the reply inherit the
- * origin, so that a {@link Bulkhead} recognizes a chain of calls on any thread.
+ * Identifies the handlers that wait for a call, directly or through other calls.
+ * Callbacks on the reply future inherit the origin, so that a {@link Bulkhead} attributes
+ * their calls to the same handlers, whichever thread they run on.
  */
 public final class CallOrigin {
 
 	/**
-	 * The origin of a call that no handler has made.
+	 * The origin of a call that is made outside of any handler.
 	 */
 	static final CallOrigin OUTSIDE = new CallOrigin(0, List.of(), new ThreadLocal<>());
 
@@ -47,9 +48,9 @@ public final class CallOrigin {
 	}
 
 	/**
-	 * Return an executor whose tasks make their calls with this origin.
+	 * Wrap an executor so that the calls which its tasks make have this origin.
 	 * @param callbacks the executor for the callbacks of replies
-	 * @return the executor for a call with this origin
+	 * @return the executor to use for the callbacks of a call with this origin
 	 */
 	public Executor propagateTo(Executor callbacks) {
 		return (this == OUTSIDE) ? callbacks : (task) -> callbacks.execute(() -> run(task));

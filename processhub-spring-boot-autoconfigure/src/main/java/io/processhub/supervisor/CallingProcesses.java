@@ -66,9 +66,9 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Send a message once the present state of the current process has been persisted.
-	 * The message is sent immediately unless the replies of that process wait for
-	 * persistence. A buffered message is never sent if the state is lost.
+	 * Send a message on behalf of the current process. If that process buffers its
+	 * replies until its state has been persisted, the message is buffered too, and is
+	 * never sent if the state is lost. Otherwise it is sent immediately.
 	 * @param size the size of the message in bytes
 	 * @param sendAction the action that sends the message
 	 */
@@ -128,7 +128,7 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Return the stored process whose handler runs on the calling thread.
+	 * Return the {@code STORE} process whose handler runs on the calling thread.
 	 * @return the process, or {@code null} if there is none
 	 * @throws io.processhub.ProcessUnavailableException if the process was abandoned
 	 * while the handler was running

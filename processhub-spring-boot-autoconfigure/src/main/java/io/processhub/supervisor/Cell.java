@@ -26,13 +26,13 @@ import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
  * The container of one process in a supervisor, from its start until it terminates. A
- * cell outlives the instances that restarts replace.
+ * restart replaces the instance of the process, but keeps the cell.
  * <p>
  * All decisions are made under the monitor of the cell, and no user code is called there.
- * A request only records what it needs, and claims a {@link Turn} if none is in progress.
- * The turn then calls {@link #nextWork()} to determine the next piece of work. A
- * terminated cell is never reused, so a stuck thread that eventually returns finds that
- * it has lost its turn.
+ * A request, such as a message or a stop, is only recorded in the cell, and claims a
+ * {@link Turn} if none is in progress. The turn then calls {@link #nextWork()} to
+ * determine the next piece of work. A terminated cell is never reused, so a stuck thread
+ * that eventually returns finds that it has lost its turn.
  */
 final class Cell extends StoppableCell {
 
@@ -47,7 +47,8 @@ final class Cell extends StoppableCell {
 	private volatile @Nullable Turn turn;
 
 	/**
-	 * The callback of a pending query whether the process may move.
+	 * The callback for a pending {@link #askMayMove} request, which receives the
+	 * decision.
 	 */
 	private @Nullable Consumer<Boolean> moveQuery;
 
@@ -193,7 +194,8 @@ final class Cell extends StoppableCell {
 		boolean leaving = running.crash() != null || running.isEnded() || suspendBatch() != null;
 		StatePersistence persistence = persistence();
 		if (persistence.isWriting() && (leaving || isEnding())) {
-			// The write in flight decides which state the next instance starts with
+			// Wait for the write in flight, because its outcome decides which state the
+			// next instance starts with
 			return Work.NONE;
 		}
 		if (running.crash() != null) {
@@ -227,8 +229,8 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Take the next message, unless the process has to wait for a permit. Called under
-	 * the monitor.
+	 * Take the next message from the mailbox, unless the process has to wait for a
+	 * bulkhead permit. Called under the monitor.
 	 */
 	@Nullable Envelope beginMessage() {
 		Bulkhead bulkhead = this.load.bulkhead;
@@ -243,7 +245,8 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Release the memory and the permit of the last message. Called under the monitor.
+	 * Release the memory budget and the bulkhead permit that the last message has held.
+	 * Called under the monitor.
 	 */
 	void endMessage() {
 		releaseCurrent();
@@ -253,9 +256,10 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Return whether the pending state could not be restored so far. Moving the process
-	 * now would overwrite the last checkpoint with that state. The delay is short,
-	 * because a state that stays unreadable is discarded after a few attempts.
+	 * Return whether new instances have so far failed to restore the state of the
+	 * previous instance. The process must not move meanwhile, because the move would
+	 * overwrite the last checkpoint with that state. The delay is short, because a state
+	 * that stays unreadable is discarded after a few attempts.
 	 */
 	private boolean isRestoreFailing() {
 		return persistence().canFallBackToCheckpoint() && nextStart() != null && nextStart().isRestoreFailing();
@@ -365,7 +369,8 @@ final class Cell extends StoppableCell {
 	// Starts
 
 	/**
-	 * Mark the cell as queued for its start, because it has no predecessor left.
+	 * Mark the cell as queued for its start. Called once no earlier cell of the same
+	 * process is still stopping.
 	 */
 	synchronized void queue() {
 		if (phase() == Phase.BEHIND) {
@@ -384,8 +389,8 @@ final class Cell extends StoppableCell {
 			}
 			leaveQueue();
 			if (this.turn != null) {
-				// The turn that has just suspended the process is still running, and
-				// performs the start
+				// Leave the start to the turn that has just suspended the process, which
+				// is still in progress
 				return;
 			}
 			first = new Turn(this);
@@ -444,9 +449,9 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Adopt the epoch of an activation that continues the same assignment, without
-	 * restarting the instance. The replica number may change too, unless the activation
-	 * brings a state for the new replica.
+	 * Adopt the epoch of an activation that has the same assignment token as this cell,
+	 * without restarting the instance. The replica number may change too, unless the
+	 * activation carries a handover state for the new replica.
 	 * @return whether the activation was adopted
 	 */
 	boolean raiseEpoch(Activation activation) {
@@ -459,8 +464,8 @@ final class Cell extends StoppableCell {
 					|| isEnding() || suspendBatch() != null || (activation.handover() != null && other)) {
 				return false;
 			}
-			// A block applied only to the previous replica number, so lift it when the
-			// number changes
+			// Unblock message handling if the replica number changes, because the block
+			// applied only to the previous replica
 			this.blocked &= !other;
 			displaced.addAll(messagesForOthers(next));
 			assign(descriptor().withEpochOf(activation, next));
@@ -471,8 +476,9 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Remove the messages that this cell must not handle once it is the given replica.
-	 * The primary (replica 0) may handle messages that were accepted for any replica.
+	 * Remove and return the waiting messages if this cell is about to become a different
+	 * replica, because they were addressed to the previous one. The messages stay if the
+	 * cell becomes the primary (replica 0), which may handle those of any replica.
 	 */
 	private List<Envelope> messagesForOthers(Replica next) {
 		return (next.number() != replica().number() && next.number() > 0) ? takeMessages(true) : List.of();
@@ -514,7 +520,8 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Request that the state be checkpointed or persisted again.
+	 * Request that the state be persisted again, because its last snapshot may have been
+	 * lost.
 	 */
 	void requestResave() {
 		change(() -> {

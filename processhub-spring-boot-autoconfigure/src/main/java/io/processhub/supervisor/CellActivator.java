@@ -25,7 +25,7 @@ final class CellActivator {
 	private final boolean resuming;
 
 	/**
-	 * Create a placer for one batch.
+	 * Create an activator for one batch.
 	 * @param batch the batch to notify of the outcome of each start
 	 * @param fenced the batch that enforces the shutdown timeout of replaced cells, which
 	 * have an older epoch
@@ -94,8 +94,9 @@ final class CellActivator {
 	private boolean registerNew(Cell fresh) {
 		Cell before;
 		synchronized (fresh) {
-			// Holding the monitor prevents a stop of the new cell until its predecessor
-			// has been looked up
+			// Hold the monitor, so that the new cell cannot be stopped before its
+			// predecessor has been looked up. A stop would replace the predecessor in the
+			// map of stopping cells
 			if (this.context.cells.putIfAbsent(fresh.id, fresh) != null) {
 				return false;
 			}
@@ -112,7 +113,8 @@ final class CellActivator {
 				queue(fresh, current);
 			}
 			else {
-				// Another thread has registered a cell for the process first
+				// Discard the new cell, because another thread has registered a cell for
+				// the process first
 				CellFinalizer.terminate(fresh, false, null);
 			}
 			return true;

@@ -63,8 +63,8 @@ abstract class CellPhase extends Mailbox {
 	}
 
 	final void becomeSuspended() {
-		// The phase is STARTING if the backoff elapses just as the process is being
-		// suspended
+		// Accept STARTING too, because the backoff may elapse just as the process is
+		// being suspended
 		change(this.phase == Phase.STARTING || this.phase == Phase.UP || this.phase == Phase.WAITING, Phase.SUSPENDED);
 	}
 

@@ -158,7 +158,8 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Return the data for the next start, or {@code null} if the process is up.
+	 * Return the initial state and the cause of the next start, or {@code null} if the
+	 * process is up.
 	 */
 	@Nullable NextStart nextStart() {
 		return this.nextStart;

@@ -121,7 +121,7 @@ final class CellStop {
 				return false;
 			}
 			if (starting != null) {
-				// The start is cancelled, so it must no longer report to its batch
+				// Detach the start batch, because a cancelled start must not report to it
 				cell.takeStartBatch();
 			}
 			cell.addTerminationCallback(batch.expect());
@@ -177,8 +177,8 @@ final class CellStop {
 	}
 
 	/**
-	 * Terminate a cell without waiting for its stuck threads. A cell that was being
-	 * suspended is replaced by a suspended successor without state.
+	 * Terminate a cell without waiting for its stuck threads. If the cell was being
+	 * suspended, it is replaced by a suspended cell that has its messages but no state.
 	 * @param batch the batch that waits for the cell
 	 * @param threads the list to which the stuck threads are added
 	 * @return whether an instance was abandoned

@@ -29,7 +29,8 @@ public final class DurableDelivery implements Envelope {
 	private @Nullable Content content;
 
 	/**
-	 * The removal of the message, if it is committed with the state of the process.
+	 * The pending removal of this message from the store, or {@code null} unless the
+	 * removal is committed together with the state of the process.
 	 */
 	private volatile @Nullable PendingMessage pending;
 
@@ -58,8 +59,9 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
-	 * {@linkplain #leaveInStore() Give back} the durable messages in a list.
-	 * @return the remaining messages
+	 * {@linkplain #leaveInStore() Leave} the durable messages of a list in the store as
+	 * unhandled.
+	 * @return the messages of the list that are not durable
 	 */
 	static List<Envelope> leaveInStore(List<Envelope> messages) {
 		List<Envelope> others = new ArrayList<>(messages.size());

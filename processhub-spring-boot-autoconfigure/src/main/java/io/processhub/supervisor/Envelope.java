@@ -29,9 +29,10 @@ public interface Envelope {
 	boolean isCall();
 
 	/**
-	 * Return the heap size of the message while it waits. The first invocation may
-	 * inspect the message, and must not be made under a lock.
-	 * @return a constant number of bytes, which is 0 if the memory budget does not apply
+	 * Return the heap size that the message occupies while it waits in a mailbox. The
+	 * first invocation may inspect the message, and must not be made under a lock.
+	 * @return the size in bytes, which is the same for every invocation, or 0 if the
+	 * memory budget does not apply
 	 */
 	default int size() {
 		return 0;
@@ -61,7 +62,8 @@ public interface Envelope {
 	}
 
 	/**
-	 * Return the flags of the handlers that wait for the reply, directly or indirectly.
+	 * Return bit flags for the process types whose handlers wait for the reply, directly
+	 * or indirectly. A {@link Bulkhead} uses them to avoid deadlocks.
 	 * @return the flags, which are 0 unless a handler has made the call
 	 * @see CallOrigin
 	 */
@@ -86,8 +88,8 @@ public interface Envelope {
 	}
 
 	/**
-	 * Return the id below which the same caller will not retry any call, because those
-	 * calls have been answered or are no longer awaited.
+	 * Return the call id below which the same caller will not retry any call, because it
+	 * has received the replies to those calls or no longer waits for them.
 	 * @return the id, or {@code Long.MIN_VALUE} if unknown
 	 */
 	default long settledBelow() {

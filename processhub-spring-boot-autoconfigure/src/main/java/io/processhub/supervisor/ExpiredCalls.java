@@ -31,7 +31,7 @@ final class ExpiredCalls {
 	}
 
 	/**
-	 * Count a call that is dropped, and create the failure for its caller.
+	 * Record an expired call in the metrics, and create the exception for its caller.
 	 */
 	CallTimeoutException drop(Cell cell) {
 		cell.monitor().expired();

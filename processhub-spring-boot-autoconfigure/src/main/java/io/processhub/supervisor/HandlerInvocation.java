@@ -31,8 +31,9 @@ import io.processhub.supervisor.persistence.TransactionResult;
 import io.processhub.work.WorkerFuture;
 
 /**
- * Handles one message: finds and invokes the handler, applies the error policy and passes
- * the output to the persistence. Used by the thread that has the turn.
+ * Handles one message: finds and invokes the handler, applies the error policy, and
+ * passes the reply and the sent messages to the {@link StatePersistence}, which may
+ * buffer them. Used by the thread that has the turn.
  */
 final class HandlerInvocation {
 
@@ -78,10 +79,12 @@ final class HandlerInvocation {
 	}
 
 	/**
-	 * Handle the current message of the turn. On the thread of the sender, the message is
-	 * passed on to a worker unless its handler is known to be quick.
-	 * @return the outcome, or {@code null} if the message was put back or its handler
-	 * completes asynchronously, in which case the caller must not use the turn any more
+	 * Handle the current message of the turn. If the calling thread is that of the sender
+	 * and the handler is not known to be quick, the message is passed on to a worker
+	 * instead.
+	 * @return the outcome, or {@code null} if the message was put back into the mailbox
+	 * or its handler completes asynchronously, in which case the caller must not use the
+	 * turn any more
 	 */
 	@Nullable Outcome run() {
 		if (this.envelope instanceof DurableDelivery delivery && !delivery.isFor(this.instance)) {
@@ -143,7 +146,8 @@ final class HandlerInvocation {
 			return Outcome.dropped(this.envelope);
 		}
 		MethodStatistics method = this.cell.load.statisticsOf(message);
-		// A state to merge exists nowhere else, so it never expires
+		// Drop expired calls, except for a request to merge a state after a network
+		// partition, because that state exists nowhere else
 		if (!(message instanceof StateOffer.OtherState)
 				&& this.cell.load.isTooLate(this.envelope, startedAt, method.recentNanos())) {
 			return Outcome.undeliverable(this.context, this.cell.id, this.envelope,
@@ -163,8 +167,8 @@ final class HandlerInvocation {
 		this.asynchronous = handler.isAsynchronous();
 		this.observation = this.context.observe(this.cell, this.envelope, message);
 		if (this.observation.enter()) {
-			// Exclude the overhead of the observation, so that it does not make the
-			// handler count as slow
+			// Restart the clock, so that the overhead of the observation does not make
+			// the handler count as slow
 			startedAt = this.context.scheduler.nanoTime();
 		}
 		if (!(this.envelope instanceof InstanceTimer)) {
@@ -257,8 +261,8 @@ final class HandlerInvocation {
 		this.turn.flushMessages();
 		this.turn.observeAsync(this.observation);
 		if (stage instanceof WorkerFuture<?> future) {
-			// Only this process waits, not the calling processes that the thread returns
-			// to
+			// Record the wait for this process only. Processes whose turns enclose this
+			// one on the same thread continue when this method returns
 			this.turn.callingTurn(null);
 			future.onWaitBegin();
 		}
@@ -384,7 +388,8 @@ final class HandlerInvocation {
 	private void failed(Throwable error) {
 		ErrorPolicy policy = this.cell.type().onError();
 		if (this.envelope instanceof DurableDelivery delivery && delivery.isPartOfState()) {
-			// The message is redelivered, so all of its changes must be discarded
+			// Discard all changes of the handler, because the durable message will be
+			// redelivered
 			this.instance.rollBack(error);
 		}
 		else if (policy == ErrorPolicy.RESTART || (policy == ErrorPolicy.REPLY && !this.envelope.isCall())) {
@@ -399,8 +404,9 @@ final class HandlerInvocation {
 	}
 
 	/**
-	 * Continue after an exception whose changes the transaction has rolled back. This
-	 * does not count as a crash under any error policy.
+	 * Handle an exception from a handler whose transaction has been rolled back. This
+	 * does not count as a crash under any error policy, although {@code RESTART} still
+	 * replaces the instance.
 	 */
 	private void rolledBack(Throwable error) {
 		if (this.envelope instanceof DurableDelivery delivery) {

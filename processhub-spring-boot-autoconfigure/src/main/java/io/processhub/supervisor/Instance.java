@@ -35,9 +35,9 @@ import io.processhub.supervisor.persistence.InstanceHandle;
 
 /**
  * One instance of a process, from a start until the next stop or crash. It holds the
- * application's object (the target), its timers and its background loop, and serves as
- * its context. Mutable fields are guarded by the monitor of the cell, which is never
- * exposed to user code.
+ * application's object (the target), its timers and its background loop, and is the
+ * {@link ProcessContext} that the target sees. Mutable fields are guarded by the monitor
+ * of the cell, which is never exposed to user code.
  */
 final class Instance implements ProcessContext, InstanceHandle {
 
@@ -87,8 +87,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	private boolean overMessage;
 
 	/**
-	 * Whether the instance is replaced to undo a handler, which does not count as a
-	 * crash.
+	 * Whether the instance is being replaced in order to undo the changes of a handler.
+	 * Such a replacement does not count as a crash.
 	 */
 	private volatile boolean rolledBack;
 
@@ -160,8 +160,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return whether the next snapshot gets a thorough check. Only the 1st, 2nd, 4th, 8th
-	 * and so on do, because the check takes as long as persisting the snapshot.
+	 * Return whether the next snapshot is also checked for parts of the state that
+	 * serialization loses. Only the 1st, 2nd, 4th, 8th and so on are, because the check
+	 * takes as long as persisting the snapshot.
 	 */
 	boolean isThoroughCheckDue() {
 		synchronized (this.cell) {
@@ -337,7 +338,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 			if (this.crash != null) {
 				return;
 			}
-			// Neither a call of stop() nor emitted stream items can be undone in place
+			// Replace the instance if it has called stop() or has buffered stream items,
+			// because restoring its fields undoes neither
 			replaced = this.ended || (this.streams != null && this.streams.hasUnreleasedItems());
 		}
 		if (this.reversal != null) {
@@ -352,15 +354,17 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Keep the target, including the changes that could not be reverted.
+	 * Give up an incomplete reversal, so that the target continues with the changes that
+	 * could not be reverted.
 	 */
 	void cancelReversal() {
 		this.reversal = null;
 	}
 
 	/**
-	 * Request a new instance if the target could not be reverted, unless this instance
-	 * ends anyway. Called when the handler and its advice have returned.
+	 * Request a new instance if a rollback could not revert the state of the target,
+	 * unless this instance ends anyway. Called when the handler and its AOP advice have
+	 * returned.
 	 */
 	void completeReversal() {
 		if (this.reversal != null) {
@@ -402,8 +406,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return the reversal that could not be applied to the target, if there is one. Its
-	 * state is reported instead of the target's.
+	 * Return the reversal that could not be applied to the target after a rollback, or
+	 * {@code null} if there is none. While it exists, snapshots contain its state instead
+	 * of the state of the target.
 	 */
 	@Nullable Reversal incompleteReversal() {
 		return this.reversal;
@@ -575,7 +580,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	public void stop() {
 		boolean[] looping = new boolean[1];
 		this.cell.change(() -> {
-			// A stop after a rollback ends the process instead of replacing the instance
+			// Clear the rollback flag unless the instance has crashed, so that a stop
+			// after a rollback ends the process instead of replacing the instance
 			this.rolledBack &= this.crash != null;
 			if (this.cell.instance() != this || this.closed) {
 				return false;

@@ -37,8 +37,8 @@ final class InstanceCallbacks {
 	/**
 	 * Create the application's object for an instance, restore its state and start it.
 	 * @param state the serialized state to restore, or {@code null}
-	 * @param retained a state that takes precedence over the serialized one, or
-	 * {@code null}
+	 * @param retained an unserializable or oversized state to restore instead of
+	 * {@code state}, or {@code null}
 	 * @param role the role to notify the instance of, or {@code null} for no notification
 	 * @return the exception if the start failed, otherwise {@code null}
 	 */
@@ -165,8 +165,9 @@ final class InstanceCallbacks {
 	}
 
 	/**
-	 * Serialize the state of an instance. If a rollback could not be applied in place,
-	 * the result is the state to roll back to.
+	 * Serialize the state of an instance. If a rollback could not revert the
+	 * application's object, the state from before the rolled-back changes is returned
+	 * instead.
 	 * @return the serialized state, or {@code null} if there is none
 	 */
 	static @Nullable EncodedState serialize(Instance instance) {

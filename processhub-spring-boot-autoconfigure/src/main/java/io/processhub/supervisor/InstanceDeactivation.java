@@ -47,7 +47,8 @@ final class InstanceDeactivation {
 			}
 			closed = this.instance == null || this.instance.isClosed();
 			if (this.instance != null && this.instance.isRunnable()) {
-				// The loop may have started after the suspension was requested
+				// Close the instance here too, because its loop may have started after
+				// the suspension was requested
 				this.instance.close();
 			}
 		}
@@ -94,7 +95,8 @@ final class InstanceDeactivation {
 			running.close();
 		}
 		running.endStreams(false);
-		// Cancelling a subscription runs application code, which may change the state
+		// Capture the state again if there were subscribers, because cancelling a
+		// subscription runs application code, which may change the state
 		Snapshot latest = streaming ? StateCapture.of(running, false).snapshot() : null;
 		release(running, batch, (latest != null) ? latest : snapshot, null);
 	}
@@ -120,7 +122,9 @@ final class InstanceDeactivation {
 			release(closed, batch, snapshot, null);
 			return;
 		}
-		// A write-through process would restart from its last save anyway
+		// Pass an unserializable state on by reference, unless the process is
+		// write-through (CLUSTER or STORE) and restarts from its last persisted state
+		// anyway
 		boolean oversized = batch.acceptsOversized() && SizeLimitException.isCauseOf(capture.failure());
 		RetainedState retained = ((batch.canPostpone() || oversized) && !this.persistence.gatesOutput())
 				? RetainedState.of(closed, capture.reason()) : null;
@@ -185,8 +189,8 @@ final class InstanceDeactivation {
 	}
 
 	/**
-	 * Return the snapshot to write to the directory if the state of the instance cannot
-	 * be written there.
+	 * Return the snapshot to hand over if the current state of the instance is
+	 * unserializable, or too large for the directory.
 	 */
 	private Snapshot fallback() {
 		Snapshot persisted;
@@ -196,7 +200,8 @@ final class InstanceDeactivation {
 		if (persisted != null) {
 			return persisted;
 		}
-		// An empty handover leaves the checkpoint and its reminders in place
+		// Hand over an empty snapshot if there is a periodic checkpoint, so that the
+		// directory keeps that checkpoint and its reminders
 		return this.persistence.canFallBackToCheckpoint() ? Snapshot.EMPTY : this.persistence.snapshot(null);
 	}
 

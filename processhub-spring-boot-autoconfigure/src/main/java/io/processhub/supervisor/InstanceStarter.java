@@ -73,8 +73,8 @@ final class InstanceStarter {
 			}
 		}
 		if (lost) {
-			// The cell was abandoned during the start, and its batch has already been
-			// notified
+			// Only destroy the instance: the cell was abandoned during the start, and its
+			// batch has already been notified
 			InstanceCallbacks.destroy(instance, this.cell.type());
 		}
 		else if (error != null) {

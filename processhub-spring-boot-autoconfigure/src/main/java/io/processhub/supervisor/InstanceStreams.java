@@ -30,7 +30,8 @@ public final class InstanceStreams {
 	private final Set<Stream> streams = new LinkedHashSet<>();
 
 	/**
-	 * The streams with items that depend on a state which may not be persisted yet.
+	 * The streams that have buffered items, because the state that the items depend on
+	 * may not have been persisted yet.
 	 */
 	private final Set<Stream> unreleased = new LinkedHashSet<>();
 
@@ -72,8 +73,9 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * Return whether the instance is gone without having ended its streams, as happens
-	 * when it is stuck, or whether it has changed from active to standby.
+	 * Return whether this instance no longer serves its streams although it has not ended
+	 * them. This is the case if the instance is gone, for example because it was stuck,
+	 * or if its role has changed from active to standby.
 	 */
 	public boolean areAbandoned() {
 		synchronized (this.cell) {

@@ -23,7 +23,8 @@ final class InstanceTimer implements ProcessTimer, Tick, Runnable {
 	private static final Duration RETRY_ONCE = Duration.ofMillis(10);
 
 	/**
-	 * A shorter period would monopolize the thread that all timers share.
+	 * The minimum period. A shorter one would monopolize the thread that all timers
+	 * share.
 	 */
 	private static final Duration MIN_PERIOD = Duration.ofMillis(1);
 

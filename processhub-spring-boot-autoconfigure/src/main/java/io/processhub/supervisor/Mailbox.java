@@ -32,15 +32,15 @@ abstract class Mailbox {
 	private int waiting;
 
 	/**
-	 * The size of the waiting messages and of the current one.
+	 * The total size in bytes of the waiting messages and of the message being handled.
 	 */
 	private long bytes;
 
 	private int currentSize;
 
 	/**
-	 * The combined {@linkplain Envelope#callers() flags} of all calls since the mailbox
-	 * was last empty.
+	 * The combined {@linkplain Envelope#callers() caller flags} of all calls that were
+	 * enqueued since the mailbox was last empty.
 	 */
 	private int callers;
 
@@ -174,8 +174,8 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Remove and return all messages. Ticks are dropped, because they are meaningless to
-	 * another instance.
+	 * Remove all messages, and return them except for the {@linkplain Tick ticks}, which
+	 * are meaningless to another instance.
 	 */
 	final List<Envelope> takeMessages() {
 		return takeMessages(false);
@@ -186,7 +186,7 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Remove and return all messages other than ticks.
+	 * Remove and return all messages other than {@linkplain Tick ticks}.
 	 * @param keepTicks whether ticks stay in the mailbox rather than being dropped
 	 */
 	final List<Envelope> takeMessages(boolean keepTicks) {

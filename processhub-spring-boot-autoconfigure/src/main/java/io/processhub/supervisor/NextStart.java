@@ -96,8 +96,8 @@ final class NextStart {
 	}
 
 	/**
-	 * Return the serialized snapshot. It is parsed only by the turn of its own process,
-	 * so that damaged bytes do not fail the batch that they arrive in.
+	 * Return the serialized snapshot. Parsing is left to the turn of the process, so that
+	 * a corrupt snapshot does not fail the other processes of the start batch.
 	 */
 	byte @Nullable [] state() {
 		return this.state;
@@ -113,7 +113,8 @@ final class NextStart {
 	}
 
 	/**
-	 * Start with an oversized state, which is newer than the snapshot in the directory.
+	 * Replace the initial state with one that was too large for the directory and was
+	 * sent directly to this node. That state is newer than the snapshot in the directory.
 	 */
 	void replaceWithOversized(Snapshot snapshot) {
 		this.state = SnapshotFormat.write(snapshot.withState(null));
@@ -130,7 +131,8 @@ final class NextStart {
 	}
 
 	/**
-	 * Return whether the state is known to be newer than any that was left on this node.
+	 * Return whether the state was loaded from the process store or the replicated
+	 * register, and is therefore newer than any {@link UnmergedState} on this node.
 	 */
 	boolean isLoaded() {
 		return this.origin == Origin.LOADED;
@@ -161,8 +163,8 @@ final class NextStart {
 			return false;
 		}
 		if (read) {
-			// A snapshot without the retained state must not overwrite the last
-			// checkpoint
+			// Treat the state as verified, unless it is passed by reference. The snapshot
+			// then lacks the state, and must not overwrite the last checkpoint
 			this.origin = (this.retained != null) ? Origin.ENDED : Origin.SAVED;
 		}
 		else if (error instanceof UnreadableStateException && ++this.restoreFailures >= MAX_RESTORE_ATTEMPTS) {
@@ -197,7 +199,8 @@ final class NextStart {
 		SAVED,
 
 		/**
-		 * The state was taken from the store or the register.
+		 * The state was loaded from the process store or from the replicated register of
+		 * the process.
 		 */
 		LOADED,
 

@@ -41,8 +41,8 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 			return new Outcome(Kind.HANDLED, envelope, value, null);
 		}
 		try {
-			// A minimal stage is a CompletableFuture too, but its isDone() throws
-			// UnsupportedOperationException
+			// isDone() may throw UnsupportedOperationException, because the result of
+			// minimalCompletionStage() is a CompletableFuture too
 			if (!(value instanceof CompletableFuture<?> future && future.isDone())) {
 				return new Outcome(Kind.PENDING, envelope, value, null);
 			}
@@ -69,7 +69,7 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 	}
 
 	/**
-	 * Return an outcome for which nothing is replied or logged.
+	 * Return an outcome for which no reply is sent and nothing is logged.
 	 */
 	static Outcome dropped(Envelope envelope) {
 		return new Outcome(Kind.DROPPED, envelope, null, null);
@@ -96,8 +96,8 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 	}
 
 	/**
-	 * Return this outcome with a reply that later messages cannot change. Called by the
-	 * thread that has the turn.
+	 * Return this outcome with its reply already serialized, so that later messages
+	 * cannot change the reply. Called by the thread that has the turn.
 	 */
 	Outcome withPreparedReply() {
 		if (!isFromHandler() || !this.envelope.isCall()) {
@@ -108,7 +108,8 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 			prepared = this.envelope.prepareReply(this.value, this.error);
 		}
 		catch (Throwable ex) {
-			// Sending the reply will fail in the same way, and report the failure then
+			// Ignore the failure here, because it recurs and is reported when the reply
+			// is sent
 			return this;
 		}
 		return (prepared != null) ? new Outcome(this.kind, this.envelope, this.value, this.error, prepared) : this;
@@ -138,7 +139,8 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 				}
 			}
 			else if (this.kind == Kind.UNDELIVERABLE && this.error != null) {
-				// The message about a missing handler needs no stack trace
+				// Log a missing handler without a stack trace, because the text is
+				// sufficient
 				Throwable shown = (this.error instanceof MessageHandlerException) ? null : this.error;
 				String text = "A message was dropped. " + ErrorText.message(this.error);
 				context.dropped.warn(() -> text, shown);

@@ -36,8 +36,8 @@ public final class OversizedStates {
 	private final SupervisorContext context;
 
 	/**
-	 * Serialization temporarily needs a multiple of the size of a state, so only one
-	 * state is serialized at a time.
+	 * Allows only one state to be serialized at a time, because serialization temporarily
+	 * needs several times the size of the state.
 	 */
 	private final Semaphore serializing = new Semaphore(1);
 
@@ -48,16 +48,17 @@ public final class OversizedStates {
 	}
 
 	/**
-	 * Return the heap that oversized states may take together before their processes
-	 * refuse messages.
+	 * Return the total heap size, in bytes, that oversized states may reach before their
+	 * processes refuse messages that enlarge them.
 	 */
 	long growthLimit() {
 		return Math.min(this.context.memory.limit() / 3, MAX_GROWTH);
 	}
 
 	/**
-	 * Return the largest serialized state that is handed over. The margin above the
-	 * growth limit allows for the last message and for a verbose format.
+	 * Return the maximum size of a serialized state that is handed over. It is higher
+	 * than the growth limit, because the last accepted message may have exceeded that
+	 * limit, and because the serialized form may be larger than the objects.
 	 */
 	public int handoverLimit() {
 		return (int) (2 * Math.max(growthLimit(), PayloadCodec.MAX_SIZE));
@@ -100,7 +101,8 @@ public final class OversizedStates {
 	public void stage(String id, long token, Snapshot snapshot) {
 		EncodedState state = snapshot.state();
 		Assert.notNull(state, "'snapshot' must have a state");
-		// The timer must not keep the snapshot reachable
+		// Let the expiry timer refer to a separate key, so that it does not keep the
+		// snapshot from being garbage collected
 		Object key = new Object();
 		synchronized (this) {
 			this.staged.put(id, new Staged(key, token, snapshot, state.bytes().length));

@@ -132,7 +132,8 @@ final class PreparedInstances {
 						? keep(fresh, task.batch.retention) : fresh;
 			}
 			else if (error == null) {
-				// This instance is created only when its process starts
+				// Count the task as done without an instance, which is then created when
+				// its process starts
 				task.batch.done(task.id);
 			}
 		}

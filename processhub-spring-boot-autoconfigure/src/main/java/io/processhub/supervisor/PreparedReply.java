@@ -8,7 +8,8 @@ package io.processhub.supervisor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply that later messages can no longer change.
+ * A reply that has already been serialized, so that later messages can no longer change
+ * it.
  *
  * @param value the serialized return value, or {@code null} if there is none
  * @param sendAction the action that sends the reply

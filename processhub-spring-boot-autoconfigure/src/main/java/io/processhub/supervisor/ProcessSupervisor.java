@@ -133,9 +133,9 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Start processes like {@link #start(Collection, boolean)}, but on trial: a process
-	 * that fails to start continues on another node, so its messages are passed to the
-	 * listener.
+	 * Start processes like {@link #start(Collection, boolean)}, but on trial. A process
+	 * that fails to start during the trial is not restarted here, because it continues on
+	 * another node. Its messages are passed to the listener.
 	 * @param trial the duration of the trial
 	 * @param confirm whether a process that is not up at the end of the trial is stopped
 	 * and reported as failed; otherwise its start continues, and a later failure is
@@ -604,8 +604,9 @@ public final class ProcessSupervisor {
 
 	/**
 	 * Return the stop reason for an instance whose process no longer has a directory
-	 * entry. A process that supports passivation counts as fenced rather than stopped,
-	 * because another instance may have been passivated and its state still exists.
+	 * entry. For a process that supports passivation, the reason is {@code FENCED} rather
+	 * than {@code STOPPED}: the entry may be missing because another instance was
+	 * passivated, in which case the process and its state still exist.
 	 */
 	public StopReason stopReasonWithoutEntry(String id) {
 		Cell cell = this.context.cells.get(id);

@@ -11,8 +11,9 @@ import io.processhub.logging.SafeLog;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * The instance that durable messages are read for. The messages are never delivered to
- * another instance, whose state may already reflect some of them or lack earlier ones.
+ * The specific instance of a process for which durable messages are read from the store.
+ * Those messages are never delivered to another instance, whose state may already reflect
+ * some of them or lack earlier ones.
  */
 public final class Recipient {
 

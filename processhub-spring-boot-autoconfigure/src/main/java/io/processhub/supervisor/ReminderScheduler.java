@@ -213,7 +213,8 @@ final class ReminderScheduler implements Runnable {
 	public void run() {
 		this.cell.change(() -> {
 			cancelTimer();
-			// The next instance sets its own timer
+			// Do nothing unless an instance is running, because the timer is set again
+			// when the next instance starts
 			boolean up = this.cell.phase() == Phase.UP && !this.cell.isEnding();
 			if (up) {
 				enqueueDue();

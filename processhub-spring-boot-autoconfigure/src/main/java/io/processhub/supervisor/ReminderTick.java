@@ -15,8 +15,7 @@ import io.processhub.state.Reminder;
 /**
  * A due reminder in the mailbox of its process. Before the handler runs, the reminder is
  * replaced by its next occurrence or removed. That change is persisted together with the
- * changes of the handler, so a snapshot without those changes still contains the
- * reminder.
+ * changes of the handler, so if those are lost, the reminder fires again.
  */
 final class ReminderTick implements Tick {
 
@@ -59,7 +58,8 @@ final class ReminderTick implements Tick {
 		Reminder current = this.cell.reminders().get(this.name);
 		boolean valid = current != null && current.due() == this.reminder.due();
 		if (current != null && valid) {
-			// The reminder may have been set again with another message in the meantime
+			// Use the current reminder, because it may have been set again with another
+			// message in the meantime
 			this.reminder = current;
 		}
 		else {
@@ -98,8 +98,9 @@ final class ReminderTick implements Tick {
 	}
 
 	/**
-	 * Schedule a retry of the failed reminder, unless its handler has changed the
-	 * reminder and the changes of the handler are kept.
+	 * Schedule a retry of the failed reminder. No retry is scheduled if the handler has
+	 * itself set or cancelled the reminder, unless the changes of the handler are
+	 * discarded.
 	 */
 	private void scheduleRetry() {
 		if (!this.cell.persistence().isDiscardingChanges() && this.cell.reminders().get(this.name) != this.next) {

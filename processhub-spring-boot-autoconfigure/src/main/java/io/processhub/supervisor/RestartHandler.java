@@ -104,8 +104,8 @@ final class RestartHandler {
 	}
 
 	/**
-	 * Keep the state of the instance for the next one, unless that starts from the last
-	 * persisted snapshot.
+	 * Capture the state of the ended instance for the next instance, unless the
+	 * durability mode restarts from the last persisted snapshot.
 	 */
 	private void keepState(@Nullable Throwable crash) {
 		if (!shouldRestart(crash)) {

@@ -22,7 +22,8 @@ import io.processhub.time.HubScheduler.Cancellable;
 final class RestartHistory {
 
 	/**
-	 * A crash within this time after a restart always counts as a consecutive one.
+	 * The time after a restart, in nanoseconds, within which a crash always counts as
+	 * consecutive.
 	 */
 	private static final long MIN_UPTIME = Duration.ofMillis(100).toNanos();
 
@@ -95,8 +96,9 @@ final class RestartHistory {
 
 	/**
 	 * Return the backoff for the restart that was just counted. It grows with the number
-	 * of restarts within the window, or of consecutive restarts if that is higher,
-	 * because a dependency of the process is then probably unavailable.
+	 * of restarts within the window or the number of consecutive restarts, whichever is
+	 * higher. Consecutive restarts count even outside the window, because they suggest
+	 * that a dependency of the process is unavailable.
 	 * @param random a random number from 0 to 1 for the jitter
 	 * @param causedByMessage whether the crash was caused by a message other than a
 	 * timer's

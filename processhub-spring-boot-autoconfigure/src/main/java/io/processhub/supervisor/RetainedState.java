@@ -35,7 +35,8 @@ record RetainedState(Object value, String reason) {
 			return (state != null) ? new RetainedState(state, reason) : null;
 		}
 		catch (Throwable ex) {
-			// The caller reports the loss with the original failure
+			// Ignore this failure, because the caller reports the loss of the state with
+			// the original serialization failure
 			InstanceCallbacks.restoreInterrupt(ex);
 			return null;
 		}

@@ -19,15 +19,15 @@ import io.processhub.state.StateAccess;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * The attempt to bring a running instance back to an earlier state after a rollback.
- * {@link HandoverAware} allows a restore only before the start of an instance, so only
- * {@code @ProcessState} fields can be restored in place.
+ * The result of an attempt to revert a running instance to an earlier state after a
+ * rollback. Only {@code @ProcessState} fields can be restored in the running object (the
+ * target), because {@link HandoverAware} allows a restore only before an instance starts.
  *
  * @param state the earlier state
  * @param isComplete whether the target has the earlier state now
  * @param requiresNewInstance whether the instance has to be replaced after the message
- * @param abandoned the state that the target has instead, or {@code null} if the reversal
- * is complete or that state cannot be serialized
+ * @param abandoned the state that the target still has because it could not be reverted,
+ * or {@code null} if the reversal is complete or that state cannot be serialized
  */
 record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requiresNewInstance,
 		@Nullable Snapshot abandoned) {
@@ -41,8 +41,9 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 			return new Reversal(state, true, false, null);
 		}
 		if (state != null && restoreFields(instance, state)) {
-			// Anything that started() has derived from the state still refers to the old
-			// objects, so an instance with that callback must be replaced
+			// Require a new instance if the target has a started() callback, because
+			// anything that the callback has derived from the state still refers to the
+			// old objects
 			return new Reversal(state, true, instance.target() instanceof ProcessLifecycle, null);
 		}
 		return new Reversal(state, false, true, current);
@@ -75,8 +76,8 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 	}
 
 	/**
-	 * Return whether later changes have restored or overwritten everything that an
-	 * incomplete reversal has left in the target.
+	 * Return whether later changes have undone or overwritten all of the rolled-back
+	 * changes that this incomplete reversal has left in the target.
 	 * @param current the result of {@link #capture}
 	 */
 	boolean isSupersededBy(@Nullable Snapshot current, Instance instance) {

@@ -7,8 +7,8 @@ package io.processhub.supervisor;
 
 /**
  * Selects the 1st, 2nd, 4th, 8th and so on of a series of events, up to the 4096th. After
- * that, asking costs one read. Updates are not atomic, so concurrent callers may skip or
- * repeat a sample.
+ * that, {@link #next()} only reads a field and returns {@code false}. Updates are not
+ * atomic, so concurrent callers may skip or repeat a sample.
  */
 public final class Sampler {
 

@@ -33,7 +33,8 @@ final class StartBatch {
 	}
 
 	/**
-	 * Create a batch whose caller keeps the state until the processes are up.
+	 * Create a batch whose caller holds on to the state of each process until that
+	 * process is up.
 	 * @param restartOnFailure whether a process that fails to start is restarted
 	 */
 	static StartBatch ofKeptStates(boolean restartOnFailure) {
@@ -56,8 +57,8 @@ final class StartBatch {
 	}
 
 	/**
-	 * Return whether the caller keeps the state, so that a failure to restore it is
-	 * reported instead of retried.
+	 * Return whether the caller of the start still holds the state of the processes. A
+	 * failure to restore a state is then reported to the caller instead of retried.
 	 */
 	boolean isStateKept() {
 		return this.stateKept;

@@ -25,9 +25,10 @@ import io.processhub.work.Worker;
 
 /**
  * Starts cells on the workers, with a limit on the number of concurrent starts. A starter
- * task yields its worker after a short time slice. A start that is waiting for a request
+ * task yields its worker after a short time slice. A start that is blocked on a request
  * to a hub does not count towards the limit, because it may be waiting for the start of
- * another process. If all starts hang, processes of other types bypass the limit.
+ * another process. If all starts hang, a few processes of each other type are started
+ * outside the limit.
  */
 final class StartQueue {
 
@@ -38,7 +39,8 @@ final class StartQueue {
 	private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/**
-	 * The maximum number of concurrent starts up to which a type may bypass the limit.
+	 * A cell may bypass the limit only while its process type has fewer than this number
+	 * of starts in progress.
 	 */
 	private static final int MAX_BYPASSING_STARTS = 4;
 

@@ -65,7 +65,8 @@ record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 			return (refusal != null) ? refusal.getMessage() : ErrorText.of(failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// An exception of the application may throw when asked for its cause
+			// Fall back to the plain text, because an application's exception may itself
+			// throw from getCause()
 			return ErrorText.of(failure);
 		}
 	}

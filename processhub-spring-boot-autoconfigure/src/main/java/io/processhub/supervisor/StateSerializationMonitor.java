@@ -23,8 +23,9 @@ import io.processhub.state.Snapshot;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Tracks the processes of this node whose state cannot be serialized or restored, and
- * looks for such processes before a move needs their state. Thread-safe.
+ * Tracks the processes of this node whose state cannot be serialized or restored. It also
+ * serializes samples of the state, to find such processes before a move needs their
+ * state. Thread-safe.
  */
 final class StateSerializationMonitor {
 
@@ -59,7 +60,7 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * Return why state cannot be serialized, by process id.
+	 * Return the reasons why states cannot be serialized, by process id.
 	 */
 	Map<String, String> reasons() {
 		return Collections.unmodifiableMap(this.reasons);
@@ -92,9 +93,9 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * Measure an oversized state.
-	 * @param suspect the method to refuse from now on if the state has grown since the
-	 * last measurement
+	 * Measure the heap size of an oversized state.
+	 * @param suspect the handler method that has just run, which is refused from now on
+	 * if the state has grown since the last measurement, or {@code null}
 	 */
 	private void measure(Instance instance, @Nullable MethodStatistics suspect) {
 		try {
@@ -106,16 +107,16 @@ final class StateSerializationMonitor {
 					Measurement last = this.oversized.get(instance.id());
 					Map<MethodStatistics, Boolean> enlarging = new HashMap<>();
 					if (last != null && isAtGrowthLimit()) {
-						// The measurement ends at the memory limit, so growth beyond that
-						// limit is invisible
+						// Assume growth once the size has reached the memory limit,
+						// because the measurement stops at that limit
 						boolean grown = size > last.size() || size >= this.context.memory.limit();
 						enlarging.putAll(last.enlarging());
 						if (suspect != null) {
 							enlarging.put(suspect, grown);
 						}
 						else if (grown) {
-							// One of the methods that seemed harmless is responsible, so
-							// check them all again
+							// The state has grown through a method that was recorded as
+							// not enlarging it, so check all such methods again
 							enlarging.values().removeIf((enlarges) -> !enlarges);
 						}
 					}
@@ -125,14 +126,16 @@ final class StateSerializationMonitor {
 			}
 		}
 		catch (RuntimeException ex) {
-			// Application code has failed. The next capture reports the failure
+			// Application code has thrown. Drop the measurement, and leave it to the next
+			// capture to report the failure
 			this.oversized.remove(instance.id());
 		}
 	}
 
 	/**
-	 * Return whether a method is refused so that the state of its process can still be
-	 * handed over. Methods that read or shrink the state remain available.
+	 * Return whether messages for a handler method are refused, because the method has
+	 * enlarged an oversized state that must stay small enough to be handed over. Methods
+	 * that read or shrink the state remain available.
 	 */
 	boolean isRefused(String id, MethodStatistics method) {
 		Measurement last = this.oversized.isEmpty() ? null : this.oversized.get(id);
@@ -178,7 +181,8 @@ final class StateSerializationMonitor {
 			}
 			recheckLater(instance);
 		}
-		// Unlike handoverState(), reading fields has no side effects
+		// Sample the state of processes that never write it. Do so only for @ProcessState
+		// fields, because handoverState() may have side effects
 		else if (!cell.persistence().writesState() && cell.type().states().access() != null && isSampled(cell.type())
 				&& !instance.isRunnable()) {
 			capture(instance, true);
@@ -225,7 +229,7 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * Return why restarts fail to restore state, by process id.
+	 * Return the reasons why new instances fail to restore their state, by process id.
 	 */
 	Map<String, String> unreadable() {
 		return Collections.unmodifiableMap(this.unreadable);
@@ -271,12 +275,13 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * The heap that an oversized state takes.
+	 * The measured heap size of an oversized state.
 	 *
 	 * @param size the size in bytes
-	 * @param nextAt the time from which a change causes another measurement
-	 * @param enlarging whether a method has enlarged the state, for the methods that have
-	 * been checked at the growth limit
+	 * @param nextAt the earliest time at which a change of the state causes another
+	 * measurement
+	 * @param enlarging whether a method has enlarged the state, for each method that has
+	 * been checked since the growth limit was reached
 	 */
 	private record Measurement(long size, long nextAt, Map<MethodStatistics, Boolean> enlarging) {
 

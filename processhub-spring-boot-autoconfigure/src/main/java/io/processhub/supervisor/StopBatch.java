@@ -75,8 +75,8 @@ final class StopBatch {
 	}
 
 	/**
-	 * Declare that the caller delivers oversized states. Called before any process is
-	 * added.
+	 * Declare that the caller sends oversized states to the next owner itself, so that
+	 * they must be captured. Called before any process is added.
 	 */
 	StopBatch acceptingOversized() {
 		this.acceptsOversized = true;
@@ -104,7 +104,8 @@ final class StopBatch {
 	}
 
 	/**
-	 * Return whether instances are closed even before their state has been serialized.
+	 * Return whether instances are closed as soon as the suspension is requested, without
+	 * first checking that their state can be serialized.
 	 */
 	boolean closesImmediately() {
 		return this.retention == Retention.STATE && !canPostpone();
@@ -130,8 +131,8 @@ final class StopBatch {
 	}
 
 	/**
-	 * Enforce the shutdown timeout of a cell, which starts when the batch is sealed.
-	 * Called by the thread that has created the batch.
+	 * Register a cell whose shutdown timeout starts when the batch is sealed. Called by
+	 * the thread that has created the batch.
 	 */
 	void enforceTimeout(Cell cell) {
 		this.cellsByTimeout.computeIfAbsent(cell.shutdownMillis(), (timeout) -> new ArrayList<>()).add(cell);

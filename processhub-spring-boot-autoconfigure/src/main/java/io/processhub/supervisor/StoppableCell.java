@@ -134,9 +134,10 @@ abstract sealed class StoppableCell extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Move to the terminal phase. Messages that were put back into the mailbox after the
-	 * others had been transferred to the successor are transferred now, because the
-	 * successor may start as soon as this cell has terminated.
+	 * Move the cell to its final phase. A message may have been put back into the mailbox
+	 * after the other messages were transferred to the successor. Such a message is
+	 * transferred here, because the successor may start as soon as this cell has
+	 * terminated.
 	 */
 	void markTerminated() {
 		assert Thread.holdsLock(this);

@@ -16,8 +16,9 @@ import io.processhub.supervisor.persistence.StoreCommits;
 import io.processhub.work.Worker;
 
 /**
- * The instance of a stored process whose handler sends durable messages, which are
- * committed together with its state. To be used on the thread of that handler.
+ * Represents the instance of a {@code STORE} process as a sender of durable messages,
+ * which are committed together with its state. To be used on the thread of the handler
+ * that sends them.
  */
 public final class StoredSender {
 
@@ -66,8 +67,8 @@ public final class StoredSender {
 				if (turn == null || turn.current() != handled) {
 					return null;
 				}
-				// A turn without a thread means that the handler has returned an
-				// incomplete future
+				// A turn without a thread is waiting for the future that the handler has
+				// returned, so the turn itself identifies the wait
 				Thread thread = turn.thread();
 				return (thread != null) ? Worker.waitForFuture(thread) : turn;
 			}

@@ -96,7 +96,7 @@ final class SupervisorContext {
 	final Set<String> checkedTypes = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * The load by the name of the process type.
+	 * The backlog and the bulkhead of each process type, by type name.
 	 */
 	final Map<String, TypeLoad> loads = new ConcurrentHashMap<>();
 
@@ -183,7 +183,8 @@ final class SupervisorContext {
 			executeLater(task);
 		}
 		catch (RuntimeException | Error ex) {
-			// The JVM has probably run out of threads or memory
+			// Retry later here too, because the JVM has probably run out of threads or
+			// memory
 			this.rejected.warn(() -> "Hub '%s': failed to submit a task to the workers, retrying".formatted(this.hub),
 					ex);
 			executeLater(task);
@@ -231,8 +232,8 @@ final class SupervisorContext {
 	 * Unregister a terminated cell.
 	 */
 	void remove(Cell cell) {
-		// If there is a successor, it replaces the entry of this cell or has already done
-		// so
+		// Leave the entry in place if there is a successor, which replaces the entry or
+		// has already done so
 		if (!cell.hasSuccessor()) {
 			this.cells.remove(cell.id, cell);
 			if (!this.cells.containsKey(cell.id)) {

@@ -43,7 +43,8 @@ final class TransactionDispatcher implements TransactionListener {
 		Instance instance = turn.cell().requiredInstance();
 		boolean redelivered = HandlerInvocation.isRedelivered(turn.current());
 		if (instance.incompleteReversal() == null) {
-			// The removal of a durable message or a reminder must be part of the commit
+			// Treat a read-only handler like any other if it handles a durable message or
+			// a reminder, whose removal must be part of the commit
 			if (turn.isHandlerReadOnly() && !redelivered) {
 				commits.beforeReadOnlyHandlerTransaction(instance);
 			}
@@ -52,15 +53,17 @@ final class TransactionDispatcher implements TransactionListener {
 			}
 			return;
 		}
-		// An advice retries the handler on a state that could not be reverted
+		// An AOP advice is retrying the handler, but the state of the failed attempt
+		// could not be reverted. Reject the retry where atomicity is required, and
+		// otherwise warn
 		Assert.state(!redelivered && !commits.isAtomicityRequested() && turn.cell().type().states().access() == null,
 				() -> this.context.describe(instance.id(), "a rollback cannot restore a HandoverAware state in place, "
 						+ "so the handler cannot be retried; retry the call, or use @ProcessState fields"));
 		this.context.unreverted.warn(() -> this.context.describe(instance.id(),
 				"its handler is retried with the changes of the attempt that was rolled back, because a HandoverAware "
 						+ "state cannot be restored in place; use @ProcessState fields, or retry the call"));
-		// Call this before cancelling the reversal, so that it captures the earlier
-		// state, to which another rollback returns
+		// Must precede cancelReversal(): the new transaction has to capture the state
+		// from before the failed attempt, so that a second rollback restores that state
 		commits.beforeHandlerTransaction(instance);
 		instance.cancelReversal();
 	}
@@ -81,7 +84,8 @@ final class TransactionDispatcher implements TransactionListener {
 	}
 
 	/**
-	 * Return whether a return value is the reply to a call that can be retried.
+	 * Return whether a return value must be recorded for deduplication, because it is the
+	 * final reply to a call that can be retried.
 	 */
 	private static boolean isRecordedReply(@Nullable Envelope envelope, @Nullable Object value) {
 		return envelope != null && envelope.callId() != 0 && !(envelope.message() instanceof StreamCall)

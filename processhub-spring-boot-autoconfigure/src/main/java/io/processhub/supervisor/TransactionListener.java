@@ -34,8 +34,9 @@ public interface TransactionListener {
 	}
 
 	/**
-	 * The method that has begun a transaction has returned, and its caller receives the
-	 * same value after the commit. Not called if the commit may change the value.
+	 * Called before the commit, when the method that has begun a transaction has
+	 * returned. Not called if the commit may change the return value, so the caller of
+	 * the method receives exactly this value.
 	 * @param name the qualified name of the method
 	 * @param bean the proxy on which the method was called
 	 * @param value the return value

@@ -50,7 +50,8 @@ final class Turn implements GroupedTask {
 	private volatile boolean onCallersThread;
 
 	/**
-	 * The enclosing turn on the same thread, which continues when this one returns.
+	 * The turn of the calling process if this turn runs nested on the same thread. That
+	 * turn continues when this one returns.
 	 */
 	private @Nullable Turn callingTurn;
 
@@ -81,7 +82,7 @@ final class Turn implements GroupedTask {
 	private long sentBytes;
 
 	/**
-	 * The statistics of the method whose handler is in progress.
+	 * The statistics of the handler method that is in progress.
 	 */
 	private @Nullable MethodStatistics method;
 
@@ -115,7 +116,8 @@ final class Turn implements GroupedTask {
 	 */
 	void method(@Nullable MethodStatistics method, long began) {
 		this.methodStartedAt = began;
-		// Another thread must not see the method before its start time
+		// Publish the start time first, so that another thread never sees the new method
+		// with the old time
 		VarHandle.releaseFence();
 		this.method = method;
 	}
@@ -190,8 +192,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Return whether a transaction of the calling thread is declared on the current
-	 * handler, and does not merely begin within it.
+	 * Return whether a transaction is declared on the current handler method itself,
+	 * rather than begun by code that the handler calls.
 	 * @param name the name of the transaction
 	 */
 	boolean isAroundHandler(String name) {
@@ -391,8 +393,8 @@ final class Turn implements GroupedTask {
 			if (work == Work.LOST) {
 				return work;
 			}
-			// The result is null if the mailbox held only ticks of cancelled timers, or
-			// if no bulkhead permit is available
+			// beginMessage() returns null if the mailbox held only ticks of cancelled
+			// timers, or if no bulkhead permit is available
 			this.current = (work == Work.HANDLE) ? this.cell.beginMessage() : null;
 			if (work != Work.HANDLE && this.cell.load.bulkhead != null) {
 				this.cell.load.bulkhead.release(this.cell);
@@ -462,8 +464,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Put the message back at the head of the mailbox, and release the turn until the
-	 * cell has work that it may do.
+	 * Put the message back at the head of the mailbox, and release the turn. A new turn
+	 * is claimed as soon as the cell may work again.
 	 */
 	void putBackAndRelease() {
 		if (putBack()) {

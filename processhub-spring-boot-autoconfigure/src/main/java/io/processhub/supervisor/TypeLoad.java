@@ -18,7 +18,8 @@ import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * The load of one process type on this node. Thread-safe.
+ * The backlog, the bulkhead and the handler statistics of one process type on this node.
+ * Thread-safe.
  */
 final class TypeLoad {
 
@@ -34,7 +35,8 @@ final class TypeLoad {
 	private final MessageStatistics statistics;
 
 	/**
-	 * The statistics by the signature of a method or the class of a message.
+	 * The handler statistics, keyed by the signature of an interface method or by the
+	 * class of a message.
 	 */
 	private final Map<Object, MethodStatistics> methods = new ConcurrentHashMap<>();
 
@@ -89,7 +91,8 @@ final class TypeLoad {
 	}
 
 	/**
-	 * Record that the handler of a message has ended.
+	 * Record that the handler of a message has ended, and whether the message has missed
+	 * its deadline.
 	 */
 	void handled(Envelope envelope, long now) {
 		if (envelope.isExpired(now)) {

@@ -100,7 +100,8 @@ final class WaitGraph {
 		Set<String> seen = new HashSet<>();
 		Deque<String> open = new ArrayDeque<>();
 		for (String id : wait.ids()) {
-			// A start only blocks on a process that is still starting
+			// If the wait is for a start, follow only other processes that are still
+			// starting, because only those can delay it
 			if (!wait.starts() || (!isInTurnOf(id, currentTurn) && this.isStarting.test(id))) {
 				open.add(id);
 			}

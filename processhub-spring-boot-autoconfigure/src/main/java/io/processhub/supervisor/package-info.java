@@ -8,10 +8,10 @@
  * state persistence.
  * <p>
  * {@link io.processhub.supervisor.ProcessSupervisor} is the entry point. It keeps one
- * {@code Cell} per process, and the {@code next()} method of the cell determines the next
- * piece of work. A thread claims a {@code Turn} on the cell and works until nothing is
- * left to do: it starts and stops an {@code Instance}, handles messages, and persists the
- * state through the {@code StatePersistence} of the cell.
+ * {@code Cell} per process, and the {@code nextWork()} method of the cell determines the
+ * next piece of work. A thread claims a {@code Turn} on the cell and works until nothing
+ * is left to do: it starts and stops an {@code Instance}, handles messages, and persists
+ * the state through the {@code StatePersistence} of the cell.
  * <p>
  * A request from another thread modifies the cell under the monitor of the cell, and
  * claims a turn if none is in progress. User code never runs under the monitor, and

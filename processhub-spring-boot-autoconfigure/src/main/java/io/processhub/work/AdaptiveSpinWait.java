@@ -30,12 +30,14 @@ public final class AdaptiveSpinWait {
 	private static final int MAX_CREDIT = 1024;
 
 	/**
-	 * The credit that an unsuccessful spin costs. A successful one earns 1.
+	 * The amount by which an unsuccessful spin reduces the {@link #credit}. A successful
+	 * spin adds 1.
 	 */
 	private static final int MISS_PENALTY = 2;
 
 	/**
-	 * The credit that it costs to be descheduled for a long time.
+	 * The amount by which the {@link #credit} is reduced if a spinning thread is
+	 * descheduled for a long time.
 	 */
 	private static final int DESCHEDULED_PENALTY = 128;
 
@@ -46,8 +48,8 @@ public final class AdaptiveSpinWait {
 	private final LongSupplier timedYield;
 
 	/**
-	 * Positive while spinning is on. Otherwise it counts down the waits since the last
-	 * trial.
+	 * The score that decides whether to spin. Spinning is on while it is positive.
+	 * Otherwise each wait decrements it until the next trial is due.
 	 */
 	private int credit = 1;
 

@@ -7,7 +7,8 @@ package io.processhub.work;
 
 /**
  * A task that belongs to a group, such as a process type. A {@link WorkerPool} does not
- * let the tasks of one group starve those of another. All other tasks form one group.
+ * let the tasks of one group starve those of another. Tasks that do not implement this
+ * interface form one group together.
  */
 public interface GroupedTask extends Runnable {
 

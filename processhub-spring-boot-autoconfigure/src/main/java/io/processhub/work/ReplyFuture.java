@@ -221,7 +221,8 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 		this.waiter.set(Thread.currentThread());
 		ReplyBlocker sleep = new ReplyBlocker(System.nanoTime(), nanos);
 		try {
-			// Allows a ForkJoinPool to compensate for the blocked thread
+			// Use managedBlock, so that a ForkJoinPool can compensate for the blocked
+			// thread
 			ForkJoinPool.managedBlock(sleep);
 		}
 		catch (InterruptedException ex) {

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps some groups of tasks from starving the others in a {@link WorkerPool}. While the
- * pool is saturated, each group that holds less than a quarter of its threads gets that
- * many additional ones. A task of such a group then waits in both queues, and runs on
- * whichever thread is free first. Thread-safe.
+ * pool is saturated, each group that occupies less than a quarter of the threads gets a
+ * reserve pool with a quarter as many threads as the main pool. A task of such a group
+ * then waits in the queues of both pools, and runs on whichever thread is free first.
+ * Thread-safe.
  */
 final class ReserveThreads {
 
@@ -42,7 +43,7 @@ final class ReserveThreads {
 	private volatile @Nullable Set<Object> served;
 
 	/**
-	 * The task that measures the delay of the queue.
+	 * An empty task that is put into the queue to measure how long tasks wait.
 	 */
 	private @Nullable Ticket probe;
 
@@ -71,7 +72,9 @@ final class ReserveThreads {
 	}
 
 	/**
-	 * Return the task to put into the queue of the pool.
+	 * Return the task to put into the queue of the main pool. While the pool is
+	 * saturated, this is a {@link Ticket}, which may also be submitted to the reserve
+	 * pool of its group.
 	 */
 	Runnable prepare(Runnable task) {
 		Set<Object> groups = this.served;
@@ -84,8 +87,9 @@ final class ReserveThreads {
 	}
 
 	/**
-	 * Update the saturation, at short intervals while tasks wait. The pool is saturated
-	 * if a task has waited from one update to the next.
+	 * Check whether the pool is saturated, which is the case if the probe task has stayed
+	 * in the queue since the previous check. Called at short intervals while tasks are
+	 * queued.
 	 * @param workers the threads of the pool
 	 */
 	synchronized void update(Collection<Worker> workers) {
@@ -154,7 +158,8 @@ final class ReserveThreads {
 	}
 
 	/**
-	 * A task that may be in two queues, and runs once.
+	 * A wrapper for a task that may be queued in both the main pool and a reserve pool.
+	 * Only the first thread to take it runs the task.
 	 */
 	private static final class Ticket implements GroupedTask {
 

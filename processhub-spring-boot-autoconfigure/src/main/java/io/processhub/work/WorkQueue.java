@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The FIFO task queue of a worker pool. Unparking a thread takes longer than handling
- * most messages, so one idle thread at a time, the searcher, {@linkplain AdaptiveSpinWait
- * spins} for the next task before it parks, and the most recently parked thread is
- * unparked first. Without this, a call to a process on the same node takes ten times as
- * long.
+ * most messages, so the queue avoids it where it can. One idle thread at a time, called
+ * the searcher, {@linkplain AdaptiveSpinWait spins} for the next task before it parks. If
+ * a thread must be unparked, the most recently parked one is chosen. Without these
+ * measures, a call to a process on the same node takes ten times as long.
  * <p>
  * A new task unparks a thread only if there is no searcher. A thread that stops searching
  * therefore polls once more, and unparks another thread if tasks remain.

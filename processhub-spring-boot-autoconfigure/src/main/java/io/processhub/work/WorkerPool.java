@@ -79,7 +79,8 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	}
 
 	/**
-	 * Return the number of threads that the groups share.
+	 * Return the configured number of threads, without those that compensate for blocked
+	 * threads and those of the reserve pools.
 	 */
 	public int threads() {
 		return this.threads;
@@ -139,8 +140,8 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	protected void beforeExecute(Thread thread, Runnable task) {
 		Worker.nextTask(ReserveThreads.groupOf(task));
 		this.clear.run();
-		// Threads are woken one by one, so a burst congests the queue after it has
-		// arrived
+		// Check here too: threads are woken one at a time, so congestion may show only
+		// after the last task of a burst was submitted
 		scheduleCheckIfCongested();
 	}
 

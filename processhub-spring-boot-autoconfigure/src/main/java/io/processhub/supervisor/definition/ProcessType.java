@@ -203,8 +203,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 		}
 
 		/**
-		 * Return the values that a new instance receives and that are serialized like
-		 * messages.
+		 * Return the declarations of the values that a new instance receives, such as its
+		 * argument, which are serialized like messages.
 		 */
 		default List<DeclaredValue> declaredValues() {
 			return List.of();

@@ -23,8 +23,8 @@ public final class MessageHandler {
 
 	/**
 	 * The number of consecutive quick invocations after which a slow one counts as an
-	 * outlier. Its thread may have been descheduled, which does not predict the next
-	 * invocation.
+	 * outlier. The thread of such an invocation may just have been descheduled, so the
+	 * next invocation is likely to be quick again.
 	 */
 	private static final int QUICK_STREAK = 32;
 
@@ -48,7 +48,8 @@ public final class MessageHandler {
 	 */
 	private final @Nullable String method;
 
-	// An exponential moving average. Updates are racy, which only costs precision
+	// The exponential moving average of the execution time. Concurrent updates may be
+	// lost, which only reduces its precision
 	private volatile long recentNanos = UNKNOWN;
 
 	private int quickCount;

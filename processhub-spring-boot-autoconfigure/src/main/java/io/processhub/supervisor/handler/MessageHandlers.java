@@ -42,9 +42,9 @@ public interface MessageHandlers {
 	}
 
 	/**
-	 * Return the message to pass to a handler. For an invocation through an interface
-	 * that the process does not implement, this may be the only argument of the
-	 * invocation.
+	 * Return the message to pass to a handler. If the message is an invocation through an
+	 * interface that the process does not implement, and a handler accepts its single
+	 * argument, the result may be that argument.
 	 */
 	default Object unwrap(Object message) {
 		return message;

@@ -100,8 +100,8 @@ public final class OnMessageHandlers implements MessageHandlers {
 			}
 		}
 		called.forEach((messageType, candidates) -> {
-			// If several interface methods take the same message type, a plain message is
-			// ambiguous, so they can only be called through a client
+			// Use an interface method for plain messages only if no other one takes the
+			// same type. Ambiguous methods can only be called through a client
 			if (candidates.size() == 1) {
 				methods.putIfAbsent(messageType, candidates.get(0));
 			}

@@ -31,8 +31,8 @@ public interface CellHandle {
 	/**
 	 * Return the assignment under which state may be written, or {@code null} if another
 	 * instance may have replaced this one.
-	 * @param initial whether to return the assignment that the process had when it came
-	 * to this node, rather than the current one
+	 * @param initial whether to return the assignment with which the process was
+	 * activated on this node, rather than the current one
 	 */
 	@Nullable Assignment assignmentForWrites(boolean initial);
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.work.ReplyFuture;
 
 /**
- * The result of an explicit checkpoint.
+ * The future that {@code ProcessContext.checkpoint()} returns.
  */
 final class CheckpointFuture extends ReplyFuture<@Nullable Void> {
 
@@ -26,7 +26,8 @@ final class CheckpointFuture extends ReplyFuture<@Nullable Void> {
 	}
 
 	/**
-	 * Note that the result follows the end of the calling thread's transaction.
+	 * Record that this future completes only when the transaction of the calling thread
+	 * ends, so that this thread must not wait for it.
 	 */
 	void joinTransaction() {
 		this.committer = Thread.currentThread();

@@ -13,11 +13,13 @@ import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 
 /**
- * The base class of the modes that write the state of a process.
+ * The base class for the durability modes that write the state of a process, which are
+ * all except {@code NONE}.
  */
 abstract sealed class DurablePersistence extends StatePersistence permits PeriodicPersistence, WriteThroughPersistence {
 
-	// Fields instead of a SaveStatistics, which would be one more object for each process
+	// Keep these as separate fields rather than a SaveStatistics, to avoid one more
+	// object per process
 
 	private long saves;
 

@@ -16,9 +16,9 @@ import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 
 /**
- * A write of a {@code CLUSTER} or {@code STORE} process that does not wait for the end of
- * the current message. It joins the transaction that the thread has open on the store, if
- * there is one.
+ * Writes the state of a {@code CLUSTER} or {@code STORE} process while its handler is
+ * still running, rather than after the message. The write joins the transaction that the
+ * thread has open on the process store, if there is one.
  */
 final class ExplicitCheckpoint {
 
@@ -33,7 +33,7 @@ final class ExplicitCheckpoint {
 	private final InstanceHandle instance;
 
 	/**
-	 * Orders this snapshot among the others of the process.
+	 * The sequence number of this snapshot among all snapshots of the process.
 	 */
 	private long sequence;
 
@@ -55,7 +55,8 @@ final class ExplicitCheckpoint {
 	}
 
 	void start(CheckpointFuture result) {
-		// The transaction of a caller commits only after the reply
+		// Do not join a transaction that belongs to the caller of the handler, because it
+		// commits only after the reply
 		StoreCommits commits = this.persistence.storeCommits();
 		boolean ownsTransactions = commits != null
 				&& (!this.cell.isOnCallersThread() || commits.isInHandlerTransaction());
@@ -66,7 +67,8 @@ final class ExplicitCheckpoint {
 		}
 		commits().beforeCheckpointInTransaction();
 		result.joinTransaction();
-		// Registered first, because a rollback reverts the state even if the write fails
+		// Register the callback before writing, because a rollback must revert the state
+		// even if the write fails
 		transaction.end().whenComplete((committed, failure) -> ended(Boolean.TRUE.equals(committed), failure, result));
 		writeIn(transaction, null);
 	}
@@ -132,8 +134,9 @@ final class ExplicitCheckpoint {
 	}
 
 	/**
-	 * Discard the instance, because its state may differ from the stored one. The writer
-	 * has fenced the process.
+	 * Crash the instance, because it is unknown whether the transaction has committed, so
+	 * that its state may differ from the stored one. The state writer has already fenced
+	 * the process.
 	 */
 	void onUnknownOutcome(Throwable cause) {
 		commits().onUnknownOutcome();

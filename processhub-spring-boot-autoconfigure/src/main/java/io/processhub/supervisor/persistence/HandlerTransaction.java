@@ -16,10 +16,10 @@ import io.processhub.state.PendingMessage;
 import io.processhub.state.Snapshot;
 
 /**
- * A read-write transaction around the handler of a {@code STORE} process, which includes
- * the state. The snapshot is written just before the commit. A rollback reverts state and
- * reminders to their values at the start of the transaction, which keeps the changes of
- * earlier messages even if those have not been persisted yet.
+ * Makes the state of a {@code STORE} process part of a read-write transaction that is
+ * declared on its handler. The snapshot is written just before the commit. A rollback
+ * reverts state and reminders to their values at the start of the transaction, which
+ * keeps the changes of earlier messages even if those have not been persisted yet.
  * <p>
  * Methods are called by the thread that has the turn, except for {@link #onPersisted}.
  */
@@ -34,12 +34,12 @@ final class HandlerTransaction {
 	private final InstanceHandle instance;
 
 	/**
-	 * The snapshot that a rollback returns to.
+	 * The snapshot that is restored on a rollback.
 	 */
 	private volatile Snapshot before;
 
 	/**
-	 * The transaction on the store, from its begin to its end.
+	 * The joined transaction on the process store, or {@code null} if none is open.
 	 */
 	private @Nullable StateTransaction transaction;
 
@@ -58,8 +58,9 @@ final class HandlerTransaction {
 	private @Nullable Object returnValue;
 
 	/**
-	 * The snapshot that a rollback and its listeners have left. A restored state may be
-	 * serialized in another order than {@link #before}.
+	 * The snapshot that was taken after a rollback and its listeners, to detect later
+	 * changes. {@link #before} cannot be used for that, because a restored state may
+	 * serialize its elements in a different order.
 	 */
 	private @Nullable Snapshot afterRollback;
 
@@ -84,9 +85,9 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Join the transaction that has begun, unless it is on another database. Does not
-	 * throw, because a transaction manager does not clean up after a listener that fails
-	 * at this point.
+	 * Join the transaction that has begun, unless it is on another database. A failure is
+	 * thrown only later, by {@link #write()}, because a transaction manager does not
+	 * clean up after a listener that throws at this point.
 	 * @param atBegin whether the handler has not been invoked yet
 	 */
 	void join(boolean atBegin) {
@@ -141,14 +142,16 @@ final class HandlerTransaction {
 			return RecordedReply.of(this.cell.persistenceContext().codec().encode(this.returnValue));
 		}
 		catch (RuntimeException | Error ex) {
-			// The caller gets this failure when the reply is sent
+			// Ignore the failure here, because it recurs and is reported to the caller
+			// when the reply is sent
 			return null;
 		}
 	}
 
 	/**
-	 * Return whether the process has been stopped permanently, perhaps by this handler.
-	 * The tables can then commit alone, unless durable messages depend on the state.
+	 * Return whether the state need not be written, because the process has been stopped
+	 * permanently, perhaps by this handler, and no pending durable message depends on the
+	 * state. The transaction then commits only the changes of the application.
 	 */
 	private boolean isStateObsolete() {
 		synchronized (this.cell) {
@@ -170,18 +173,19 @@ final class HandlerTransaction {
 			written.onUnknownOutcome(unknown);
 		}
 		else {
-			// The snapshot is written before the commit, so without it there was no
-			// commit
+			// Treat an unknown outcome as a rollback too if no snapshot was written,
+			// because the write precedes every commit
 			onRollback();
 		}
 	}
 
 	/**
-	 * Note that the rollback is complete, including its synchronizations and
+	 * Record that the rollback is complete, including its synchronizations and
 	 * transactional event listeners. The state is reverted here if the transaction could
 	 * not be joined, because the store does not report the end of such a transaction.
-	 * @param laterChangesMatter whether the result depends on changes after the rollback,
-	 * as it does for redelivered messages and asynchronous handlers
+	 * @param laterChangesMatter whether {@link #finish} needs to know if the state
+	 * changes after the rollback, as it does for redelivered messages and asynchronous
+	 * handlers
 	 */
 	void afterRollback(boolean laterChangesMatter) {
 		if (this.failure != null && !this.ended) {
@@ -193,11 +197,14 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Return the result once the handler and its advice have ended. Changes that follow a
-	 * rollback are undone as well if a redelivery would repeat them, or if they cannot be
-	 * separated from those that were rolled back. A message is not redelivered if a
-	 * fallback has handled it, that is, has made a change and returned normally. A
-	 * listener of the rollback is not a fallback.
+	 * Return the result of the transaction, once the handler and its AOP advice have
+	 * ended.
+	 * <p>
+	 * An advice may have changed the state after a rollback. Those changes are undone as
+	 * well if the message will be redelivered, or if they cannot be separated from the
+	 * changes that were rolled back. The message is not redelivered if an advice has
+	 * acted as a fallback, which means that it has changed the state and returned
+	 * normally. Changes by a listener of the rollback do not count as a fallback.
 	 */
 	TransactionResult finish(boolean redelivered, boolean failed, boolean asynchronous) {
 		if (!this.rolledBack) {
@@ -215,9 +222,10 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Continue with a new instance after the rollback of an asynchronous handler. A
-	 * failed commit hides the stage that the handler has returned, so its callbacks can
-	 * change the fields at any time.
+	 * Replace the instance after the rollback of an asynchronous handler. If the commit
+	 * has failed, the caller gets an exception instead of the stage that the handler has
+	 * returned. That stage cannot be awaited, so its callbacks could change the fields of
+	 * this instance at any time.
 	 */
 	private TransactionResult abandonInstance(boolean redelivered) {
 		boolean discarded = redelivered || hasChangedSinceRollback();
@@ -240,7 +248,8 @@ final class HandlerTransaction {
 	}
 
 	private void onRollback() {
-		// A checkpoint outside of the transaction may still move the point to return to
+		// Wait for the writes in flight first, because a checkpoint outside the
+		// transaction may still replace the snapshot to restore
 		this.persistence.awaitWrites();
 		Snapshot target = this.before;
 		List<PendingMessage> undone = new ArrayList<>(this.commits.pending());
@@ -255,8 +264,8 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Note that a snapshot was persisted on its own, or in an inner transaction. A
-	 * rollback cannot go back further than that.
+	 * Record a snapshot that was persisted outside this transaction, or in an inner one.
+	 * A rollback then restores that snapshot, because it cannot undo it.
 	 */
 	void onPersisted(Snapshot snapshot) {
 		this.before = snapshot;

@@ -30,17 +30,17 @@ public interface InstanceHandle {
 	void verifyState(EncodedState state);
 
 	/**
-	 * Take a snapshot for a backup, and log a failure instead of throwing it. Must not be
-	 * called under the monitor of the cell.
+	 * Take a snapshot for a periodic checkpoint, and log a failure instead of throwing
+	 * it. Must not be called under the monitor of the cell.
 	 * @return the snapshot, or {@code null} if the state cannot be serialized
 	 */
 	@Nullable Snapshot copyState();
 
 	/**
-	 * Undo the current handler: go back to an earlier state, and drop the messages that
-	 * the handler has sent. If that cannot be done in place, the instance is replaced
-	 * once the earlier state has been persisted. Must not be called under the monitor of
-	 * the cell.
+	 * Undo the effects of the current handler: restore an earlier state, and drop the
+	 * messages that the handler has sent. If the state cannot be restored in the running
+	 * object, the instance is replaced once the earlier state has been persisted. Must
+	 * not be called under the monitor of the cell.
 	 */
 	void revertTo(@Nullable EncodedState state);
 
@@ -52,8 +52,9 @@ public interface InstanceHandle {
 	void abandon(@Nullable EncodedState state);
 
 	/**
-	 * Serialize the state that the instance has, even if {@link #revertTo} could not
-	 * restore it in place. Must not be called under the monitor of the cell.
+	 * Serialize the state that the application's object actually has. Unlike
+	 * {@link #captureState()}, this includes changes that {@link #revertTo} could not
+	 * undo. Must not be called under the monitor of the cell.
 	 * @return a snapshot of the state alone, or {@code null} if it cannot be serialized
 	 */
 	@Nullable Snapshot captureActualState();

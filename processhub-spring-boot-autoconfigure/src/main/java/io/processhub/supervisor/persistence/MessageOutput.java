@@ -21,7 +21,7 @@ public interface MessageOutput {
 	long callId();
 
 	/**
-	 * Return the id below which the caller will retry no call.
+	 * Return the call id below which the caller will not retry any call.
 	 */
 	long settledBelow();
 
@@ -31,14 +31,16 @@ public interface MessageOutput {
 	@Nullable Object value();
 
 	/**
-	 * Return the return value if it has been serialized for the caller already.
+	 * Return the serialized return value of the handler, or {@code null} if it has not
+	 * been serialized yet.
 	 */
 	default byte @Nullable [] serializedValue() {
 		return null;
 	}
 
 	/**
-	 * Return the exception of the handler, or {@code null} if it has returned.
+	 * Return the exception that the handler has thrown, or {@code null} if it has
+	 * returned normally.
 	 */
 	@Nullable Throwable error();
 
@@ -48,8 +50,8 @@ public interface MessageOutput {
 	int sentMessages();
 
 	/**
-	 * Return the heap that the message, its reply and the sent messages take.
-	 * @return a constant number of bytes
+	 * Return the heap size of the message, its reply and the sent messages.
+	 * @return the size in bytes, which is the same for every invocation
 	 */
 	long size();
 
@@ -87,7 +89,7 @@ public interface MessageOutput {
 		/** A reminder. */
 		REMINDER,
 
-		/** Work for a stream that runs between two messages. */
+		/** A task of a stream, which runs between two messages. */
 		STREAM_TASK
 
 	}

@@ -18,15 +18,17 @@ import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 
 /**
- * Buffers the output of a process until the state that it depends on has been persisted
- * or, if the state is unchanged, until the instance is confirmed to still own the
- * process. The process continues to handle messages meanwhile, and at most one flush is
- * in flight. Guarded by the monitor of the cell.
+ * Buffers the output of a process (replies, acknowledgements and sent messages) until a
+ * flush has succeeded. A flush persists the state that the output depends on or, if the
+ * state is unchanged, confirms that the instance still owns the process. The process
+ * continues to handle messages meanwhile, and at most one flush is in flight. Guarded by
+ * the monitor of the cell.
  */
 final class OutputGate {
 
 	/**
-	 * The amount of buffered output at which the process stops handling messages.
+	 * The number of buffered replies, acknowledgements and sent messages at which the
+	 * process stops handling messages.
 	 */
 	static final int CAPACITY = 1000;
 
@@ -41,8 +43,8 @@ final class OutputGate {
 	private List<MessageOutput> flushing = new ArrayList<>(1);
 
 	/**
-	 * Exceptions that have crashed the instance, and that are sent as replies once its
-	 * ownership is confirmed.
+	 * The replies to calls whose exception has crashed the instance. They are sent once
+	 * it is confirmed that the instance still owned the process.
 	 */
 	private final List<MessageOutput> crashReplies = new ArrayList<>(0);
 
@@ -59,7 +61,8 @@ final class OutputGate {
 	private int snapshotSize;
 
 	/**
-	 * Whether the cell has ended. A handler that was abandoned may still return.
+	 * Whether the cell has terminated. Output that an abandoned handler produces
+	 * afterwards is not charged to the memory budget.
 	 */
 	private boolean closed;
 
@@ -72,14 +75,15 @@ final class OutputGate {
 	private @Nullable MessageOutput lastPersistedOutput;
 
 	/**
-	 * Whether {@link #unflushed} has a reply or a sent message of a handler that is not
+	 * Whether the next flush must at least confirm the ownership, because
+	 * {@link #unflushed} has a reply or a sent message of a handler that is not
 	 * read-only.
 	 */
 	private boolean confirmationDue;
 
 	/**
-	 * Whether the state has been equal to the persisted one whenever it was serialized
-	 * since the flush in flight began.
+	 * Whether every serialization of the state since the flush in flight began has been
+	 * equal to the persisted state.
 	 */
 	private boolean unchanged;
 
@@ -109,13 +113,16 @@ final class OutputGate {
 	private boolean writeRequested;
 
 	/**
-	 * The sequence number of the last snapshot before the write was requested.
+	 * The sequence number of the latest snapshot at the time when {@link #writeRequested}
+	 * was set.
 	 */
 	private long writeRequestSequence;
 
 	/**
-	 * The number of messages that may have changed the state since it was serialized. Two
-	 * changes may cancel each other out, and must be recorded as handled all the same.
+	 * The number of messages that may have changed the state since it was last
+	 * serialized. After two or more, even an equal state is written, because their
+	 * changes may have cancelled each other out and the calls must still be recorded as
+	 * handled.
 	 */
 	private int changes;
 
@@ -138,7 +145,8 @@ final class OutputGate {
 	private int explicitWritesInFlight;
 
 	/**
-	 * The reason why the last flush was refused, kept until it has crashed the instance.
+	 * The reason why the last flush has failed permanently. It is kept until the turn
+	 * crashes the instance with it.
 	 */
 	private @Nullable Throwable refusal;
 
@@ -147,7 +155,7 @@ final class OutputGate {
 	}
 
 	/**
-	 * Begin with the snapshot of a new instance.
+	 * Initialize the gate from the snapshot that a new instance starts with.
 	 * @param stored whether the snapshot was read from the store, which still has it
 	 */
 	void begin(Snapshot snapshot, boolean stored) {
@@ -155,7 +163,8 @@ final class OutputGate {
 		this.persisted = snapshot.state();
 		this.persistedKnown = stored || (this.persistedKnown && this.restarting);
 		this.restarting = false;
-		// A state that has just been handed over is not persisted anywhere yet
+		// Request a flush unless the snapshot is empty or known to be persisted, because
+		// a state that has just been handed over is not persisted anywhere yet
 		this.flushRequested = this.writeRequested
 				|| ((snapshot.state() != null || !snapshot.reminders().isEmpty()) && !this.persistedKnown);
 		this.persistedReminders.begin(snapshot.reminders());
@@ -194,8 +203,9 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether the last message would be lost if the instance crashed now. A
-	 * durable message would be redelivered.
+	 * Return whether a crash would now lose the changes of the last handled message,
+	 * because they have not been flushed. A durable message is not at risk, because it
+	 * would be redelivered.
 	 */
 	boolean isLastAtRisk() {
 		MessageOutput last = lastUnflushed();
@@ -207,8 +217,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Note that an explicit checkpoint has persisted the changes of some output, and of
-	 * all output before it.
+	 * Record that an explicit checkpoint has persisted the changes behind all buffered
+	 * output up to and including the given one.
 	 */
 	void markPersisted(@Nullable MessageOutput last) {
 		if (this.unflushed.indexOf(last) > this.unflushed.indexOf(this.lastPersistedOutput)) {
@@ -217,8 +227,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Take the output that survives a crash because it is {@linkplain #markPersisted
-	 * persisted}.
+	 * Remove and return the output that can be released despite a crash, because an
+	 * explicit checkpoint has {@linkplain #markPersisted persisted} its changes.
 	 */
 	List<MessageOutput> takePersisted() {
 		List<MessageOutput> head = this.unflushed.subList(0, this.unflushed.indexOf(this.lastPersistedOutput) + 1);
@@ -229,7 +239,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether the output of a handler has to wait.
+	 * Return whether the output of a handler must be buffered. The output of a read-only
+	 * handler is buffered only while earlier changes wait for a flush.
 	 */
 	boolean isHolding(boolean readOnly) {
 		return !readOnly || this.flushRequested || (this.flushInFlight && !this.flushAcknowledged);
@@ -251,8 +262,9 @@ final class OutputGate {
 
 	/**
 	 * Buffer the output of a handler whose transaction has committed the state and the
-	 * reply. The commit has confirmed the ownership and covers all earlier messages, so
-	 * the next flush needs the store only for changes that have followed it.
+	 * reply. The commit has confirmed the ownership and has persisted the changes of all
+	 * earlier messages, so the next flush accesses the store only if something has
+	 * changed since the commit.
 	 */
 	void holdCommitted(MessageOutput output) {
 		this.writeRequested &= this.writeRequestSequence >= this.persistedSequence;
@@ -262,8 +274,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Buffer an exception that has crashed the instance. The restart waits for
-	 * {@link #endExplicitWrite()}.
+	 * Buffer the reply to a call whose exception has crashed the instance. The restart is
+	 * delayed until {@link #endExplicitWrite()} is called.
 	 */
 	void holdCrashReply(MessageOutput output) {
 		this.crashReplies.add(output);
@@ -273,7 +285,8 @@ final class OutputGate {
 
 	/**
 	 * Remove a reply that {@link #holdCrashReply} has buffered.
-	 * @return {@code false} if it was taken when the cell ended
+	 * @return {@code false} if the reply was already removed because the cell has
+	 * terminated
 	 */
 	boolean takeCrashReply(MessageOutput output) {
 		boolean held = this.crashReplies.remove(output);
@@ -282,7 +295,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Take the output whose changes are lost because the instance has crashed.
+	 * Remove and return the output whose changes are lost because the instance has
+	 * crashed.
 	 */
 	List<MessageOutput> takeUnflushed() {
 		List<MessageOutput> lost = taken(this.unflushed);
@@ -343,17 +357,19 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether the state has to be serialized before the next message is handled:
-	 * to begin a flush, or to {@linkplain #compare compare} the state during one.
+	 * Return whether the state must be serialized before the next message is handled,
+	 * either to begin a flush or, while a flush is in flight, to {@linkplain #compare
+	 * compare} it with the persisted state.
 	 */
 	boolean isSerializationDue() {
 		return this.flushRequested && (!this.flushInFlight || (this.unchanged && this.changes == 1));
 	}
 
 	/**
-	 * Check whether the last message has left the state as it was persisted. Without this
-	 * check, reads that accumulate during a flush would look like changes that cancel
-	 * each other out, and the state would be rewritten for them.
+	 * Check whether the last message has left the state equal to the persisted one, and
+	 * if so, do not count that message as a change. Otherwise several messages that only
+	 * read the state during a flush would count as several {@link #changes}, and would
+	 * cause a needless write.
 	 */
 	void compare(@Nullable EncodedState state) {
 		this.unchanged = isPersisted(state);
@@ -363,7 +379,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether a state need not be written.
+	 * Return whether writing a state can be skipped, because it equals the persisted
+	 * state and nothing else requires a write.
 	 */
 	boolean isPersisted(@Nullable EncodedState state) {
 		return this.persistedKnown && !this.writeRequested && this.changes <= 1
@@ -399,7 +416,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Note that the flush has succeeded. {@link #endFlush()} follows.
+	 * Record that the flush has succeeded. The caller releases the output and then calls
+	 * {@link #endFlush()}.
 	 * @return the output to release
 	 */
 	List<MessageOutput> acknowledge(@Nullable EncodedState state) {
@@ -420,8 +438,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Note that the flush can never succeed. Its output is lost with the instance, like
-	 * the output that has been buffered since.
+	 * Record that the flush has failed permanently. Its output stays buffered with the
+	 * later output, and all of it fails when the instance crashes.
 	 * @return the output of the flush
 	 */
 	List<MessageOutput> refuse(Throwable reason) {
@@ -476,7 +494,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Note that a snapshot has been persisted, unless a later one has been.
+	 * Record a snapshot as the persisted one, unless a later snapshot has already been
+	 * persisted.
 	 */
 	void persisted(long sequence, @Nullable EncodedState state, Reminders reminders) {
 		if (sequence > this.persistedSequence) {
@@ -498,8 +517,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Override a reminder for the next instance, in place of the one that has been
-	 * persisted or is being written.
+	 * Set the reminder that the next instance starts with after a crash, overriding the
+	 * version in the snapshots that have been persisted or are being written.
 	 */
 	void replaceReminder(String name, @Nullable Reminder reminder) {
 		this.persistedReminders.replace(name, reminder, this.lastSequence);

@@ -11,14 +11,15 @@ import io.processhub.annotation.Durability;
 import io.processhub.state.Snapshot;
 
 /**
- * The persistence of {@link Durability#AUTO}. Replies do not wait. A process whose state
- * has changed is marked, and the engine copies the marked processes in batches. The state
- * is written at once when the reminders change or the process asks for a checkpoint.
+ * The persistence for {@link Durability#AUTO}. Replies do not wait for a write. A process
+ * whose state may have changed is marked as changed, and the engine periodically
+ * checkpoints the marked processes in batches. The state is written immediately when the
+ * reminders change or the process asks for a checkpoint.
  */
 final class PeriodicPersistence extends DurablePersistence {
 
 	/**
-	 * Whether the process has been marked since its state was last copied.
+	 * Whether the process has been marked as changed since its last periodic snapshot.
 	 */
 	private boolean marked;
 
@@ -90,7 +91,8 @@ final class PeriodicPersistence extends DurablePersistence {
 			write(snapshot);
 		}
 		else {
-			// The previous checkpoint is better than one without the state
+			// The state cannot be serialized. Keep the previous checkpoint rather than
+			// write one without the state, and retry with the next periodic checkpoint
 			onStateChanged();
 		}
 	}

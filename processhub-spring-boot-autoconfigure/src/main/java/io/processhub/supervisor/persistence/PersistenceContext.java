@@ -21,7 +21,7 @@ import io.processhub.time.HubScheduler;
  * @param hub the hub id
  * @param codec the codec for replies
  * @param scheduler the source of time
- * @param workers the executor for continuations of the application
+ * @param workers the executor for the callbacks that the application adds to futures
  * @param changed the ids of the processes whose periodic checkpoint is out of date
  * @param memory the budget for buffered output
  */

@@ -32,7 +32,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Create the persistence of a cell, which need not be initialized yet.
+	 * Create the persistence for a cell. May be called from the constructor of the cell.
 	 */
 	public static StatePersistence of(CellHandle cell, PersistenceSettings settings) {
 		return switch (settings.durability()) {
@@ -44,7 +44,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 
 	/**
 	 * Return whether a new instance may start with the state that the previous instance
-	 * or the directory has handed over. Otherwise it must be taken from the store.
+	 * or the directory has handed over. Otherwise the state must be loaded from the
+	 * process store.
 	 */
 	public static boolean acceptsHandover(PersistenceSettings settings) {
 		return !settings.isStored();
@@ -53,7 +54,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	// Messages
 
 	/**
-	 * Return the recorded reply to a call that the state reflects already.
+	 * Return the recorded reply to a call that has already been applied to the state.
 	 * @param retried whether a previous instance may have handled the call
 	 * @return the reply, or {@code null} if the call has to be handled
 	 */
@@ -62,7 +63,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Offer the output for a call that {@link #findReply} has found.
+	 * Buffer the output of a duplicate call, whose reply {@link #findReply} has found, if
+	 * the durability mode requires that.
 	 * @return whether the output has been buffered, and is released later
 	 */
 	public boolean afterDuplicate(MessageOutput output) {
@@ -88,7 +90,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Offer the output of a handler.
+	 * Buffer the output of a handler, if the durability mode requires that.
 	 * @param readOnly whether the handler leaves the state unchanged
 	 * @return whether the output has been buffered, and is released later
 	 */
@@ -133,8 +135,9 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return the commits of a process that is kept in the store. Thread-safe.
-	 * @return the commits, or {@code null} for any other process
+	 * Return the object that tracks the durable messages and transactions of a
+	 * {@code STORE} process. Thread-safe.
+	 * @return the object, or {@code null} for any other process
 	 */
 	public @Nullable StoreCommits storeCommits() {
 		return null;
@@ -158,7 +161,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	// The end of an instance
 
 	/**
-	 * Combine a state with the current reminders and handled calls. Thread-safe.
+	 * Create a snapshot from a state, the current reminders and, if the durability mode
+	 * has one, the call deduplication table. Thread-safe.
 	 */
 	public Snapshot snapshot(@Nullable EncodedState state) {
 		synchronized (this.cell) {
@@ -192,8 +196,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return whether the directory has a periodic checkpoint, which is better than no
-	 * state if the state of the instance is lost. Thread-safe.
+	 * Return whether the process can fall back to a periodic checkpoint in the directory
+	 * if the state of its instance is lost. Thread-safe.
 	 */
 	public boolean canFallBackToCheckpoint() {
 		return false;
@@ -217,7 +221,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	// Called under the monitor of the cell, by any thread
 
 	/**
-	 * Begin with the snapshot that a new instance starts from.
+	 * Initialize the persistence from the snapshot that a new instance starts with.
 	 */
 	public void onStart(Snapshot snapshot) {
 		// If the snapshot has only state, keep the reminders of the previous instance
@@ -227,7 +231,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return the last persisted snapshot, if a restart goes back to it.
+	 * Return the last persisted snapshot, if the durability mode restarts a crashed
+	 * process from it.
 	 * @return the snapshot, or {@code null} if the next instance continues with the state
 	 * of the previous one
 	 */
@@ -238,8 +243,9 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	public abstract void onRemindersChanged();
 
 	/**
-	 * Note that the handler of a reminder has failed.
-	 * @param next the reminder that now has the name, or {@code null}
+	 * Record that the handler of a reminder has failed.
+	 * @param next the reminder that is now set under this name, such as its retry, or
+	 * {@code null} if there is none
 	 */
 	public void onReminderFailed(String name, @Nullable Reminder next) {
 	}
@@ -255,7 +261,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Note that the state is about to be copied for a periodic checkpoint.
+	 * Record that a snapshot is about to be taken for a periodic checkpoint.
 	 */
 	public void onCopying() {
 	}
@@ -301,7 +307,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return whether output, and a shutdown, wait until the state has been persisted.
+	 * Return whether replies, sent messages and a shutdown of the process wait until the
+	 * state has been persisted.
 	 */
 	public boolean gatesOutput() {
 		return false;

@@ -17,8 +17,8 @@ import io.processhub.state.Snapshot;
 public interface StateTransaction {
 
 	/**
-	 * Note that the transaction has just begun, and has run no statement of the
-	 * application yet.
+	 * Record that the transaction has just begun. Called before the application has
+	 * executed any statement in it.
 	 */
 	default void begin() {
 	}
@@ -26,15 +26,16 @@ public interface StateTransaction {
 	/**
 	 * Write a snapshot as part of the transaction.
 	 * @param id the process id
-	 * @param assignment the assignment that the process was taken under, or {@code null}
-	 * if the instance has ended
+	 * @param assignment the assignment under which this node acquired the process in the
+	 * store, or {@code null} if the instance has ended
 	 * @param snapshot the snapshot
 	 * @throws RuntimeException if another instance owns the process
 	 */
 	void write(String id, @Nullable Assignment assignment, Snapshot snapshot);
 
 	/**
-	 * Return the outcome of the transaction for the writes that follow.
+	 * Return a stage for the outcome of the transaction, which applies to the writes made
+	 * after this call. This method does not end the transaction.
 	 * @return completes when the transaction has ended, with whether it has committed;
 	 * completes exceptionally if the outcome is unknown
 	 */

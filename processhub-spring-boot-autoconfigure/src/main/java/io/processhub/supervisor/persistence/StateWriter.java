@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.state.Snapshot;
 
 /**
- * Writes the snapshots of one process type to where the next instance finds them.
- * Implementations are thread-safe, and retry a failed write for as long as its instance
- * exists.
+ * Writes the snapshots of one process type to the place where the next instance reads
+ * them, such as the directory or the process store. Implementations are thread-safe, and
+ * retry a failed write for as long as its instance exists.
  */
 public interface StateWriter {
 
@@ -60,8 +60,9 @@ public interface StateWriter {
 	}
 
 	/**
-	 * Return whether a snapshot that a transaction has committed reaches every possible
-	 * successor. If not, it has to be {@linkplain #write written} as well.
+	 * Return whether committing a snapshot in a transaction makes it available to every
+	 * node that may run the process next. If not, because some nodes do not use the store
+	 * for this type, it has to be {@linkplain #write written} as well.
 	 */
 	default boolean isTransactionSufficient() {
 		return true;

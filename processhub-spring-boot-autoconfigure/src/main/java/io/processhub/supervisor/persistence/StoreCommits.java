@@ -17,7 +17,7 @@ import io.processhub.state.Snapshot;
 import io.processhub.store.MessageChange;
 
 /**
- * The parts of a {@code STORE} process's commits besides its snapshot: the durable
+ * Tracks what a {@code STORE} process commits together with its snapshot: the durable
  * messages that the instance has sent and handled since the last commit, and the
  * transaction around the current handler.
  */
@@ -28,19 +28,20 @@ public final class StoreCommits {
 	private final CellHandle cell;
 
 	/**
-	 * Guarded by the monitor of the cell. An empty set is shared, to keep idle processes
-	 * small.
+	 * The durable messages that wait for the next commit. Guarded by the monitor of the
+	 * cell. The shared empty set is used while there are none, to save memory.
 	 */
 	private Set<PendingMessage> messages = Collections.emptySet();
 
 	/**
-	 * The last transaction around the current handler. There can be several in turn if an
-	 * advice retries the handler.
+	 * The latest transaction around the current handler. There can be several, one after
+	 * the other, if an AOP advice retries the handler.
 	 */
 	private volatile @Nullable HandlerTransaction transaction;
 
 	/**
-	 * The instance whose read-only handler is in a transaction that has not been joined.
+	 * The instance whose read-only handler runs in a transaction that does not include
+	 * the state so far, or {@code null}.
 	 */
 	private volatile @Nullable InstanceHandle unjoined;
 
@@ -96,9 +97,10 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Wait for the writes in flight, because the thread that has the turn is about to
-	 * begin a transaction. Above READ COMMITTED, a transaction cannot update a row that
-	 * has changed since it began. No further flush starts until the handler has returned.
+	 * Wait for the writes in flight before the thread that has the turn begins a
+	 * transaction. At isolation levels above READ COMMITTED, the transaction could not
+	 * update the row of the process if such a write changed it after the transaction
+	 * began. No further flush starts until the handler has returned.
 	 */
 	public void beforeTransaction() {
 		this.persistence.awaitWrites();
@@ -113,9 +115,9 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Prepare for a transaction that is about to begin around a read-only handler. It
-	 * includes the state only if the handler sends a durable message, which may depend on
-	 * changes that have not been persisted yet.
+	 * Prepare for a transaction that is about to begin around a read-only handler. The
+	 * state is written in that transaction only if the handler sends a durable message,
+	 * because the message may depend on changes that have not been persisted yet.
 	 */
 	public void beforeReadOnlyHandlerTransaction(InstanceHandle instance) {
 		beforeTransaction();

@@ -22,7 +22,8 @@ public enum TransactionResult {
 	COMMITTED,
 
 	/**
-	 * The transaction around the handler has rolled back, and the changes with it.
+	 * The transaction around the handler has rolled back, and the changes that the
+	 * handler made to the state have been reverted.
 	 */
 	ROLLED_BACK,
 
@@ -33,8 +34,8 @@ public enum TransactionResult {
 	DISCARDED,
 
 	/**
-	 * A transaction with the state may or may not have committed. The instance has been
-	 * fenced, and the next one reads the row.
+	 * A transaction that included the state may or may not have committed. The instance
+	 * has been fenced, and the next instance loads the state from the store.
 	 */
 	UNKNOWN
 

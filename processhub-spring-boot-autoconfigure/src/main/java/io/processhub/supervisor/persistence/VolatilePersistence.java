@@ -26,7 +26,8 @@ final class VolatilePersistence extends StatePersistence {
 	@Override
 	public void onStart(Snapshot snapshot) {
 		super.onStart(snapshot);
-		// Overwrite the handover in the directory, or a failover would restore its state
+		// The directory still holds the handover state with the reminders. Write the
+		// reminders again without it, or a failover would restore that stale state
 		this.remindersChanged |= snapshot.state() != null && !this.cell.reminders().isEmpty();
 	}
 

@@ -28,11 +28,12 @@ import io.processhub.time.HubScheduler;
 import io.processhub.work.Worker;
 
 /**
- * The persistence of {@link Durability#CLUSTER} and {@link Durability#STORE}. The state
+ * The persistence for {@link Durability#CLUSTER} and {@link Durability#STORE}. The state
  * is written after each change, and an {@link OutputGate} buffers replies and sent
- * messages until the write has been acknowledged. Output that follows no change waits for
- * a confirmation that the instance still owns the process, unless its handler is
- * read-only. After a crash, the process goes back to the last persisted snapshot.
+ * messages until the write has been acknowledged. If a handler that is not read-only
+ * leaves the state unchanged, its output waits instead for a confirmation that the
+ * instance still owns the process. After a crash, the process restarts from the last
+ * persisted snapshot.
  */
 final class WriteThroughPersistence extends DurablePersistence {
 
@@ -86,8 +87,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public boolean acceptsMessage(boolean durable) {
-		// A failed durable message restarts the instance, which must not lose the
-		// unflushed changes of earlier messages
+		// Delay a durable message while an earlier message has unflushed changes. If its
+		// handler failed, the instance would restart and lose those changes
 		return !this.gate.isFull() && !(durable && this.gate.isLastAtRisk());
 	}
 
@@ -153,7 +154,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 				return lost;
 			}
 			if (instance.isRunnable()) {
-				// A background process decides itself when its state is written
+				// Do not buffer the output, because a background process decides itself
+				// when its state is written
 				return false;
 			}
 			if (reply != null) {
@@ -173,8 +175,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	/**
-	 * Forget the recorded reply.
-	 * @return whether it had the same value as the actual reply
+	 * Clear the reply that was recorded in a snapshot during the current call.
+	 * @return whether the recorded reply has the same value as the actual reply
 	 */
 	private boolean takeRecordedReply(@Nullable RecordedReply actual) {
 		RecordedReply recorded = this.recordedReply;
@@ -184,9 +186,10 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	/**
-	 * Buffer an exception that has crashed the instance until the ownership is confirmed.
-	 * Nothing is written for it, but a replaced instance may have thrown it because of
-	 * its stale state.
+	 * Buffer the reply to a call whose exception has crashed the instance, until it is
+	 * confirmed that the instance still owns the process. No state is written for such a
+	 * call, but the instance may have been replaced and have thrown only because its
+	 * state was stale.
 	 * @return {@code false} if the instance has not crashed, or is a background process
 	 */
 	private boolean holdCrashReply(MessageOutput output) {
@@ -226,7 +229,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 				.of((value != null) ? value : this.cell.persistenceContext().codec().encode(output.value()));
 		}
 		catch (RuntimeException | Error ex) {
-			// The caller gets this failure when the reply is sent
+			// Ignore the failure here, because it recurs and is reported to the caller
+			// when the reply is sent
 			return RecordedReply.notKept();
 		}
 	}
@@ -316,8 +320,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 			List<MessageOutput> refused = this.gate.refuse(reason);
 			if (!refused.isEmpty() && refused.get(0).source() == Source.REMINDER
 					&& refused.stream().skip(1).allMatch((output) -> output.source() == Source.STREAM_TASK)) {
-				// Count an attempt, or the reminder would produce the same unwritable
-				// state in the next instance
+				// Count a failed attempt for the reminder. Otherwise it would fire again
+				// and produce the same unwritable state in the next instance
 				refused.get(0).countFailedAttempt(reason);
 			}
 		});
@@ -349,7 +353,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 		this.gate.requestWrite();
 		this.gate.calls().add(callId, (reply != null) ? reply : RecordedReply.notKept(), this.gate.size());
 		Snapshot snapshot = snapshot(state);
-		// The reply is valid only if the snapshot is committed
+		// Remove the reply from the in-memory table again, because it is valid only if
+		// the snapshot is committed
 		this.gate.calls().add(callId, RecordedReply.notKept(), this.gate.size());
 		return snapshot;
 	}
@@ -376,8 +381,9 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	/**
-	 * Return the assignment for a write. The store knows only the epoch that the process
-	 * was taken under.
+	 * Return the assignment for a write. A {@code STORE} process uses the epoch with
+	 * which it was activated on this node, because the store does not learn of later
+	 * epochs.
 	 */
 	@Nullable Assignment assignment() {
 		return this.cell.assignmentForWrites(this.stored);
@@ -388,14 +394,16 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 * @return {@code false} after a timeout or an interrupt
 	 */
 	boolean awaitWrites() {
-		// Lets another worker take the place of this thread
+		// Register the wait as a request, so that the pool can add a thread while this
+		// one is blocked
 		Worker.Requests request = Worker.request();
 		HubScheduler scheduler = this.cell.persistenceContext().scheduler();
 		long deadline = scheduler.nanoTime() + WRITE_TIMEOUT.toNanos();
 		try {
 			synchronized (this.cell) {
 				long remaining = WRITE_TIMEOUT.toMillis();
-				// The write of a fenced instance never completes
+				// Stop waiting when the cell is ending, because the write of a fenced
+				// instance never completes
 				while (this.gate.isWriting() && !this.cell.isEnding() && remaining > 0) {
 					this.cell.wait(Math.min(remaining, POLL_MILLIS));
 					remaining = (deadline - scheduler.nanoTime()) / 1_000_000;
@@ -469,8 +477,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public void onReminderFailed(String name, @Nullable Reminder next) {
-		// Otherwise a restart would restore the old due time and fire the reminder at
-		// once
+		// Override the persisted reminder. Otherwise a restart would restore the old due
+		// time and fire the reminder immediately
 		this.gate.replaceReminder(name, next);
 	}
 
@@ -488,7 +496,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 		settle(pendingMessages(), false);
 		Throwable crash = Objects.requireNonNull(instance.crash());
 		if (!instance.hasCrashedOverMessage()) {
-			// Count an attempt, because these messages may crash the next instance too
+			// Count a failed attempt for the durable messages whose changes are lost,
+			// because they may crash the next instance too
 			countFailedAttempts(lost, crash);
 		}
 		fail(lost, "it crashed before its state was saved, so the changes made by the message are lost: "
@@ -530,7 +539,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 			return;
 		}
 		if (regular) {
-			// Otherwise a message whose handler stops its process would restart it
+			// Count a failed attempt for the durable messages. Otherwise one whose
+			// handler stops its own process would be redelivered and start the process
 			// endlessly
 			countFailedAttempts(buffered, unavailable(
 					"it was stopped before its state was saved; a handler ends its own process with ProcessContext.stop",
