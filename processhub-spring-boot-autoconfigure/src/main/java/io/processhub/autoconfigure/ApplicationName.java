@@ -42,8 +42,8 @@ public final class ApplicationName {
 		if (StringUtils.hasText(name)) {
 			return name.strip();
 		}
-		// The first match is the main application class, because it is registered before
-		// the classes that it imports
+		// Take the first match, which is the main application class because that class is
+		// registered before the classes that it imports
 		return Stream.of(SpringBootConfiguration.class, EnableAutoConfiguration.class)
 			.flatMap((annotation) -> Arrays.stream(beanFactory.getBeanNamesForAnnotation(annotation)))
 			.map((bean) -> beanFactory.getType(bean, false))

@@ -43,9 +43,9 @@ final class ClusterTls {
 	private static final String BUNDLE = "processhub.cluster.ssl.bundle";
 
 	/**
-	 * Delay before a rejected bundle update is retried. A new certificate may not be
-	 * valid yet according to this node's clock, and no further update would be triggered
-	 * because its file does not change again.
+	 * The delay before a reloaded bundle that was unusable is tried again. The new
+	 * certificate may not be valid yet according to this node's clock. Without a retry it
+	 * would never be applied, because only a change of its file triggers a reload.
 	 */
 	private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 

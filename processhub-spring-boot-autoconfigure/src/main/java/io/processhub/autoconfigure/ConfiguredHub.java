@@ -71,8 +71,9 @@ final class ConfiguredHub implements ManagedHub {
 					properties.synchronization().strategy(), properties.partitionTolerance().strategy());
 	}
 
-	// Stopping the hub gets two thirds of Spring's shutdown phase timeout. The remaining
-	// third is for moving processes to other nodes before any bean is stopped.
+	// Allow two thirds of Spring's shutdown phase timeout for stop(). The remaining third
+	// is for stepAside(), which moves processes to other nodes before any bean is
+	// stopped.
 	static Duration stopTimeout(Environment environment) {
 		Duration phase = Binder.get(environment)
 			.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)

@@ -87,8 +87,8 @@ import io.processhub.time.HubScheduler;
 class HubHazelcastConfiguration {
 
 	/**
-	 * The cluster properties that also have an effect when the hubs use the application's
-	 * instance. Hyphens are removed from the names.
+	 * The names, without hyphens, of the cluster properties that have an effect even if
+	 * the hubs use the application's Hazelcast instance.
 	 */
 	private static final Set<String> USED_WITH_ANY_INSTANCE = Set.of("owninstance", "directmessages", "directport",
 			"ssl.bundle", "ssl.mode", "ssl.peername", "threads.control", "zone");
@@ -229,8 +229,8 @@ class HubHazelcastConfiguration {
 			Consumer<Config> changes) {
 		if (Arrays.stream(beanFactory.getBeanNamesForType(HazelcastInstance.class, true, false))
 			.allMatch(MEMBER::equals)) {
-			// Hazelcast's logging can be reduced because the application has no other
-			// instance
+			// Reduce Hazelcast's logging only if the application has no other Hazelcast
+			// instance, because the log levels apply to all instances
 			beanFactory.getBeanProvider(LoggingSystem.class).ifAvailable(HazelcastLog::reduceLogging);
 		}
 		ProcessHubProperties properties = beanFactory.getBean(ProcessHubProperties.class);
@@ -317,8 +317,8 @@ class HubHazelcastConfiguration {
 	}
 
 	/**
-	 * Provides a dedicated instance for the hubs. The bean is not a default candidate, so
-	 * it is never injected in place of the application's instance.
+	 * Provides a dedicated Hazelcast instance for the hubs. The bean is not a default
+	 * candidate, so it is never injected in place of the application's instance.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnBooleanProperty(name = OWN_INSTANCE)

@@ -46,8 +46,8 @@ final class HubSettingsMapper {
 
 	/**
 	 * Create a mapper for one hub.
-	 * @param guided whether the hub uses manual placement, in which each process must
-	 * name its nodes
+	 * @param guided whether the hub uses guided (manual) placement, in which each process
+	 * must name its nodes
 	 * @param arguments the binder for the arguments of the configured processes
 	 */
 	HubSettingsMapper(String hub, boolean guided, StaticArguments arguments) {

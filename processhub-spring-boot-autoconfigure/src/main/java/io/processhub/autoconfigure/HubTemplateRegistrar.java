@@ -36,8 +36,8 @@ final class HubTemplateRegistrar implements ImportBeanDefinitionRegistrar {
 	@Override
 	public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
 		if (!registry.containsBeanDefinition(HUBS)) {
-			// The auto-configured hubs have backed off because a ProcessHubs bean already
-			// exists
+			// Register no templates if the auto-configured hubs have backed off because a
+			// ProcessHubs bean already exists
 			return;
 		}
 		for (String hub : ConfiguredHubs.ids(this.environment)) {

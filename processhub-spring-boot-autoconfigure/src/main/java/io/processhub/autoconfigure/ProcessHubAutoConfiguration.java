@@ -113,8 +113,8 @@ public final class ProcessHubAutoConfiguration {
 		// validated
 		HubEngineFactory engines = factories.getObject();
 		for (String name : beanFactory.getBeanNamesForType(HubEngineFactory.class)) {
-			// A lookup through an ObjectProvider registers no dependency, but the factory
-			// must be destroyed after the hubs
+			// Register the dependency explicitly, so that Spring destroys the factory
+			// after the hubs. A lookup through an ObjectProvider does not register it.
 			beanFactory.registerDependentBean(name, HUBS);
 		}
 		Duration stopTimeout = ConfiguredHub.stopTimeout(environment);

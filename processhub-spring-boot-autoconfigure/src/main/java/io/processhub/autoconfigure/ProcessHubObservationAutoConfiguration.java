@@ -34,8 +34,8 @@ import io.processhub.observation.OperationObservationConvention;
 		"org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
 		"org.springframework.boot.micrometer.tracing.brave.autoconfigure.BraveAutoConfiguration",
 		"org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration" },
-		// Run before the no-op tracer is registered, so that it does not satisfy the
-		// tracer condition
+		// Run before Spring Boot registers its no-op tracer, which would otherwise count
+		// as a tracer and enable the observations
 		beforeName = "org.springframework.boot.micrometer.tracing.autoconfigure.NoopTracerAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "processhub.enabled", matchIfMissing = true)
 @ConditionalOnBean(ObservationRegistry.class)

@@ -12,8 +12,9 @@ import org.springframework.core.Ordered;
 import io.processhub.context.ManagedProcessHubs;
 
 /**
- * Lets the hubs accept processes once the application is ready, if they do not already.
- * Ordered before the application's own listeners, which may start processes.
+ * Lets the hubs accept processes once the application is ready, unless they accept them
+ * already. Runs before the application's own listeners, because those may start
+ * processes.
  *
  * @param hubs the hubs of the application
  */

@@ -67,8 +67,8 @@ final class RequestedArgument {
 		if (analysis == null) {
 			return String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 		}
-		// Remove the origin from the description, because the value always comes from the
-		// request
+		// Remove the "Origin:" line, which names the property source, because the value
+		// always comes from the request
 		return analysis.getDescription().replaceAll("\\s+Origin: .*", "") + " " + analysis.getAction();
 	}
 

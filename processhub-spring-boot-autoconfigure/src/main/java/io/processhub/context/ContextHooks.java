@@ -17,10 +17,10 @@ import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 
 /**
- * Registers hook handlers on behalf of one application context. If the hubs belong to a
- * parent context, the handlers are cancelled when the child context closes, and the
- * context id is appended to their ids because the parent may define beans with the same
- * names.
+ * Registers hook handlers on behalf of one application context. This matters for a child
+ * context that uses the hubs of its parent: its handlers are cancelled when it closes,
+ * and its context id is appended to the handler ids, because the parent may define beans
+ * with the same names.
  */
 final class ContextHooks {
 

@@ -100,11 +100,15 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	/**
-	 * Return the effective durability of the process type. A stateless process has
-	 * nothing to persist, so it gets {@code NONE} and may not request {@code CLUSTER} or
-	 * {@code STORE}. For a {@link ConflictAware} process, {@code AUTO} becomes
-	 * {@code NONE}, because merging state after a network partition would apply the
-	 * changes in a restored checkpoint twice.
+	 * Return the effective durability of the process type, which differs from the
+	 * declared one in two cases:
+	 * <ul>
+	 * <li>A stateless process has nothing to persist, so it gets {@code NONE}. Declaring
+	 * {@code CLUSTER} or {@code STORE} for it is an error.</li>
+	 * <li>For a {@link ConflictAware} process, {@code AUTO} becomes {@code NONE}. If one
+	 * side of a network partition restored the process from a checkpoint, the later merge
+	 * would apply the changes in that checkpoint twice.</li>
+	 * </ul>
 	 */
 	Durability durability(String hub, Durability wanted, @Nullable StateFields fields) {
 		if (fields != null || HandoverAware.class.isAssignableFrom(this.userClass)) {
@@ -122,8 +126,10 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	/**
-	 * Reject passivation for a process that would lose its state, and for a background
-	 * process, whose work it would interrupt.
+	 * Check that a process type with an idle timeout can be passivated. A stateful
+	 * process cannot be passivated unless it is stored, because it would lose its state.
+	 * A background process ({@code HubRunnable}) cannot either, because its work would be
+	 * interrupted.
 	 */
 	void checkPassivation(String hub, Durability durability, @Nullable StateFields fields) {
 		if (HubRunnable.class.isAssignableFrom(this.userClass)) {

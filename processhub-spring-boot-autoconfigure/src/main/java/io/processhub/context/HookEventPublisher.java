@@ -63,8 +63,9 @@ public final class HookEventPublisher implements SmartInitializingSingleton, Dis
 
 	private void register(HookOperations hooks, HookKey key) {
 		if (key == HookKey.CHILD_DATA_ALTER) {
-			// The built-in priority publishes the event after the application's alterers
-			// have run
+			// Register with BUILT_IN_PRIORITY, so that the event is published after the
+			// alterers with a lower priority value, such as the default, have changed the
+			// spec
 			ChildDataAlterer publisher = (data) -> {
 				publish(data);
 				return data;

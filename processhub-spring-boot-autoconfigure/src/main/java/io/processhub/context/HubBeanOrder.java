@@ -38,10 +38,10 @@ public final class HubBeanOrder
 		implements SmartInitializingSingleton, ApplicationListener<ContextClosedEvent>, Ordered {
 
 	/**
-	 * A lifecycle phase just below that of web servers. Beans in this phase or a higher
-	 * one keep their normal order even if processes depend on them. They may stop before
-	 * the web server has completed its last request, and stopping the processes first
-	 * would fail the requests that call them.
+	 * A lifecycle phase just below that of web servers. A bean that processes depend on
+	 * is normally made to stop after the hubs, but not if it is in this phase or a higher
+	 * one. Such a bean may stop before the web server has completed its last request.
+	 * Stopping the hubs even earlier would fail the requests that call processes.
 	 */
 	private static final int WEB_SERVER_PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
@@ -83,17 +83,19 @@ public final class HubBeanOrder
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
 			orderLifecycles(Lifecycle::isRunning);
-			// Disposable beans are destroyed in reverse order of registration, so this
-			// callback runs first
+			// Register the callback last, so that it runs before any bean is destroyed.
+			// Spring destroys beans in reverse order of registration.
 			this.beanFactory.registerDisposableBean(DESTRUCTION_CALLBACK_NAME, this::destroyHubs);
 			this.hubs.beginShutdown();
 		}
 	}
 
 	/**
-	 * Register bean dependencies so that, regardless of their phase, the lifecycle beans
-	 * that processes depend on start before the hubs and stop after them. The lifecycle
-	 * beans that use the hubs start after the hubs and stop before them.
+	 * Register bean dependencies that override the order of the lifecycle phases. The
+	 * lifecycle beans that processes depend on then start before the hubs and stop after
+	 * them, and the lifecycle beans that use the hubs start after the hubs and stop
+	 * before them.
+	 * @param concerned selects which of the beans that processes depend on are ordered
 	 */
 	private void orderLifecycles(Predicate<Lifecycle> concerned) {
 		String name = this.relations.hubs();
@@ -120,9 +122,9 @@ public final class HubBeanOrder
 	}
 
 	/**
-	 * Destroy the beans that use the hubs first, together with the executors, which may
-	 * wait for tasks that use the hubs. Then destroy the hubs. Spring destroys the beans
-	 * that processes depend on afterwards.
+	 * Destroy the beans that use the hubs, and then the hubs. {@code Executor} beans are
+	 * also destroyed before the hubs, because they may wait for tasks that use the hubs.
+	 * The beans that processes depend on are left for Spring to destroy afterwards.
 	 */
 	private void destroyHubs() {
 		Set<String> needs = this.relations.dependencies();

@@ -59,8 +59,8 @@ final class HubBeanRelations {
 
 	/**
 	 * Return the names of the singletons that have an injection point for a hub. This
-	 * includes lazy ones such as an {@code ObjectProvider}, for which Spring records no
-	 * dependency.
+	 * includes lazy injection points such as an {@code ObjectProvider}, for which Spring
+	 * records no dependency.
 	 */
 	List<String> lazyUsers() {
 		return Arrays.stream(this.beanFactory.getSingletonNames())

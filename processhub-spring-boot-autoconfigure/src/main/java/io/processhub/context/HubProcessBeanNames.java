@@ -24,9 +24,9 @@ import io.processhub.annotation.HubProcess;
 
 /**
  * {@link BeanNameGenerator} that follows Spring's defaults, but allows two hubs to have
- * process types with the same name. The second such bean that a component scan finds gets
- * its hub id appended to the bean name. Backs off if the application has registered its
- * own generator.
+ * process types with the same name. If a component scan finds a process bean whose name
+ * is already used by a process bean of another hub, {@code @} and the hub id are appended
+ * to its bean name. Backs off if the application has registered its own generator.
  */
 public final class HubProcessBeanNames
 		implements BeanNameGenerator, ApplicationContextInitializer<ConfigurableApplicationContext> {

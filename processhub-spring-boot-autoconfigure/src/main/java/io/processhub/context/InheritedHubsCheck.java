@@ -16,8 +16,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Rejects process beans in a child context whose hubs belong to a parent context. Those
- * hubs are already running and know only the process types of the parent.
+ * Rejects process beans in a child context that uses the hubs of its parent context.
+ * Those hubs are already running and know only the process types of the parent.
  */
 public final class InheritedHubsCheck implements SmartInitializingSingleton {
 

@@ -43,8 +43,8 @@ final class InjectedContext {
 
 	/**
 	 * Call the factory while the given context is bound to the current thread.
-	 * @param context the context of the new instance, or {@code null} if it does not
-	 * exist yet
+	 * @param context the context of the new instance, or {@code null} if the instance is
+	 * created in advance, before its process starts on this node
 	 */
 	static Object callWith(@Nullable ProcessContext context, Callable<Object> factory) throws Exception {
 		ProcessContext before = CURRENT.get();

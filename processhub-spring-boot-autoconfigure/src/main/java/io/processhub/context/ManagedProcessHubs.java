@@ -54,8 +54,8 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	private final HubLifecycle primary;
 
 	/**
-	 * Reports whether lifecycle beans that processes depend on are still running, and
-	 * will therefore be stopped right after the hubs.
+	 * Reports whether any lifecycle bean that processes depend on is still running.
+	 * Spring stops such a bean right after the hubs.
 	 */
 	private volatile BooleanSupplier dependenciesStopping = () -> false;
 
@@ -122,8 +122,8 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	@Override
 	public void stop(Runnable callback) {
 		if (this.dependenciesStopping.getAsBoolean() && (!this.shuttingDown || hasProcesses())) {
-			// Stop synchronously, because Spring stops the beans that processes depend on
-			// without waiting for the callback
+			// Stop synchronously, because Spring would not wait for the callback before
+			// it stops the beans that processes depend on
 			stop();
 			callback.run();
 		}

@@ -32,8 +32,9 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	private final List<DeclaredValue> declaredValues;
 
 	/**
-	 * Whether creating the bean is known to require a {@link ProcessContext}, in which
-	 * case an instance cannot be prepared in advance.
+	 * Whether an earlier attempt has shown that the bean needs a {@link ProcessContext}
+	 * injected. If so, {@link #prepare()} cannot create an instance before its process
+	 * starts.
 	 */
 	private volatile boolean requiresContext;
 

@@ -60,10 +60,10 @@ final class ProxyTargets implements ReceiverResolver, MethodInterceptor {
 	}
 
 	/**
-	 * Return the object that the hub uses as the process instance.
+	 * Return the object that the hub uses as the process instance. This is normally the
+	 * bean itself. If the bean is a CGLIB proxy that cannot override some callback
+	 * methods, it is wrapped in a JDK proxy that invokes those methods on the target.
 	 * @param bean the bean, which may be a proxy
-	 * @return the bean itself, or an additional JDK proxy if the bean would not delegate
-	 * all callback methods to its target
 	 */
 	Object instance(Object bean) {
 		if (this.nonOverridable.isEmpty() || !AopUtils.isCglibProxy(bean)) {

@@ -25,8 +25,9 @@ import io.processhub.supervisor.handler.DeclaredValue;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Warns at startup about declared types that can never be sent between nodes. This is
- * only a warning, because such types work on a single node.
+ * Warns at startup if a process type declares an argument, state, parameter or reply of a
+ * type that can never be sent between nodes. Startup does not fail, because such types
+ * work on a single node.
  */
 public final class SendableTypes {
 
@@ -63,8 +64,9 @@ public final class SendableTypes {
 	}
 
 	/**
-	 * Return the declared argument and state of a process type, omitting those that are
-	 * serialized as JSON instead of with the hub's codec.
+	 * Return the declared types of the argument and the state of a process type, for
+	 * {@link #check} to verify. A type is omitted if its values are serialized as JSON
+	 * instead of with the hub's codec.
 	 */
 	static List<DeclaredValue> ofInstances(HubProcess annotation, Type state) {
 		if (annotation.durable() == Durability.STORE) {

@@ -60,8 +60,9 @@ final class StateFields implements StateAccess {
 	private final Map<String, String> aliases = new HashMap<>();
 
 	/**
-	 * The collection, map and comparator classes with which new instances initialize
-	 * their fields.
+	 * For each collection or map field, the container class and comparator class that new
+	 * instances initialize it with. A state value with the same classes can be restored
+	 * by filling the initial container instead of replacing it.
 	 */
 	private final Set<InitialClasses> initialContainers = ConcurrentHashMap.newKeySet();
 
@@ -241,9 +242,10 @@ final class StateFields implements StateAccess {
 		}
 
 		/**
-		 * Return the values of a state by field name. The state may date from before the
-		 * class used state fields. In that case it is either a record whose components
-		 * correspond to the fields, or the value of the only field.
+		 * Return the values of a state by field name. The state may have been produced by
+		 * an older version of the class that had no {@code @ProcessState} fields. Such a
+		 * state is either a record whose components correspond to the fields or, if there
+		 * is only one field, the value of that field.
 		 */
 		private Map<?, ?> values(Object state) {
 			if (state instanceof NamedValues.Values known) {

@@ -27,8 +27,9 @@ import io.processhub.logging.RateLimitedLog;
 
 /**
  * Pushes hub changes as server-sent events to all dashboard pages that are connected to
- * this node. The polling thread exists only while a page is connected. The feed stops
- * before the web server's graceful shutdown waits for open requests.
+ * this node. A thread polls the hubs for changes, but only while a page is connected. At
+ * shutdown the feed closes its event streams first, so that the web server's graceful
+ * shutdown does not wait for them.
  * <p>
  * This class is thread-safe. It uses a single lock, which is never acquired from a web
  * server callback.
@@ -52,7 +53,8 @@ public final class DashboardFeed implements SmartLifecycle {
 	private static final long MAX_INTERVAL_NANOS = 2_000_000_000;
 
 	/**
-	 * The heartbeat interval. Without heartbeats, a page would consider the node lost.
+	 * The interval between heartbeat events. A browser page that receives no events
+	 * assumes that it has lost its connection to this node.
 	 */
 	private static final long HEARTBEAT_NANOS = 5_000_000_000L;
 

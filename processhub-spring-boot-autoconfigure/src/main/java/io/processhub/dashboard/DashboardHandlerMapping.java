@@ -26,14 +26,14 @@ import org.springframework.web.server.WebHandler;
 import io.processhub.core.ProcessHubs;
 
 /**
- * Serves the dashboard in a WebFlux application, so that the application's web filters
- * apply to it.
+ * Serves the dashboard in a WebFlux application. As a {@link HandlerMapping}, it runs
+ * behind the application's web filters, which therefore apply to the dashboard.
  */
 public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 
 	/**
-	 * Ordered before the mapping of the actuator endpoints, one of which may have the
-	 * same path.
+	 * The order of this mapping, which precedes the mapping of the actuator endpoints
+	 * because the dashboard may have the same path as an endpoint.
 	 */
 	private static final int ORDER = -101;
 
@@ -116,7 +116,7 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 	}
 
 	/**
-	 * A page that receives its events through WebFlux.
+	 * A {@link Viewer} that sends events to a browser page through WebFlux.
 	 */
 	private static final class ReactiveViewer implements Viewer {
 

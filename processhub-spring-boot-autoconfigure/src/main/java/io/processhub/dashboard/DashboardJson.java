@@ -61,8 +61,8 @@ final class DashboardJson {
 	private static final JsonWriter<StateInfo> SAVED = JsonWriter.of((members) -> {
 		members.add("saves", StateInfo::saves);
 		members.add("size", StateInfo::size);
-		// Truncate to whole seconds, or the computed time would look like a change in
-		// every response
+		// Truncate to whole seconds. The time is computed from the age, so its
+		// milliseconds vary between responses, which the page would take for a change.
 		members.add("time", StateInfo::age).as((age) -> Instant.now().minus(age).getEpochSecond() * 1000);
 	});
 
@@ -88,8 +88,8 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write a snapshot of a hub, omitting the cells and events that have not changed
-	 * since the previous snapshot.
+	 * Write a snapshot of a hub. The cells (process instances) of a node and the list of
+	 * events are omitted if they have not changed since the previous snapshot.
 	 * @param known the snapshot that the page already has, or {@code null} to write
 	 * everything
 	 */
@@ -137,7 +137,8 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write the process ids for one batch of a node's cells.
+	 * Write the process ids of up to {@link #MAX_NAMES} consecutive cells in the grid of
+	 * a node. Each cell is one process instance.
 	 * @param from the index of the first cell
 	 */
 	static String writeNames(DashboardNodeSnapshot node, int from) {
@@ -145,8 +146,9 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write the index of a process's cell on each node. For a node that does not host the
-	 * process, this is the index at which the cell would be inserted.
+	 * Write the position of a process in each node's grid of cells, which is sorted by
+	 * process id. For a node that does not host the process, this is the index at which
+	 * its cell would be inserted.
 	 */
 	static String writePlaces(DashboardHubSnapshot snapshot, String id) {
 		Map<String, Integer> places = new LinkedHashMap<>();
@@ -155,15 +157,16 @@ final class DashboardJson {
 	}
 
 	/**
-	 * Write the result of a search by id prefix: the number of matches, the first few
-	 * matching ids, and the range of matching cells on each node.
+	 * Write the result of a search by id prefix: the number of matching processes, the
+	 * first few of their ids, and the range of matching cells in the grid of each node.
 	 */
 	static String writeMatches(DashboardHubSnapshot snapshot, String prefix) {
 		SortedMap<String, String> first = new TreeMap<>(DrawnInstance.ORDER);
 		Map<String, List<Integer>> cells = new LinkedHashMap<>();
 		snapshot.nodes().forEach((id, node) -> {
 			List<DrawnInstance> matches = node.startingWith(prefix);
-			// The first matches overall must be among the first matches of each node
+			// Take at most MAX_MATCHES ids from each node. The lists are sorted, so later
+			// ids cannot be among the first MAX_MATCHES overall.
 			matches.stream()
 				.limit(MAX_MATCHES)
 				.forEach((cell) -> first.merge(cell.id(), node.node().name(), "%s, %s"::formatted));

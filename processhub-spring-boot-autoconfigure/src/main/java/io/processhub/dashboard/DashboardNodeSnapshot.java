@@ -14,7 +14,8 @@ import io.processhub.HubNode;
 import io.processhub.dashboard.DrawnInstance.Highlight;
 
 /**
- * A snapshot of the process instances on one node.
+ * A snapshot of the process instances on one node. The dashboard draws them as a grid
+ * with one cell for each instance.
  *
  * @param node the node
  * @param present whether the node is still in the hub; if not, its processes are awaiting
@@ -70,10 +71,10 @@ record DashboardNodeSnapshot(HubNode node, boolean present, boolean drained, Lis
 	}
 
 	/**
-	 * Return the cells in run-length encoding. Each run is written as its length, omitted
-	 * if it is 1, followed by the letter of its cells. The letter is upper case for
-	 * instances that arrived recently, and {@code x} for running instances that were
-	 * restarted recently.
+	 * Return the {@linkplain DrawnInstance#letter() state letters} of all cells in
+	 * run-length encoding. Each run is written as its length, omitted if it is 1,
+	 * followed by the letter. The letter is upper case for instances that arrived
+	 * recently, and {@code x} for running instances that were restarted recently.
 	 * @param now the current time, in nanoseconds of a monotonic clock
 	 * @return the encoded cells, such as {@code 1200r3Rf}
 	 */

@@ -10,7 +10,7 @@ import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to a request of the page.
+ * The response to a dashboard request, independent of the web stack.
  *
  * @param status the HTTP status
  * @param type the media type

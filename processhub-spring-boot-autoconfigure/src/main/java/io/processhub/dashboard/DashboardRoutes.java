@@ -39,12 +39,13 @@ final class DashboardRoutes {
 					+ "require-trusted-types-for 'script'; trusted-types 'none'",
 			"X-Content-Type-Options", "nosniff", "Referrer-Policy", "no-referrer", "X-Frame-Options", "DENY",
 			"Cross-Origin-Resource-Policy", "same-origin", "Cache-Control", "no-store",
-			// Nginx would otherwise buffer the events
+			// Turn off response buffering in Nginx, which would delay server-sent events
 			"X-Accel-Buffering", "no");
 
 	/**
 	 * The names of all resources below the dashboard path. If the actuator endpoint has
-	 * the same path, each of these names shadows a hub with that id.
+	 * the same path, the dashboard serves these sub-paths, so the endpoint cannot show a
+	 * hub whose id is one of these names.
 	 */
 	static final List<String> PARTS = List.of("actions.js", "cells.js", "charts.js", "columns.js", "dashboard.css",
 			"dashboard.js", "details.js", "elements.js", "icon.svg", "listing.js", "overview.css", "overview.js",

@@ -96,8 +96,8 @@ final class DashboardStore {
 	}
 
 	/**
-	 * Redrive or drop a durable message.
-	 * @return the response, or empty if the path does not refer to the store
+	 * Deliver a durable message again (redrive), or drop it.
+	 * @return the response, or empty if the path names neither action
 	 */
 	Optional<DashboardResponse> change(ProcessHubOperations hub, String path, String id) {
 		return switch (path) {
@@ -173,7 +173,8 @@ final class DashboardStore {
 			return DashboardResponse.text(HttpURLConnection.HTTP_BAD_REQUEST, ex.getMessage());
 		}
 		catch (IllegalStateException ex) {
-			// No store is configured, or the message table does not exist
+			// Respond with 404, because this exception means that no store is configured
+			// or that the message table does not exist
 			return DashboardResponse.text(HttpURLConnection.HTTP_NOT_FOUND, ex.getMessage());
 		}
 		catch (ProcessHubException ex) {

@@ -14,7 +14,8 @@ import io.processhub.HubEvent;
 import io.processhub.HubNode;
 
 /**
- * A {@link HubEvent} with the number of its processes in place of their ids.
+ * A compact form of a {@link HubEvent} that holds the number of affected processes
+ * instead of all their ids.
  *
  * @param time when the event began
  * @param kind the kind of event

@@ -60,7 +60,8 @@ record ProcessDetails(ProcessInfo process, @Nullable ProcessSpec spec, @Nullable
 			return process.spec();
 		}
 		catch (ProcessHubException ex) {
-			// The class of the argument may be missing on this node
+			// Omit the spec, because the class of its argument may be missing on this
+			// node
 			logger.debug("The spec of process '" + process.id() + "' cannot be read", ex);
 			return null;
 		}

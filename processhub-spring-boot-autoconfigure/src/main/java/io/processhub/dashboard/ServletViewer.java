@@ -15,11 +15,12 @@ import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 
 /**
- * A page that receives its events through a servlet container.
+ * A {@link Viewer} that sends events to a browser page through a servlet container.
  * <p>
  * No lock is held while calling the container, because the container holds its own locks
- * when it calls back. If another thread is already writing, a thread only signals that
- * there is more work, and the writing thread performs it.
+ * when it calls back. Instead, only one thread writes at a time: a thread that finds
+ * another one writing increments {@link #demand} and returns, and the writing thread does
+ * the additional work.
  */
 final class ServletViewer implements Viewer, WriteListener {
 
@@ -61,7 +62,7 @@ final class ServletViewer implements Viewer, WriteListener {
 			this.output.setWriteListener(this);
 		}
 		catch (IllegalStateException ex) {
-			// The request has already been completed
+			// The request has already been completed, so close this viewer
 			end();
 		}
 	}
@@ -113,8 +114,8 @@ final class ServletViewer implements Viewer, WriteListener {
 				writeWaiting();
 			}
 			catch (IOException | RuntimeException ex) {
-				// The browser has disconnected, in which case Tomcat may also throw a
-				// NullPointerException
+				// End the stream, because the browser has disconnected. Tomcat may report
+				// that with a NullPointerException instead of an IOException.
 				this.ended = true;
 			}
 			if (this.ended && !this.completed) {

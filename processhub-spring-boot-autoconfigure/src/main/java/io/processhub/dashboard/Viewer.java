@@ -6,7 +6,8 @@
 package io.processhub.dashboard;
 
 /**
- * An open page, which receives server-sent events. No method blocks.
+ * The connection to a dashboard page that is open in a browser and receives server-sent
+ * events. No method blocks.
  */
 interface Viewer {
 

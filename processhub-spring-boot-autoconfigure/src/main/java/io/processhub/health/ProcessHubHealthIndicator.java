@@ -68,8 +68,8 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("failed", this.hub.failed())
 			.withDetail("locked", this.hub.isRebalancing())
 			.withDetail("partitioned", partitioned);
-		// State problems do not affect the status. A DOWN status could get the node
-		// restarted, which would lose exactly the state that cannot be handed over.
+		// Report state that cannot be handed over as a detail only. A DOWN status could
+		// get the node restarted, and exactly that state would be lost.
 		StateProblems problems = this.hub.stateProblems();
 		if (problems.count() > 0) {
 			builder.withDetail("stateProblems", Map.of("unserializable", problems.unserializable(), "unreadable",

@@ -34,7 +34,8 @@ enum CallOutcome {
 	TIMEOUT,
 
 	/**
-	 * The call did not reach the process: it does not exist, or was not available.
+	 * The call did not reach the process, because the process does not exist or was not
+	 * available.
 	 */
 	UNAVAILABLE;
 

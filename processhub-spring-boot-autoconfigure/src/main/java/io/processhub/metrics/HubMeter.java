@@ -24,13 +24,15 @@ public enum HubMeter implements MeterDocumentation {
 			HubTag.ROLE, HubTag.STATE),
 
 	/**
-	 * The size of the registry.
+	 * The number of processes in the registry, which is this node's in-memory copy of the
+	 * cluster-wide process directory.
 	 */
 	REGISTRY_PROCESSES("processhub.registry.processes", Meter.Type.GAUGE, null,
 			"Processes in the registry of this node, wherever they run. Normally the same on all nodes", HubTag.STATE),
 
 	/**
-	 * How far the registry lags behind the directory.
+	 * How long this node's in-memory copy of the process directory (the registry) has
+	 * been out of date.
 	 */
 	REGISTRY_LAG("processhub.registry.lag", Meter.Type.GAUGE, "seconds",
 			"How long the registry of this node has differed from the directory; 0 if it does not"),
@@ -59,7 +61,8 @@ public enum HubMeter implements MeterDocumentation {
 			"Starts of instances on this node. The outcome is `started` or `failed`", HubTag.CAUSE, HubTag.OUTCOME),
 
 	/**
-	 * Instances that were started with the state of their predecessor.
+	 * Instances that were started with the state of the previous instance of their
+	 * process.
 	 */
 	HANDOVERS("processhub.handovers", Meter.Type.COUNTER, null,
 			"Instances that were started on this node with the state of the previous instance", HubTag.CAUSE),
@@ -96,7 +99,7 @@ public enum HubMeter implements MeterDocumentation {
 			HubTag.OUTCOME),
 
 	/**
-	 * The duration of moves.
+	 * The duration of process migrations.
 	 */
 	MIGRATION_DURATION("processhub.migration.duration", Meter.Type.TIMER, null,
 			"How long the move of a batch of processes took, until they ran on the other node"),
@@ -127,33 +130,33 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages whose handler threw an exception, or returned a future that failed", HubTag.TYPE),
 
 	/**
-	 * Messages by method.
+	 * Handled messages, counted by method.
 	 */
 	METHOD_MESSAGES("processhub.method.messages", Meter.Type.COUNTER, null,
 			"Messages that processes of this node have handled, by method", HubTag.TYPE, HubTag.METHOD),
 
 	/**
-	 * Failures by method.
+	 * Handler errors, timeouts and rejections, counted by method.
 	 */
 	METHOD_FAILURES("processhub.method.failures", Meter.Type.COUNTER, null,
 			"Failures by method. The outcome is `error` for a handler on this node, and `timeout` or `rejected` for a call from this node. A `send` that this node has dropped is `rejected`, with the method `(send)`",
 			HubTag.TYPE, HubTag.METHOD, HubTag.OUTCOME),
 
 	/**
-	 * Durations by method.
+	 * Percentiles of the handler duration, by method.
 	 */
 	METHOD_DURATION("processhub.method.duration", Meter.Type.GAUGE, "seconds",
 			"Percentiles of the time that the handlers on this node took in the last minute", HubTag.TYPE,
 			HubTag.METHOD, HubTag.PERCENTILE),
 
 	/**
-	 * The age of the longest-running handler.
+	 * The time since the oldest active handler started.
 	 */
 	LONGEST_HANDLER("processhub.handler.longest", Meter.Type.GAUGE, "seconds",
 			"How long the oldest handler on this node has been running; 0 below 200 ms", HubTag.TYPE),
 
 	/**
-	 * Busy threads.
+	 * The number of threads that are running process code.
 	 */
 	BUSY_THREADS("processhub.threads.busy", Meter.Type.GAUGE, null, "Threads of this node that run process code",
 			HubTag.TYPE),
@@ -187,13 +190,14 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages that wait in the mailboxes of this node"),
 
 	/**
-	 * The deepest mailbox.
+	 * The number of messages in the fullest mailbox.
 	 */
 	DEEPEST_MAILBOX("processhub.mailbox.deepest", Meter.Type.GAUGE, null,
 			"Messages in the deepest mailbox of this node", HubTag.TYPE),
 
 	/**
-	 * Calls that expired in a mailbox.
+	 * Calls that were dropped from a mailbox because their reply would have been too
+	 * late.
 	 */
 	EXPIRED_CALLS("processhub.mailbox.expired", Meter.Type.COUNTER, null,
 			"Calls that were dropped without being handled, because the reply would have been too late", HubTag.TYPE),
@@ -205,13 +209,13 @@ public enum HubMeter implements MeterDocumentation {
 			"Messages that were refused because the mailbox of their process was full, or this node had no memory for them"),
 
 	/**
-	 * The heap that queues use.
+	 * The heap that queued messages, replies and state snapshots use.
 	 */
 	MEMORY_USED("processhub.memory.used", Meter.Type.GAUGE, "bytes",
 			"Heap that queued messages, replies and state snapshots use on this node, for all hubs together, excluding the first 2 KB of each queue"),
 
 	/**
-	 * The maximum heap that queues may use.
+	 * The maximum heap that queued messages, replies and state snapshots may use.
 	 */
 	MEMORY_LIMIT("processhub.memory.limit", Meter.Type.GAUGE, "bytes",
 			"Maximum heap that queued messages, replies and state snapshots may use on this node"),
@@ -255,7 +259,7 @@ public enum HubMeter implements MeterDocumentation {
 			"Processes on this node whose state a node of the hub has failed to restore"),
 
 	/**
-	 * Instances that were fenced because another instance owns their process.
+	 * Instances that were stopped (fenced) because another instance owns their process.
 	 */
 	FENCED("processhub.fenced", Meter.Type.COUNTER, null,
 			"Instances that were stopped on this node because they could not save their state: another instance "
@@ -268,7 +272,8 @@ public enum HubMeter implements MeterDocumentation {
 			"How long reads or writes of this node have been waiting for the process store; 0 if none is waiting"),
 
 	/**
-	 * The traffic that synchronizes the registries.
+	 * The number of bytes sent to keep the other nodes' copies of the process directory
+	 * up to date.
 	 */
 	SYNCHRONIZATION("processhub.synchronization.sent", Meter.Type.COUNTER, "bytes",
 			"Data that this node has sent to others to synchronize their registries"),

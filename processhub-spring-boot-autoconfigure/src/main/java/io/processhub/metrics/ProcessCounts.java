@@ -11,8 +11,8 @@ import io.processhub.StopReason;
 import io.processhub.observation.ProcessMonitor;
 
 /**
- * Counts the messages and lifecycle events of one process type. Uses plain adders,
- * because a Micrometer timer would add significant overhead to a local call.
+ * Counts the messages and lifecycle events of one process type. Uses {@link LongAdder}
+ * fields, because a Micrometer timer would add significant overhead to a local call.
  */
 final class ProcessCounts implements ProcessMonitor {
 

@@ -80,8 +80,9 @@ final class HubProblems {
 	}
 
 	/**
-	 * Return whether a response is a stream of server-sent events. A committed stream is
-	 * simply closed on failure, and the browser reconnects.
+	 * Return whether a response is a stream of server-sent events. If a hub exception
+	 * occurs after such a response has been committed, the exception handlers just end
+	 * the stream, and the browser reconnects.
 	 */
 	static boolean isEventStream(@Nullable Object contentType) {
 		return String.valueOf(contentType).startsWith(MediaType.TEXT_EVENT_STREAM_VALUE);

@@ -123,7 +123,8 @@ final class HubCommands {
 	}
 
 	/**
-	 * Return whether the action is valid or absent.
+	 * Return whether the given value is the name of a supported action, or is
+	 * {@code null} because the request has no action.
 	 */
 	static boolean isKnown(@Nullable Object action) {
 		return action == null || ACTIONS.contains(String.valueOf(action));
@@ -142,8 +143,8 @@ final class HubCommands {
 	 * @param id the id of the process to move or reset, or of the durable message
 	 * @param node the name or id of a node; for a drain or undrain, {@code null} means
 	 * the node that serves the request
-	 * @param deadline the time after which a drain also moves the processes that postpone
-	 * their move
+	 * @param deadline how long a drain lets processes postpone their move before it moves
+	 * them anyway
 	 * @return a response with status 204 if the action has completed, 202 if it is still
 	 * in progress, or an error status
 	 */

@@ -19,8 +19,8 @@ import io.processhub.ProcessHubOperations;
  *
  * @param id the hub id
  * @param summary the key figures of the hub
- * @param requiredNodes the number of nodes that this side of the cluster needs for a
- * quorum, or 0 if the quorum does not depend on the number of nodes
+ * @param requiredNodes the number of nodes that are needed for a quorum, or 0 if the
+ * quorum does not depend on the number of nodes
  * @param strategies the strategy names by kind
  * @param types the process types that are defined on this node
  * @param nodes the nodes, oldest first

@@ -26,7 +26,8 @@ final class NestedJson {
 	private static final JsonWriter<Object> WRITER = JsonWriter.standard();
 
 	/**
-	 * The marker key that signals that the request body was not a JSON object.
+	 * The key of the placeholder object that replaces a request body which is not a JSON
+	 * object. {@link RequestChecks} rejects a request that has this key.
 	 */
 	static final String NO_OBJECT = "_no_object";
 

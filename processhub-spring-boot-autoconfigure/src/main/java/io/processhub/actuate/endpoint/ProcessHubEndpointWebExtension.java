@@ -140,7 +140,7 @@ public class ProcessHubEndpointWebExtension {
 		return onProcess(path, id, (hub, processId) -> {
 			this.commands.start(hub, processId,
 					new HubCommands.StartRequest(type, argument, tag, metadata, nodes, labels));
-			// The process may already have terminated
+			// Respond without a body if the process has already terminated
 			return hub.contains(processId) ? new WebEndpointResponse<>(process(hub, processId), CREATED)
 					: new WebEndpointResponse<>(CREATED);
 		});
@@ -167,9 +167,10 @@ public class ProcessHubEndpointWebExtension {
 	}
 
 	/**
-	 * Run a request against the process at {@code <hub>/processes/<id>}. The whole path
-	 * is a single selector, because on Spring WebFlux the remaining path would also
-	 * contain any preceding selectors.
+	 * Run a request against the process at {@code <hub>/processes/<id>}. The operations
+	 * take this whole path as one {@code ALL_REMAINING} selector. They cannot have a
+	 * separate selector for the hub, because on Spring WebFlux the remaining path would
+	 * still include that segment.
 	 */
 	private WebEndpointResponse<Object> onProcess(String[] path, @Nullable String id, ProcessRequest request) {
 		String part = (path.length > 1) ? path[1] : "";

@@ -15,8 +15,8 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.StateProblems;
 
 /**
- * Description of the processes whose state cannot be handed over, on the node that serves
- * the request.
+ * Description of the processes on this node whose state cannot be handed over to another
+ * node.
  *
  * @param node the name of the node, or {@code null} if the hub is not running on it
  * @param unserializable the number of processes whose state cannot be serialized

@@ -122,7 +122,8 @@ final class StoreRequestHandler {
 			throw ex;
 		}
 		catch (IllegalStateException ex) {
-			// No store is configured, or the message table does not exist
+			// Respond with 404, because this exception means that no store is configured
+			// or that the message table does not exist
 			return notFound(String.valueOf(ex.getMessage()));
 		}
 	}

@@ -33,8 +33,9 @@ public final class EnvironmentVariableHubCheck {
 	private static final String PREFIX = "PROCESSHUB_HUBS_";
 
 	/**
-	 * Matches hub ids that look as if an environment variable could address them, but
-	 * contain an upper-case letter, an underscore or a hyphen.
+	 * Matches hub ids such as {@code my-hub} or {@code myHub}, which a user may try to
+	 * spell in the name of an environment variable. That does not work, because the id
+	 * contains an upper-case letter, an underscore or a hyphen.
 	 */
 	private static final Pattern UNADDRESSABLE_ID = Pattern.compile("[A-Za-z0-9_-]*[A-Z_-][A-Za-z0-9_-]*");
 
@@ -66,8 +67,9 @@ public final class EnvironmentVariableHubCheck {
 	}
 
 	/**
-	 * Return the names of the environment variables by hub id, for the hubs that no other
-	 * property source mentions.
+	 * Return the names of the environment variables that configure each hub, keyed by hub
+	 * id. Only hubs that are configured exclusively through environment variables are
+	 * included.
 	 */
 	private static Map<String, List<String>> variables(Environment environment) {
 		Map<String, List<String>> variables = new LinkedHashMap<>();
@@ -104,8 +106,9 @@ public final class EnvironmentVariableHubCheck {
 	}
 
 	/**
-	 * Return whether the leading segments of the variable name, after the prefix, spell
-	 * the hub id when case and separators are ignored.
+	 * Return whether the variable name begins with the hub id, ignoring the common
+	 * prefix, case and separators. For example, {@code PROCESSHUB_HUBS_MY_HUB_PRIMARY} is
+	 * meant for the hub {@code my-hub}.
 	 */
 	private static boolean isMeantFor(String hub, String variable) {
 		String id = hub.toLowerCase(Locale.ROOT).replaceAll("[_-]", "");

@@ -45,8 +45,8 @@ public final class MapKeyWarnings {
 	}
 
 	/**
-	 * Log a warning with the bracket notation for each key under {@code processhub.hubs}
-	 * that loses characters.
+	 * Log a warning for each map key under {@code processhub.hubs} from which the binder
+	 * drops characters. The warning suggests the bracket notation.
 	 */
 	public static void warn(Environment environment) {
 		Set<String> warnings = new LinkedHashSet<>();

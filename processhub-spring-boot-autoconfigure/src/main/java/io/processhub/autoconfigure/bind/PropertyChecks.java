@@ -72,8 +72,8 @@ public final class PropertyChecks {
 	}
 
 	public static void resolved(String property, String value) {
-		// Spring Boot's binder leaves an unresolvable placeholder in the value instead of
-		// failing
+		// Check for "${", because Spring Boot's binder leaves an unresolvable placeholder
+		// in the value instead of failing
 		if (value.contains("${")) {
 			throw new InvalidHubPropertyException(property, value,
 					"Set the variable that it refers to, which is not set here, or leave the property out.");

@@ -46,9 +46,10 @@ public final class TypedBinder {
 	}
 
 	/**
-	 * Return the property prefix of a hub in the notation that the configuration uses.
-	 * The two notations differ: an id in brackets must match exactly, whereas a plain id
-	 * is subject to relaxed binding.
+	 * Return the property prefix of a hub, either {@code processhub.hubs.id} or
+	 * {@code processhub.hubs[id]}, depending on which notation the application's
+	 * configuration uses. They are not interchangeable: an id in brackets must match
+	 * exactly, whereas a plain id is subject to relaxed binding.
 	 */
 	public static ConfigurationPropertyName name(Environment environment, String hub) {
 		ConfigurationPropertyName plain = ConfigurationPropertyName.adapt(HUBS + "." + hub, '.');

@@ -36,8 +36,9 @@ public final class ValueBindHandler extends AbstractBindHandler {
 	private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("processhub");
 
 	/**
-	 * Matches the value of the environment variable, ending in {@code _PORT}, that
-	 * Kubernetes sets for each service.
+	 * Matches the value of a Kubernetes service link variable, such as
+	 * {@code tcp://10.0.0.1:80}. Kubernetes sets such an environment variable, whose name
+	 * ends in {@code _PORT}, for each service.
 	 */
 	private static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://\\S+:\\d+");
 

@@ -4,8 +4,8 @@
  */
 
 /**
- * Binds and validates configuration properties, including the arguments of static
- * processes, and suggests corrections for invalid ones.
+ * Binds and validates configuration properties, including the arguments of the processes
+ * that they declare, and suggests corrections for invalid properties.
  */
 @NullMarked
 package io.processhub.autoconfigure.bind;

@@ -23,8 +23,9 @@ public final class HazelcastLog {
 	private static final String HAZELCAST = "com.hazelcast";
 
 	/**
-	 * A logger that only warns that the module system denies Hazelcast access to some JDK
-	 * packages. Hazelcast works without that access.
+	 * The name of the Hazelcast logger that warns that the module system denies access to
+	 * some JDK packages. Its warnings are suppressed, because Hazelcast works without
+	 * that access.
 	 */
 	private static final String FACTORY = HAZELCAST + ".instance.impl.HazelcastInstanceFactory";
 

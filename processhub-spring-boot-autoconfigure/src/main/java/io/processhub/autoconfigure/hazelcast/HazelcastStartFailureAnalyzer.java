@@ -11,10 +11,11 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Points the user to the log when a member could not join the cluster, because Hazelcast
- * logs the reason but does not include it in the exception. This is mainly for an
- * instance created by the application or by Spring Boot. For the auto-configured member,
- * a version mismatch is reported in more detail by {@link ClusterStartFailures}.
+ * Points the user to the log when a Hazelcast member could not join the cluster, because
+ * Hazelcast logs the reason but does not include it in the exception. This analyzer
+ * mainly applies to a Hazelcast instance that the application or Spring Boot creates. For
+ * the auto-configured member, {@link ClusterStartFailures} reports a version mismatch in
+ * more detail.
  */
 class HazelcastStartFailureAnalyzer extends AbstractFailureAnalyzer<IllegalStateException> {
 

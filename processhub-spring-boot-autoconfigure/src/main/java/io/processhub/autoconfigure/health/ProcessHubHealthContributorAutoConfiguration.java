@@ -46,8 +46,8 @@ public final class ProcessHubHealthContributorAutoConfiguration {
 	}
 
 	/**
-	 * Create the health contributor of the store. It is separate from the hub
-	 * contributor, which is included in the readiness probe, because a node that cannot
+	 * Create the health contributor of the store. It is separate from the contributor of
+	 * the hubs so that it stays out of the readiness probe, because a node that cannot
 	 * reach its database can still do other work.
 	 */
 	@Bean

@@ -23,7 +23,8 @@ import org.springframework.context.annotation.Bean;
  *
  * @since 0.1.0
  */
-// The post-processor must run after Spring Boot's, which creates the readiness group
+// Run after AvailabilityProbesAutoConfiguration, because its post-processor creates the
+// readiness group that the post-processor below extends
 @AutoConfiguration(
 		after = { AvailabilityProbesAutoConfiguration.class, ProcessHubHealthContributorAutoConfiguration.class })
 @ConditionalOnClass({ AdditionalPathsMapper.class, HealthEndpointGroupsPostProcessor.class,

@@ -31,9 +31,9 @@ import io.processhub.observation.HubMonitorFactory;
 public final class ProcessHubMetricsAutoConfiguration {
 
 	/**
-	 * Create the metrics. The registry is resolved only when a hub starts, so that its
-	 * meter filters are in place by then and its own dependencies can depend on the hubs
-	 * without a cycle.
+	 * Create the metrics. The {@code MeterRegistry} is not resolved until a hub starts.
+	 * By then its meter filters are in place, and the beans that it depends on can depend
+	 * on the hubs without causing a circular reference.
 	 */
 	@Bean
 	@ConditionalOnMissingBean(HubMonitorFactory.class)

@@ -21,14 +21,17 @@ final class DatabaseTimeouts {
 	}
 
 	/**
-	 * Make the server abort a transaction whose client has become unresponsive. Its locks
-	 * would otherwise block the saving of processes for hours. On PostgreSQL the store
-	 * sets that timeout per transaction instead, so that a connection pooler cannot leak
-	 * it to other clients.
-	 * @param config the pool configuration, in which the application's own timeouts and
-	 * init SQL take precedence
-	 * @param seconds how long the server may be unresponsive; a client may be
-	 * unresponsive for twice as long
+	 * Add database-specific timeouts to the pool configuration.
+	 * <p>
+	 * MariaDB and MySQL are configured to abort a transaction whose client has become
+	 * unresponsive, because its locks would otherwise block the saving of processes for
+	 * hours. PostgreSQL only gets a socket timeout here. The store sets its idle
+	 * transaction timeout in each transaction instead, so that a connection pooler cannot
+	 * leak the setting to other clients.
+	 * @param config the pool configuration; a socket timeout or init SQL that the
+	 * application has set is left unchanged
+	 * @param seconds the network timeout of the store, from which the other timeouts are
+	 * derived
 	 */
 	static void set(HikariConfig config, long seconds) {
 		String url = config.getJdbcUrl();
@@ -38,15 +41,15 @@ final class DatabaseTimeouts {
 		switch (DatabaseDriver.fromJdbcUrl(url)) {
 			case POSTGRESQL -> {
 
-				// Only this driver has no default timeout for the initial handshake with
-				// the server
+				// Set a socket timeout, because the PostgreSQL driver, unlike the others,
+				// has no default timeout for the initial handshake with the server
 				if (!url.contains(SOCKET_TIMEOUT) && !config.getDataSourceProperties().containsKey(SOCKET_TIMEOUT)) {
 					config.setJdbcUrl(url + (url.contains("?") ? "&" : "?") + SOCKET_TIMEOUT + "=" + seconds);
 				}
 			}
-			// Only MariaDB executes the versioned SQL comment. MySQL has no idle
-			// transaction timeout, so it relies on wait_timeout, which applies to all
-			// idle connections.
+			// Put idle_transaction_timeout in a versioned SQL comment, which only MariaDB
+			// executes. MySQL has no such setting and relies on wait_timeout, which
+			// applies to all idle connections.
 			case MARIADB, MYSQL ->
 				setInitSqlIfAbsent(config, "SET SESSION wait_timeout = %d /*M!100300 , idle_transaction_timeout = %d */"
 					.formatted(12 * seconds, 2 * seconds));

@@ -32,7 +32,8 @@ import io.processhub.logging.ErrorText;
 
 /**
  * Checks at startup that the hub ids and the node name fit into their columns of the
- * process table. Every row contains both, so no process could be stored otherwise.
+ * process table. Every row contains a hub id and a node name, so a name that does not fit
+ * would prevent all processes of that hub or node from being stored.
  */
 final class NameColumnsCheck {
 

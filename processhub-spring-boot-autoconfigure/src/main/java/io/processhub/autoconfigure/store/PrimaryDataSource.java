@@ -21,9 +21,10 @@ import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The target that an {@link AbstractRoutingDataSource} chooses for read-write
- * transactions. Such a router may send statements outside of a transaction to a replica,
- * where the store can neither write nor rely on the results of queries.
+ * Wraps an {@link AbstractRoutingDataSource} so that every connection comes from the
+ * primary database, which is the target that the router chooses for read-write
+ * transactions. Outside of a transaction the router may choose a replica, where the store
+ * cannot write and may read stale data.
  */
 final class PrimaryDataSource extends DelegatingDataSource {
 
@@ -44,8 +45,9 @@ final class PrimaryDataSource extends DelegatingDataSource {
 	}
 
 	/**
-	 * Perform a lookup while the calling thread appears to be in a read-write
-	 * transaction.
+	 * Perform a lookup while {@link TransactionSynchronizationManager} reports an active
+	 * read-write transaction, so that a routing data source chooses the primary database.
+	 * No transaction is actually started.
 	 */
 	static <T, E extends Exception> @Nullable T inReadWriteTransaction(Lookup<T, E> lookup) throws E {
 		boolean active = TransactionSynchronizationManager.isActualTransactionActive();
@@ -85,7 +87,8 @@ final class PrimaryDataSource extends DelegatingDataSource {
 	}
 
 	/**
-	 * A lookup whose result depends on the routing.
+	 * An operation on a routing data source, such as obtaining a connection, whose result
+	 * depends on the target that is chosen.
 	 *
 	 * @param <T> the type of the result
 	 * @param <E> the type of the exception

@@ -40,8 +40,8 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	private static final String DEFAULT_PREFIX = "PROCESSHUB_";
 
 	/**
-	 * Matches the default prefix in a script. Group 1 is present for a table name and
-	 * absent for an index name.
+	 * Matches the default table prefix in a schema script. Group 1 captures the rest of a
+	 * table name, and is absent if the prefix belongs to an index name.
 	 */
 	private static final Pattern NAMES = Pattern.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b)?");
 
@@ -50,9 +50,10 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	private final String tablePrefix;
 
 	/**
-	 * Whether script errors are thrown. They are ignored at first, because several nodes
-	 * may create the tables concurrently, and thrown only once the table is known to be
-	 * missing.
+	 * Whether an error in a schema script causes an exception. The first run ignores
+	 * errors, because several nodes may create the tables concurrently. If the process
+	 * table is then missing, {@link #diagnoseFailure()} sets this flag and runs the
+	 * scripts again.
 	 */
 	private boolean strict;
 

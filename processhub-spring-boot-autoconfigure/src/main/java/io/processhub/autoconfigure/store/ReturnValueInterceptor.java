@@ -34,13 +34,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import io.processhub.supervisor.TransactionListener;
 
 /**
- * Reports the return value of a transactional handler before its transaction commits, so
- * that the reply is part of the commit and needs no second one.
+ * Passes the return value of a {@code @Transactional} handler to the hubs before the
+ * transaction commits, so that the reply can be stored in that transaction instead of in
+ * a second one.
  * <p>
- * A retried call receives the recorded reply, which must therefore be final. Nothing is
- * reported if another advice surrounds the transaction, or if the value is mutable and
- * the transaction has a persistence context, whose flush assigns ids and versions to
- * entities.
+ * A retried call receives the stored reply, so the value is passed on only if it cannot
+ * change afterwards. It could change in two cases: another advice surrounds the
+ * transaction and may replace the value, or the value is mutable and the transaction has
+ * a persistence context, whose flush assigns ids and versions to entities.
  */
 final class ReturnValueInterceptor implements MethodInterceptor {
 
@@ -66,7 +67,8 @@ final class ReturnValueInterceptor implements MethodInterceptor {
 	}
 
 	/**
-	 * Add this interceptor to a proxy, directly within its transaction advice.
+	 * Add this interceptor to a proxy, immediately after the transaction advice in the
+	 * chain, so that it runs inside the transaction.
 	 */
 	void addTo(Advised proxy) {
 		Advisor[] advisors = proxy.getAdvisors();
@@ -82,8 +84,9 @@ final class ReturnValueInterceptor implements MethodInterceptor {
 	}
 
 	/**
-	 * Return the position of the transaction advice, or -1 if there is none or if another
-	 * advice could replace its result.
+	 * Return the index of the transaction advice in the chain, or -1 if there is none or
+	 * if it is not the outermost advice. An advice that surrounds it could replace the
+	 * return value.
 	 */
 	private static int indexOfOutermostTransaction(Advisor[] advisors) {
 		int index = (advisors.length > 0 && advisors[0].getAdvice() instanceof ExposeInvocationInterceptor) ? 1 : 0;
@@ -104,7 +107,9 @@ final class ReturnValueInterceptor implements MethodInterceptor {
 	}
 
 	/**
-	 * Check the order again, because later post-processors may have added advice.
+	 * Return whether the transaction advice is still outermost and immediately followed
+	 * by this interceptor. Post-processors that ran after {@link #addTo} may have added
+	 * other advice.
 	 */
 	private boolean isDirectlyWithinTransaction(Advisor[] advisors) {
 		int index = indexOfOutermostTransaction(advisors);
@@ -126,7 +131,8 @@ final class ReturnValueInterceptor implements MethodInterceptor {
 	}
 
 	/**
-	 * Return whether the transaction has resources other than JDBC connections.
+	 * Return whether the transaction may have a persistence context. Any transactional
+	 * resource other than a JDBC connection is assumed to be one.
 	 */
 	private static boolean hasPersistenceContext() {
 		for (Map.Entry<Object, Object> resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {

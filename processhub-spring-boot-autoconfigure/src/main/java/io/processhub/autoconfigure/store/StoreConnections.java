@@ -115,8 +115,8 @@ final class StoreConnections implements Closeable {
 				}
 			}
 			catch (SQLException ex) {
-				// Either the driver does not support network timeouts, or the connection
-				// is broken, which the pool will detect
+				// Continue without a timeout. Either the driver does not support one, or
+				// the connection is broken, which the pool will detect.
 			}
 			return connection;
 		}
@@ -124,7 +124,8 @@ final class StoreConnections implements Closeable {
 	}
 
 	/**
-	 * Nested class that is only loaded if HikariCP is on the classpath.
+	 * Creates the store's pool as a copy of the application's Hikari pool. This is a
+	 * separate class so that it is loaded only if HikariCP is on the classpath.
 	 */
 	private static final class HikariPools {
 
@@ -149,8 +150,8 @@ final class StoreConnections implements Closeable {
 			config.setIdleTimeout(Duration.ofMinutes(1).toMillis());
 			config.setValidationTimeout(Math.min(config.getValidationTimeout(), VALIDATION_TIMEOUT.toMillis()));
 			config.setTransactionIsolation(String.valueOf(isolation(current)));
-			// Roll back after the connection test query, because the isolation level
-			// cannot be changed in the transaction that the query has begun
+			// Make Hikari roll back after its connection test query. The query begins a
+			// transaction, and the isolation level cannot be changed while that is open.
 			config.setIsolateInternalQueries(true);
 			config.setExceptionOverride(evictingReadOnly(current.getExceptionOverride()));
 			DatabaseTimeouts.set(config, Math.max(1, networkTimeout.toSeconds()));
@@ -160,10 +161,13 @@ final class StoreConnections implements Closeable {
 		}
 
 		/**
-		 * Return an explicit isolation level for the pool. Without one, Hikari reads the
-		 * default level from its first connection and never recovers if that connection
-		 * is lost. On PostgreSQL the application's own level is used, because a
-		 * connection pooler would leak a different level to the application's sessions.
+		 * Return the isolation level to set on the store's pool. If none is set, Hikari
+		 * reads the default level from its first connection, and never recovers if that
+		 * connection is lost.
+		 * <p>
+		 * The level is READ COMMITTED, except on PostgreSQL, where it is the level of the
+		 * application. A connection pooler in front of PostgreSQL would leak any other
+		 * level to the application's sessions.
 		 */
 		private static int isolation(DataSource application) {
 			try (Connection connection = application.getConnection()) {
@@ -179,9 +183,9 @@ final class StoreConnections implements Closeable {
 		}
 
 		/**
-		 * Evict connections to a server that has become read-only. They stay valid, so
-		 * the pool would keep them after a failover has pointed the address at another
-		 * server.
+		 * Return an exception override that makes the pool evict a connection when its
+		 * server has become read-only. Such a connection still passes validation, so the
+		 * pool would otherwise keep using the former primary after a database failover.
 		 */
 		private static SQLExceptionOverride evictingReadOnly(@Nullable SQLExceptionOverride ofApplication) {
 			return new SQLExceptionOverride() {

@@ -47,7 +47,8 @@ final class TableOwner {
 				return;
 			}
 			catch (DuplicateKeyException ex) {
-				// Another node has inserted the row concurrently
+				// Another node has inserted the row concurrently, so read the owner that
+				// it wrote
 				owner = find(jdbc, table);
 			}
 		}
@@ -63,7 +64,9 @@ final class TableOwner {
 	}
 
 	/**
-	 * Insert a marker row that belongs to no hub.
+	 * Insert a marker row, which represents no process.
+	 * @param row the key of the row, which is used as both hub id and process id
+	 * @param spec the content of the {@code SPEC} column
 	 */
 	static void insert(JdbcTemplate jdbc, String table, String row, String node, byte[] spec, long now) {
 		jdbc.update(

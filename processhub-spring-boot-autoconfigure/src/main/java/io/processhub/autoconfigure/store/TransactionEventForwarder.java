@@ -52,13 +52,14 @@ final class TransactionEventForwarder
 	}
 
 	/**
-	 * Register with a transaction manager before it is proxied, because a class-based
-	 * proxy does not delegate final methods to its target.
+	 * Register this listener with a transaction manager. This must happen before the
+	 * manager is proxied, because a class-based proxy does not delegate final methods to
+	 * its target.
 	 */
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
-		// Spring Boot has already added this listener to the managers that it
-		// auto-configures
+		// Skip managers that already have this listener, because Spring Boot adds it to
+		// the managers that it auto-configures
 		if (bean instanceof ConfigurableTransactionManager manager
 				&& !manager.getTransactionExecutionListeners().contains(this)) {
 			// Copy the listeners, because the existing collection may be unmodifiable
@@ -100,9 +101,10 @@ final class TransactionEventForwarder
 	}
 
 	/**
-	 * Notify the hubs of the commit. Unlike a transaction synchronization, this callback
-	 * runs after all other {@code beforeCommit} callbacks, which may still change the
-	 * state or send messages.
+	 * Notify the hubs that the transaction is about to commit. This listener is used
+	 * instead of a {@code TransactionSynchronization} because it runs after the
+	 * {@code beforeCommit} callbacks of all synchronizations, which may still change the
+	 * process state or send messages.
 	 */
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
@@ -110,8 +112,8 @@ final class TransactionEventForwarder
 			publish(transaction, TransactionListener::beforeCommit);
 		}
 		catch (TransactionException ex) {
-			// The transaction manager would treat a TransactionException as a failed
-			// commit and not roll back
+			// Wrap the exception, because the transaction manager would treat a
+			// TransactionException as a failed commit and would not roll back
 			throw new IllegalStateException("The state cannot be written in the transaction: " + ex.getMessage(), ex);
 		}
 	}

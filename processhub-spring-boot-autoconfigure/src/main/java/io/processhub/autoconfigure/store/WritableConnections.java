@@ -18,9 +18,10 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
- * Hands out only connections that were able to write when they were first used. During a
- * failover the address of the database may lead to a standby. Queries succeed there, but
- * their results may be stale, and must not confirm that a node still owns a process.
+ * {@link DataSource} that checks each physical connection for write access on first use,
+ * and rejects it if the server is read-only. During a database failover the address may
+ * lead to a standby server. Queries succeed there, but may return stale rows, from which
+ * a node could wrongly conclude that it still owns a process.
  */
 final class WritableConnections extends DelegatingDataSource {
 
@@ -31,8 +32,9 @@ final class WritableConnections extends DelegatingDataSource {
 	private static final String READ_ONLY_TRANSACTION = "25006";
 
 	/**
-	 * The errors of MySQL and MariaDB for {@code read_only} (1290) and
-	 * {@code innodb_read_only} (1036, 1836), whose SQLState is the general one.
+	 * The error codes with which MySQL and MariaDB reject a write because of
+	 * {@code read_only} (1290) or {@code innodb_read_only} (1036, 1836). The codes are
+	 * needed because these errors have only the generic SQLState {@code HY000}.
 	 */
 	private static final Set<Integer> READ_ONLY_SERVER = Set.of(1036, 1290, 1836);
 
@@ -69,7 +71,8 @@ final class WritableConnections extends DelegatingDataSource {
 			statement.executeUpdate("UPDATE " + table + " SET SLOT = SLOT WHERE 1 = 0");
 		}
 		catch (SQLException ex) {
-			// Any other error, such as a missing table, is reported by the actual request
+			// Ignore other errors, such as a missing table, because the store's next
+			// statement on this connection will report them
 			if (isReadOnlyError(ex) || connection.isClosed()) {
 				throw ex;
 			}

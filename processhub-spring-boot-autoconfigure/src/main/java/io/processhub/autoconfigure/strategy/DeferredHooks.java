@@ -28,8 +28,8 @@ final class DeferredHooks implements HookOperations {
 	private @Nullable HookOperations hooks;
 
 	/**
-	 * Replay the buffered registrations on the hub's hooks, and delegate to those from
-	 * now on.
+	 * Apply the buffered registrations to the newly created hub, and delegate all later
+	 * calls to that hub.
 	 */
 	synchronized void attach(HookOperations hubHooks) {
 		this.hooks = hubHooks;

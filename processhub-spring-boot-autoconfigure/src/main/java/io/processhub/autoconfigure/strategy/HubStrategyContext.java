@@ -15,8 +15,9 @@ import io.processhub.strategy.HubView;
 import io.processhub.strategy.StrategyContext;
 
 /**
- * The {@link StrategyContext} that is passed to a custom strategy factory. The hub is
- * created after its strategies, so it is attached later.
+ * The {@link StrategyContext} that is passed to a custom strategy factory. A hub is
+ * created after its strategies, so this context has no hub until
+ * {@link #attach(ManagedHub)} is called.
  */
 final class HubStrategyContext implements StrategyContext {
 

@@ -104,9 +104,10 @@ public final class HubExecutors implements AutoCloseable {
 	}
 
 	/**
-	 * Return the shared executor for coordination messages, whose handlers may block
-	 * briefly.
-	 * @param threads the pool size, which only the first call applies
+	 * Return the shared executor for coordination messages from other nodes, whose
+	 * handlers may block briefly.
+	 * @param threads the pool size; ignored if an earlier call has already created the
+	 * pool
 	 */
 	public synchronized Executor control(int threads) {
 		ExecutorService current = this.control;

@@ -63,8 +63,8 @@ public final class SystemHubScheduler implements HubScheduler, AutoCloseable {
 			return () -> future.cancel(false);
 		}
 		catch (RejectedExecutionException ex) {
-			// The scheduler is closed after the hubs have stopped, so the task can be
-			// dropped
+			// Drop the task. The scheduler rejects tasks only after it has been closed,
+			// and by then the hubs have stopped.
 			return () -> {
 			};
 		}

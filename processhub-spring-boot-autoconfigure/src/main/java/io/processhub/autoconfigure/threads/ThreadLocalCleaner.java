@@ -37,7 +37,8 @@ final class ThreadLocalCleaner implements Runnable {
 					.findStatic(ClassUtils.forName(holder, classLoader), method, MethodType.methodType(void.class)));
 			}
 			catch (ReflectiveOperationException | LinkageError ex) {
-				// The library is not on the classpath
+				// The library is not on the classpath, so there is nothing to clear for
+				// it
 			}
 		});
 	}

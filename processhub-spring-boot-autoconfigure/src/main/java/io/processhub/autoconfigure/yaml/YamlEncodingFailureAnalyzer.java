@@ -32,8 +32,9 @@ class YamlEncodingFailureAnalyzer extends AbstractFailureAnalyzer<CharacterCodin
 	}
 
 	/**
-	 * Carries the file name as a suppressed exception, because the original failure does
-	 * not include it.
+	 * Passes the name of the file to the analyzer. {@link YamlEncodingListener} adds this
+	 * exception as a suppressed exception to the startup failure, which does not name the
+	 * file itself.
 	 */
 	static final class YamlFileNotInUtf8Exception extends RuntimeException {
 
