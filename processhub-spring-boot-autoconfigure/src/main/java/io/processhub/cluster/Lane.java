@@ -12,10 +12,10 @@ package io.processhub.cluster;
 public enum Lane {
 
 	/**
-	 * Coordination messages of the hub itself, such as announcements, batches and deltas.
-	 * They are handled on a thread of the transport that may block briefly. If a message
-	 * blocks that thread for a second, the sender may consider it lost, and later
-	 * messages may overtake it.
+	 * Coordination messages that the nodes of a hub exchange, such as announcements and
+	 * directory updates. They are handled on a thread of the transport that may block
+	 * briefly. If a message blocks that thread for a second, the sender may consider it
+	 * lost, and later messages may overtake it.
 	 */
 	CONTROL,
 

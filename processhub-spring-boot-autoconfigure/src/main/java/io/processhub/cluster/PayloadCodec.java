@@ -49,9 +49,9 @@ public interface PayloadCodec {
 	}
 
 	/**
-	 * Return the codec for one hub. While the hub has older nodes, that codec writes only
-	 * formats that those nodes can read.
-	 * @param peers reports whether the hub has older nodes
+	 * Return the codec for one hub. While the hub has nodes of an earlier release, the
+	 * returned codec writes only formats that those nodes can read.
+	 * @param peers reports whether the hub has nodes of an earlier release
 	 * @return the codec, which may be this one
 	 */
 	default PayloadCodec forHub(PeerVersions peers) {

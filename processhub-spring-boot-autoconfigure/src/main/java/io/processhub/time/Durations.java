@@ -14,8 +14,8 @@ import java.time.Duration;
 public final class Durations {
 
 	/**
-	 * A century, which is small enough for a few such durations to be added without
-	 * overflow.
+	 * The limit of a century, which is small enough that several limited durations can be
+	 * added without overflow.
 	 */
 	private static final Duration MAX = Duration.ofDays(36_500);
 

@@ -169,8 +169,8 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Return whether all messages with a sequence number have been acknowledged, and none
-	 * are held.
+	 * Return whether no outgoing message is waiting, either for its acknowledgement or in
+	 * a {@link OutboundLane#held held} lane.
 	 */
 	public boolean isIdle() {
 		return this.peers.values().stream().allMatch(Peer::isIdle);
@@ -222,9 +222,10 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Wait until the pending messages have been acknowledged, and close all connections.
-	 * The wait is needed because this node may hold the only copy of a call that it has
-	 * forwarded, and the caller has already been notified of the forwarding.
+	 * Wait briefly until the pending messages have been acknowledged, and close all
+	 * connections. Without the wait, a call that this node has forwarded could be lost:
+	 * it may exist only in this node's send queue, while its caller has already been
+	 * notified that it was forwarded.
 	 */
 	@Override
 	public void close() {

@@ -34,16 +34,16 @@ record FallbackFrame(long from, long to, long firstSequence, List<Packet> packet
 	}
 
 	/**
-	 * Return whether this frame reports that its sender has rejected an earlier frame
-	 * because of unknown incarnation ids.
+	 * Return whether this frame is a refusal, which a hub sends in reply to a frame whose
+	 * incarnation ids it does not recognize.
 	 */
 	boolean isRefusal() {
 		return this.packets.size() == 1 && this.packets.get(0).kind() == Packet.Kind.UNKNOWN;
 	}
 
 	/**
-	 * Return the reply of a hub that does not recognize the incarnation ids of this
-	 * frame.
+	 * Create the refusal with which a hub replies if it does not recognize the
+	 * incarnation ids of this frame.
 	 */
 	FallbackFrame refusedBy(long incarnation) {
 		return new FallbackFrame(incarnation, this.from, 0, List.of(Packet.of(Packet.Kind.UNKNOWN, 0, 0)));

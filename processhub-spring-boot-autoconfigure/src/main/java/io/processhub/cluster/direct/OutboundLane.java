@@ -71,8 +71,8 @@ final class OutboundLane {
 	}
 
 	/**
-	 * Record the backlog of the fallback, and return how long this lane has been held
-	 * without any progress.
+	 * Record the backlog of the fallback transport, and return for how long that backlog
+	 * has not shrunk while this lane was held.
 	 * @param backlog the number of messages that the fallback has not delivered
 	 * @param now the monotonic clock, in nanoseconds
 	 * @return the time in nanoseconds

@@ -113,7 +113,8 @@ final class OutboundWindow {
 	}
 
 	/**
-	 * Hold all lanes that have been sending without sequence numbers.
+	 * Switch all lanes that have been sending without sequence numbers to
+	 * {@link Mode#HELD}, so that their new messages wait for the earlier ones.
 	 * @return whether any lane is held
 	 */
 	boolean hold() {

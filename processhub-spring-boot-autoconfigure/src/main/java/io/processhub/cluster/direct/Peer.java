@@ -37,16 +37,16 @@ final class Peer {
 	private static final Duration FALLBACK_DELAY = Duration.ofMillis(200);
 
 	/**
-	 * How long this member leaves the first connection attempt to the other member, if
-	 * that member is the preferred initiator.
+	 * How long this member delays its first connection attempt if the other member is the
+	 * preferred initiator, so that the two rarely connect at the same time.
 	 */
 	private static final Duration INITIATOR_HEAD_START = Duration.ofMillis(300);
 
 	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(10));
 
 	/**
-	 * The delay of an explicit acknowledgement, which is sent only if no outgoing message
-	 * has carried it in the meantime.
+	 * How long to wait before sending a separate acknowledgement packet. None is sent if
+	 * an outgoing message has carried the acknowledgement in the meantime.
 	 */
 	private static final Duration ACK_DELAY = Duration.ofMillis(20);
 
@@ -86,8 +86,9 @@ final class Peer {
 	private boolean peerClosed;
 
 	/**
-	 * The ordering key for the fallback. A retransmission changes the key, so that it
-	 * does not queue behind a batch that was lost.
+	 * The ordering key of the frames that are sent through the fallback. It is changed
+	 * when the fallback stalls, so that the retransmission does not queue behind a lost
+	 * batch with the old key.
 	 */
 	private int fallbackKey;
 
@@ -204,8 +205,8 @@ final class Peer {
 			this.messaging.fallback().send(this.member, Lane.REPLY, this.fallbackKey, message.toBytes());
 		}
 		catch (ProcessUnavailableException ex) {
-			// The fallback queue is full. Unacknowledged messages are retransmitted
-			// later.
+			// Drop the frame, because the fallback queue is full. Unacknowledged messages
+			// are retransmitted later.
 		}
 	}
 
@@ -250,10 +251,12 @@ final class Peer {
 	}
 
 	/**
-	 * Send the messages of a held lane, if possible. A backlog that does not shrink may
-	 * contain a lost message. The fallback takes so long to notice the loss that the
-	 * other member would miss the held heartbeats. In that case the held messages are
-	 * sent through the fallback too, which keeps their order.
+	 * Send the messages of a held lane with sequence numbers, if the fallback has
+	 * delivered all earlier messages. If the backlog of the fallback has stopped
+	 * shrinking, send the held messages through the fallback instead, which also keeps
+	 * their order. Waiting longer is not safe: the backlog may contain a lost message,
+	 * and the fallback notices a loss so late that the other member would miss the
+	 * heartbeats among the held messages.
 	 */
 	private void release(OutboundLane outbound) {
 		int backlog = this.messaging.fallback().backlog(this.member, outbound.lane);
@@ -362,7 +365,7 @@ final class Peer {
 				case MESSAGE, RECEIVED -> this.outgoing.acknowledged(packet.received());
 				case BYE -> endSession(false);
 				case UNKNOWN -> {
-					// This kind is sent only through the fallback
+					// Ignore it, because this kind is sent only through the fallback
 				}
 			}
 		}
@@ -380,8 +383,8 @@ final class Peer {
 	void receivedFromFallback(FallbackFrame message) {
 		Link silent;
 		synchronized (this) {
-			// The other member uses the fallback only if it has no connection, so an idle
-			// connection must be broken
+			// Abandon the connection if it is idle. It must be broken, because the other
+			// member uses the fallback only if it has no connection
 			silent = this.stalls.isLinkIdle() ? this.link : null;
 		}
 		if (silent != null) {
@@ -390,8 +393,9 @@ final class Peer {
 		synchronized (this) {
 			if (message.isRefusal()) {
 				if (message.to() == this.messaging.incarnation() && !this.greeted && this.remoteIncarnation != 0) {
-					// If the remote hub has restarted, its predecessor may have received
-					// the unacknowledged messages, so they must not be sent again
+					// Resend the unacknowledged messages only if the remote hub is still
+					// the same incarnation. If it has restarted, its predecessor may have
+					// received them
 					endSession(message.from() == this.remoteIncarnation);
 				}
 				return;
@@ -513,8 +517,8 @@ final class Peer {
 		}
 		else {
 			if (this.remoteIncarnation != 0 && hello.incarnation() != this.remoteIncarnation) {
-				// The unacknowledged messages were meant for the previous incarnation of
-				// the remote hub, which may have received them
+				// Discard the unacknowledged messages, because they were meant for the
+				// previous incarnation of the remote hub, which may have received them
 				this.outgoing.clear();
 			}
 			this.remoteIncarnation = hello.incarnation();
@@ -581,8 +585,9 @@ final class Peer {
 	}
 
 	/**
-	 * End the session and return to messages without sequence numbers, because the remote
-	 * hub no longer knows the sequence.
+	 * Forget the incarnation id and the sequence numbers of the remote hub, because that
+	 * hub has closed or no longer knows them. Until the next handshake, messages are sent
+	 * through the fallback without sequence numbers.
 	 * @param resend whether to resend the unacknowledged messages. Must be {@code false}
 	 * if they may have been delivered
 	 */

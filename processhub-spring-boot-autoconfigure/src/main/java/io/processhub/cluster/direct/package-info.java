@@ -21,9 +21,9 @@
  * retransmitted on the next connection, or through the fallback after 200 ms. The
  * receiver restores their order and drops duplicates ({@code Peer},
  * {@code InboundSequencer}).</li>
- * <li>A connection is closed if nothing arrives on it for 3 seconds while messages are
- * unacknowledged, or if it is idle while the other node uses the fallback. Messages that
- * the fallback loses are retransmitted ({@code StallDetector}).</li>
+ * <li>A connection is closed if nothing arrives on it for 1 to 3 seconds while messages
+ * are unacknowledged, or if it is idle while the other node uses the fallback. Messages
+ * that the fallback loses are retransmitted ({@code StallDetector}).</li>
  * <li>Messages that were sent without a sequence number must not be overtaken, so the
  * first numbered messages are held until the earlier ones have been delivered
  * ({@code OutboundWindow.hold}). Whenever the fallback makes no progress for 200 ms, for

@@ -24,10 +24,11 @@ import org.springframework.util.Assert;
 /**
  * Submits entry processors that succeed only if all backups have run them.
  * <p>
- * {@code IMap.submitToKey} also reports success if a backup does not reply in time, if
- * any member leaves while the backup is awaited, or if the partition has no backup at the
- * moment. Hazelcast's property that covers the first case would also apply to the maps of
- * the application, so this class builds the invocation itself.
+ * {@code IMap.submitToKey} is not sufficient, because it reports success even if a backup
+ * does not reply in time, if any member leaves while the backup is awaited, or if the
+ * partition has no backup at the moment. Hazelcast has a property that makes the first
+ * case fail, but it would also apply to the maps of the application, so this class builds
+ * the invocation itself.
  */
 final class BackedUpSubmitter {
 

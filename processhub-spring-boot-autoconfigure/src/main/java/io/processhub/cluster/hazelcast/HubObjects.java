@@ -114,10 +114,11 @@ public final class HubObjects {
 	}
 
 	/**
-	 * Configure a hub whose id contains an '@'. Hazelcast treats the rest of such a name
-	 * as a partition key, and looks up the configuration by the part before the '@', so
-	 * no wildcard pattern matches. This method adds the configuration that would have
-	 * matched under that base name, which all objects of the hub share.
+	 * Configure a hub whose id contains an '@'. Hazelcast treats the part of an object
+	 * name after the '@' as a partition key, and looks up the configuration by the part
+	 * before it, the base name. No wildcard pattern matches that base name. This method
+	 * therefore looks up the configuration as if the id had no '@', and adds it under the
+	 * base name, which all objects of the hub share.
 	 */
 	private static void configureByBaseName(Config config, String hub) {
 		String base = StringPartitioningStrategy.getBaseName(directory(hub));

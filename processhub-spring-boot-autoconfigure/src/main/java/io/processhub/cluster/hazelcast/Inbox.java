@@ -42,7 +42,7 @@ public final class Inbox {
 	private final ThreadLocal<@Nullable Boolean> receivingReplies = new ThreadLocal<>();
 
 	/**
-	 * The batches that are being handled and have not returned their result yet.
+	 * The reply collectors of the batches that are still being handled.
 	 */
 	private final Set<ReplyCollector> collectors = ConcurrentHashMap.newKeySet();
 
@@ -121,7 +121,7 @@ public final class Inbox {
 
 	/**
 	 * Return whether the calling thread is a Hazelcast thread that is delivering replies.
-	 * Such a thread must not send.
+	 * Such a thread must not send batches itself.
 	 */
 	public boolean isReceivingReplies() {
 		return this.receivingReplies.get() != null;

@@ -111,10 +111,11 @@ public final class MapDirectory implements Directory {
 	}
 
 	/**
-	 * Return whether this member has received its share of the partitions. Right after a
-	 * member has joined, Hazelcast reports the cluster as safe because no migration has
-	 * started yet. Any partition counts, not only one that contains a slot, because some
-	 * members of a large cluster own no slots.
+	 * Return whether this member owns at least one partition, or cannot expect to own
+	 * any. This check is needed because right after a member has joined, Hazelcast
+	 * reports the cluster as safe although no migration has started yet. Any partition
+	 * counts, not only one that contains a slot, because some members of a large cluster
+	 * own no slots.
 	 */
 	private boolean hasShare() {
 		Set<Partition> partitions = this.partitionService.getPartitions();

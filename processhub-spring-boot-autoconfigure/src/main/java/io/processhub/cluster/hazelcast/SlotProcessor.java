@@ -21,8 +21,9 @@ import io.processhub.directory.SlotCommand;
 
 /**
  * An entry processor that executes a command on a slot. The owner of the slot rejects a
- * change that its sender prepared on the other side of a network partition. Changes that
- * the owner applies are also applied to the backups.
+ * change that carries the id of a member outside its cluster, because such a change was
+ * prepared on the other side of a network partition. Changes that the owner applies are
+ * also applied to the backups.
  */
 public class SlotProcessor
 		implements EntryProcessor<Integer, SlotHolder, byte[]>, DataSerializable, HazelcastInstanceAware {

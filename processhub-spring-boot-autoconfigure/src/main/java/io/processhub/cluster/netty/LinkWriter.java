@@ -158,7 +158,8 @@ final class LinkWriter {
 			}
 		}
 		catch (IOException ex) {
-			// The event loop will hit the same error and report it
+			// Leave the packet to the event loop, which will hit the same error and
+			// report it
 			return false;
 		}
 		this.current = null;

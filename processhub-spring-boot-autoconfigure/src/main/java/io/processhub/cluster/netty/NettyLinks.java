@@ -47,8 +47,8 @@ public final class NettyLinks implements Links {
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
-	 * The number of event loops. One thread can serve many connections, and each
-	 * additional thread reduces the batch size.
+	 * The number of event loops. It is small because one thread can serve many
+	 * connections, and more threads would each write smaller batches.
 	 */
 	private static final int THREADS = Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 4));
 
@@ -67,8 +67,8 @@ public final class NettyLinks implements Links {
 	/**
 	 * Create an instance that does not accept connections until {@link #listen} is
 	 * called.
-	 * @param tls the TLS settings, which apply to all connections regardless of their
-	 * mode, or {@code null} for plain text
+	 * @param tls the TLS settings, or {@code null} for plain text. If present, all
+	 * connections use TLS, even if the TLS mode allows plain text
 	 */
 	public NettyLinks(@Nullable NodeTls tls) {
 		this.tls = tls;

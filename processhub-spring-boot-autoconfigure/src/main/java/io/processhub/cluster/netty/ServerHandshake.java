@@ -67,7 +67,8 @@ final class ServerHandshake extends Handshake {
 			return;
 		}
 		if (!request.server().equals(hub.contacts().local()) || !hub.contacts().isMember(request.client())) {
-			// One of the two members has not seen the latest membership change yet
+			// Close without an explicit refusal, because the client or this member may
+			// just not have seen the latest membership change yet
 			context.close();
 			return;
 		}

@@ -28,12 +28,13 @@ final class TlsHandlers {
 
 	static void add(Channel channel, NodeTls tls, boolean client) {
 		SslHandler handler = new SslHandler(tls.engine(client));
-		// The timeout of the hub's handshake, which follows, covers both handshakes
+		// Disable Netty's timeout, because the timeout of the Handshake handler that
+		// follows also covers the TLS handshake
 		handler.setHandshakeTimeoutMillis(0);
 		handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MILLIS);
 		handler.handshakeFuture().addListener((handshake) -> {
-			// A plain-text peer causes a different exception. That is not logged, because
-			// it is normal while a cluster migrates to TLS
+			// Log only an SSLHandshakeException. A plain-text peer causes a different
+			// exception, which is normal while a cluster migrates to TLS
 			if (handshake.cause() instanceof SSLHandshakeException refusal) {
 				tls.failed(channel.remoteAddress(), NodeTls.reason(refusal));
 			}

@@ -50,8 +50,8 @@ public final class NodeCredentials {
 	}
 
 	SSLEngine engine(boolean client) {
-		// An engine without a peer address never resumes a session, so every connection
-		// validates the certificates
+		// Create the engine without a peer address, so that it never resumes a session
+		// and every connection validates the certificates
 		SSLEngine engine = this.context.createSSLEngine();
 		engine.setUseClientMode(client);
 		engine.setSSLParameters(this.parameters);

@@ -42,7 +42,7 @@ public final class PeerNameTrustManager extends X509ExtendedTrustManager {
 	 * @param managers the trust managers that perform all other checks
 	 */
 	public static TrustManager[] require(String name, TrustManager[] managers) {
-		// An SSLContext uses only the first trust manager
+		// Wrap only the first trust manager, because an SSLContext uses no other
 		Assert.isTrue(managers.length > 0 && managers[0] instanceof X509ExtendedTrustManager,
 				"A peer name needs an X509ExtendedTrustManager");
 		return new TrustManager[] { new PeerNameTrustManager((X509ExtendedTrustManager) managers[0], name) };

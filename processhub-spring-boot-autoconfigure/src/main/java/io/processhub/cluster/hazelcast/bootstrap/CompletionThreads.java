@@ -28,15 +28,15 @@ final class CompletionThreads {
 	private static final Log logger = LogFactory.getLog(CompletionThreads.class);
 
 	/**
-	 * The pool is large, so that a blocking task does not delay others. Tasks may block,
-	 * because they would otherwise have a thread of their own.
+	 * The maximum size of the pool. It is large because tasks that expect a thread of
+	 * their own may block, and must not delay other tasks.
 	 */
 	private static final int MAX = 64;
 
 	/**
-	 * The pool outlives the application, so it must not refer to classes of this library.
-	 * Its threads time out quickly, because they retain the class loader of the thread
-	 * that started them.
+	 * How long an idle thread is kept. The time is short because a thread retains the
+	 * class loader of the thread that started it, and the pool outlives the application.
+	 * For the same reason, the pool must not refer to classes of this library.
 	 */
 	private static final long KEEP_ALIVE_SECONDS = 1;
 

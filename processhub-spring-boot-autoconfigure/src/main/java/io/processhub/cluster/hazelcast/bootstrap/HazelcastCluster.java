@@ -84,8 +84,8 @@ public final class HazelcastCluster implements AutoCloseable {
 		this.direct = direct;
 		this.memory = memory;
 		this.contact = (direct != null) ? DirectPort.open(instance, direct) : null;
-		// A hub cannot work without its member, so close the direct connections, which
-		// would make it appear alive to other nodes
+		// Close the direct connections when the member shuts down. Its hubs cannot work
+		// without it, but open connections would make them appear alive to other nodes
 		this.lifecycle = (direct != null) ? instance.getLifecycleService().addLifecycleListener((event) -> {
 			if (event.getState() == LifecycleState.SHUTTING_DOWN) {
 				direct.links().close();

@@ -57,7 +57,7 @@ public final class HazelcastClusterConfig {
 	private static final Duration MIN_OPERATION_TIMEOUT = Duration.ofSeconds(10);
 
 	/**
-	 * Hazelcast's default.
+	 * The lower bound for {@link #claimAttempts}, which is Hazelcast's default.
 	 */
 	private static final long MIN_CLAIM_ATTEMPTS = 120;
 
@@ -117,8 +117,8 @@ public final class HazelcastClusterConfig {
 
 	private static void disableUnusedFeatures(Config config) {
 		config.setProperty("hazelcast.phone.home.enabled", "false");
-		// With its shutdown hook, Hazelcast would stop before the processes have been
-		// migrated
+		// Disable Hazelcast's shutdown hook, which would stop the member before the
+		// processes have been migrated
 		config.setProperty("hazelcast.shutdownhook.enabled", "false");
 		config.setProperty("hazelcast.health.monitoring.level", "OFF");
 		config.getJetConfig().setEnabled(false);
@@ -159,12 +159,13 @@ public final class HazelcastClusterConfig {
 		if (networkInterface != null || settings.discovery() == Discovery.KUBERNETES) {
 			config.setProperty("hazelcast.socket.bind.any", "false");
 		}
-		// The advanced network configuration ignores the property for this timeout.
-		// Without one, an attempt blocks all others to its address for up to two minutes.
+		// Set the connect timeout on the endpoint, because the advanced network
+		// configuration ignores the property. Without a timeout, one attempt blocks all
+		// others to the same address for up to two minutes.
 		endpoint.setSocketConnectTimeoutSeconds(connectTimeoutSeconds(settings.detection()));
-		// Hazelcast leaks a socket that it fails to bind, and it retries thousands of
-		// times per second once the local address is gone, for example after a network
-		// was detached
+		// Do not bind outgoing sockets. Hazelcast leaks a socket that it fails to bind,
+		// and it retries thousands of times per second once the local address is gone,
+		// for example after a network was detached
 		config.setProperty("hazelcast.socket.client.bind", "false");
 		JoinConfig join = network.getJoin();
 		join.getAutoDetectionConfig().setEnabled(false);
@@ -182,9 +183,10 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Return the timeout of a connection attempt. Each timeout counts as a fault of the
-	 * other member, and these faults must not remove that member before the heartbeat
-	 * timeout would.
+	 * Return the timeout of a connection attempt. Hazelcast counts each timeout as a
+	 * fault of the other member, and removes that member after too many faults. The
+	 * timeout is chosen so that this does not happen before the heartbeat timeout
+	 * expires.
 	 */
 	private static int connectTimeoutSeconds(Detection detection) {
 		long share = detection.maxNoHeartbeat().toSeconds() / (detection.connectionMonitorMaxFaults() + 1L);
@@ -198,9 +200,9 @@ public final class HazelcastClusterConfig {
 			.addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(discovery));
 		config.setProperty("hazelcast.discovery.enabled", "true");
 		config.addListenerConfig(new ListenerConfig(JoinGuard.listener(discovery)));
-		// If two members suspect each other for one more heartbeat, the oldest member
-		// removes one of them. This is enabled only with this discovery, which keeps the
-		// removed member from rejoining too early (see MergePrecheck).
+		// Let the oldest member remove one of two members that cannot reach each other,
+		// after one more heartbeat. Enable that only with OpenPortDiscovery, whose
+		// MergePrecheck keeps the removed member from rejoining too early.
 		config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "1");
 	}
 
@@ -249,8 +251,9 @@ public final class HazelcastClusterConfig {
 		config.setProperty("hazelcast.merge.next.run.delay.seconds", seconds(detection.mergeNextRunDelay()));
 		config.setProperty("hazelcast.mastership.claim.timeout.seconds",
 				String.valueOf(claimAttempts(detection.heartbeatInterval())));
-		// A joining member waits for its connections to all others. After this time the
-		// failure detection has removed either this member or the unreachable one.
+		// Limit how long a joining member waits for its connections to all others. After
+		// twice the heartbeat timeout, the failure detection has removed either the
+		// joining member or the unreachable one.
 		config.setProperty("hazelcast.connect.all.wait.seconds", seconds(detection.maxNoHeartbeat().multipliedBy(2)));
 		// Limit how long a change waits for the acknowledgement of a backup that has died
 		config.setProperty("hazelcast.operation.backup.timeout.millis", "1000");
@@ -262,8 +265,9 @@ public final class HazelcastClusterConfig {
 	 * Limit the wait for an operation that was lost. Hazelcast drops the packets for a
 	 * member to which it has no connection, and does not resend them if the member stays
 	 * in the cluster. By default a lost operation fails after two minutes, and a lost
-	 * migration blocks its partition for six. With these settings both fail after twice
-	 * the timeout. An operation that is running sends heartbeats, and may take longer.
+	 * migration blocks its partition for six minutes. With these settings, both fail
+	 * after twice the heartbeat timeout, but not before 20 seconds. An operation that is
+	 * running sends heartbeats, and may take longer.
 	 */
 	private static void operationTimeouts(Config config, Duration maxNoHeartbeat) {
 		Duration timeout = Duration.ofMillis(Math.max(MIN_OPERATION_TIMEOUT.toMillis(), maxNoHeartbeat.toMillis()));
@@ -272,24 +276,25 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Return how often an operation is retried. The retries must outlast the failure
-	 * detection and the reassignment of partitions that follows it, but not by much: a
-	 * member does not begin a merge before the operations of its previous merge have
-	 * ended, and those cannot succeed if their target has left the frozen cluster.
+	 * Return how many times an operation is retried. The retries must outlast the failure
+	 * detection and the reassignment of partitions that follows it. They should not last
+	 * much longer, because they can delay a merge: a member does not begin a merge before
+	 * the operations of its previous merge have ended, and those cannot succeed if their
+	 * target has left while the cluster was frozen.
 	 */
 	private static long retries(Duration maxNoHeartbeat) {
 		return Math.max(MIN_RETRY_TIME.toMillis(), 3 * maxNoHeartbeat.toMillis()) / RETRY_DELAY.toMillis();
 	}
 
 	/**
-	 * Return how often a new master repeats its mastership claim. When the oldest member
-	 * fails, the next oldest asks the others to accept it as the master. A member that
-	 * has not detected the failure yet refuses, and is asked again after the retry delay.
-	 * If the attempts run out, that member is removed from the cluster although it is
-	 * healthy. Hazelcast uses its timeout property, in seconds, also as the number of
-	 * attempts.
-	 * @param heartbeatInterval the time by which two members may differ in detecting the
-	 * failure of a third
+	 * Return how many times a new master repeats its mastership claim. When the oldest
+	 * member fails, the next oldest asks the others to accept it as the master. A member
+	 * that has not detected the failure yet refuses, and is asked again after the retry
+	 * delay. If the attempts run out, that member is removed from the cluster although it
+	 * is healthy. The result is set as Hazelcast's claim timeout in seconds, because
+	 * Hazelcast also uses that value as the number of attempts.
+	 * @param heartbeatInterval the heartbeat interval, which is the time by which two
+	 * members may differ in detecting the failure of a third
 	 */
 	private static long claimAttempts(Duration heartbeatInterval) {
 		return Math.max(MIN_CLAIM_ATTEMPTS, heartbeatInterval.multipliedBy(3).dividedBy(RETRY_DELAY));
@@ -314,17 +319,20 @@ public final class HazelcastClusterConfig {
 	static void serialization(Config config, List<String> allowed) {
 		JavaSerializationFilterConfig filter = new JavaSerializationFilterConfig();
 		filter.setDefaultsDisabled(true);
-		// Hazelcast sends the exceptions of an operation with Java serialization
+		// Allow common JDK classes, and the exceptions of failed operations, which
+		// Hazelcast sends with Java serialization
 		filter.getWhitelist()
 			.addPrefixes("java.lang.", "java.util.", "java.time.", "java.math.", "[", "com.hazelcast.",
 					"io.processhub.wire.")
-			// Common types of arguments that are bound from configuration properties, and
-			// I/O exceptions
+			// Allow common types of arguments that are bound from configuration
+			// properties, and I/O exceptions
 			.addClasses("java.net.URI", "org.springframework.util.unit.DataSize", "java.io.IOException",
 					"java.io.EOFException", "java.io.NotSerializableException", "java.io.UncheckedIOException");
-		// A transactional handler throws it if the state is refused at the commit
+		// Allow ValueRefusedException, which a transactional handler throws if its state
+		// cannot be serialized at the commit
 		filter.getWhitelist().addClasses("io.processhub.value.ValueRefusedException");
-		// Exceptions that web controllers map to responses, and those of data access
+		// Allow data access exceptions, and the exceptions that web controllers map to
+		// responses
 		filter.getWhitelist()
 			.addPrefixes("org.springframework.dao.", "org.springframework.util.LinkedCaseInsensitiveMap")
 			.addClasses("org.springframework.core.NestedRuntimeException",
@@ -334,8 +342,8 @@ public final class HazelcastClusterConfig {
 					"org.springframework.http.ProblemDetail", "org.springframework.util.LinkedMultiValueMap",
 					"org.springframework.util.MultiValueMapAdapter",
 					"org.springframework.security.access.AccessDeniedException");
-		// Listed individually, because their packages contain classes that are not safe
-		// to deserialize
+		// Allow these exceptions individually, because their packages also contain
+		// classes that are not safe to deserialize
 		filter.getWhitelist()
 			.addClasses("org.springframework.orm.ObjectOptimisticLockingFailureException",
 					"org.springframework.orm.ObjectRetrievalFailureException",

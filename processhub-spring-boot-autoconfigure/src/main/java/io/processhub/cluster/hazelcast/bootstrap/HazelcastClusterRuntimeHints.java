@@ -33,8 +33,8 @@ public final class HazelcastClusterRuntimeHints implements RuntimeHintsRegistrar
 			hints.reflection().registerType(type, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
 		}
 		hints.reflection().registerType(PartitionStateManagerImpl.class, MemberCategory.ACCESS_DECLARED_FIELDS);
-		// The exception of a failed operation is serialized and returned to the calling
-		// member
+		// Register WireException, because Hazelcast returns the exception of a failed
+		// operation to the calling member with Java serialization
 		hints.reflection().registerJavaSerialization(WireException.class);
 	}
 

@@ -30,19 +30,22 @@ import io.processhub.cluster.hazelcast.MemberAddresses;
 import io.processhub.cluster.hazelcast.tls.TlsMember;
 
 /**
- * Keeps other programs in the searched port range from blocking a join. A member that
- * finds no cluster creates one only with the consent of every open port, so Hazelcast
- * waits five minutes for a port that does not speak its protocol, and then shuts the
- * member down.
+ * Prevents other programs that listen in the searched port range from blocking the join
+ * of a member. A member that finds no cluster creates one only after every open port has
+ * replied. Hazelcast therefore waits five minutes for a port that does not speak its
+ * protocol, and then shuts the member down.
  * <p>
- * The guard probes the ports that do not complete Hazelcast's handshake, and puts them on
- * the temporary blacklist of the join. A later handshake removes them from it again. A
- * port is skipped at once if its reaction proves that it is not a member. A silent port
- * may belong to a suspended member, and skipping that would create a second cluster. It
- * is therefore skipped only after twice the failure detection time, and never during the
- * start if a member is {@linkplain OpenPortDiscovery#expectsMemberAt expected there}. A
- * running member that rejoins does skip such a port, because it would be shut down
- * otherwise, and it merges when the other member resumes.
+ * The guard probes the ports that do not complete Hazelcast's handshake, and skips them
+ * by adding them to the temporary blacklist of the join. A later handshake removes a port
+ * from that list again. A port is skipped at once if its reaction proves that it is not a
+ * member.
+ * <p>
+ * A port that does not reply may belong to a suspended member, and skipping it would then
+ * create a second cluster. Such a port is skipped only after twice the heartbeat timeout.
+ * A starting member never skips it if another member is
+ * {@linkplain OpenPortDiscovery#expectsMemberAt expected there}. A running member that
+ * rejoins skips it even then, because Hazelcast would otherwise shut the member down. The
+ * two clusters merge when the suspended member resumes.
  */
 public final class JoinGuard {
 
@@ -82,7 +85,8 @@ public final class JoinGuard {
 	}
 
 	/**
-	 * Return a listener for the configuration of a member, which guards all its joins.
+	 * Return a listener to add to the configuration of a member. The listener runs a
+	 * guard during every join of that member.
 	 */
 	public static LifecycleListener listener(OpenPortDiscovery discovery) {
 		return new Installer(discovery);
@@ -136,7 +140,7 @@ public final class JoinGuard {
 	}
 
 	/**
-	 * Let the join continue without an address.
+	 * Add an address to the temporary blacklist, so that the join no longer waits for it.
 	 * @return whether the address is skipped for the first time
 	 */
 	private boolean skip(Address address) {
@@ -152,14 +156,15 @@ public final class JoinGuard {
 
 		@Override
 		public void setHazelcastInstance(HazelcastInstance instance) {
-			// Hazelcast passes the instance more than once
+			// Register only one listener, although Hazelcast calls this method more than
+			// once
 			if (instance.getUserContext().putIfAbsent(INSTALLED, true) == null) {
 				instance.getLifecycleService().addLifecycleListener(new Trigger(this.discovery, instance));
 			}
 		}
 
-		// This class is a listener only because listeners receive the instance before it
-		// joins
+		// Ignore the events. This class is a listener only because Hazelcast passes the
+		// instance to listeners before it joins
 		@Override
 		public void stateChanged(LifecycleEvent event) {
 		}
@@ -189,8 +194,8 @@ public final class JoinGuard {
 				this.current = null;
 			}
 			boolean starting = event.getState() == LifecycleEvent.LifecycleState.STARTING;
-			// With TLS no guard is needed, because the address is skipped when the TLS
-			// handshake times out
+			// Start a guard only without TLS. With TLS, an address is already skipped
+			// when its TLS handshake times out
 			if ((starting || event.getState() == LifecycleEvent.LifecycleState.MERGING)
 					&& !TlsMember.connectsWithTls(this.instance)) {
 				start(starting);

@@ -33,8 +33,8 @@ public final class JoinProgress implements HazelcastInstanceAware, LifecycleList
 		this.instance = instance;
 	}
 
-	// This class is a listener only because listeners receive the instance before it
-	// joins
+	// Ignore the events. This class is a listener only because Hazelcast passes the
+	// instance to listeners before it joins
 	@Override
 	public void stateChanged(LifecycleEvent event) {
 	}
@@ -47,8 +47,8 @@ public final class JoinProgress implements HazelcastInstanceAware, LifecycleList
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
-			// The member is shutting down, or this version of Hazelcast has different
-			// internals
+			// Use the generic description, because the member is shutting down, or this
+			// version of Hazelcast has different internals
 		}
 		return "its Hazelcast member to start";
 	}

@@ -28,7 +28,8 @@ import io.processhub.cluster.hazelcast.MemberAddresses;
  */
 public final class JoinRejectionDetector implements HazelcastInstanceAware, LifecycleListener, LogListener {
 
-	// The wording depends on the Hazelcast version of the rejecting member
+	// Match both wordings, because the log message depends on the Hazelcast version of
+	// the rejecting member
 	private static final Pattern VERSIONS = Pattern
 		.compile("version (\\S+) is (?:not compatible|incompatible) with (?:the requested )?cluster version ([\\d.]+)");
 
@@ -73,8 +74,8 @@ public final class JoinRejectionDetector implements HazelcastInstanceAware, Life
 		}
 	}
 
-	// Synchronized because several threads log the rejection, and the first one to return
-	// clears the address of the master
+	// Synchronized because several threads log the rejection. As soon as one of them
+	// returns, Hazelcast clears the address of the master, which is needed here
 	@Override
 	public synchronized void log(LogEvent logEvent) {
 		Matcher matcher = VERSIONS.matcher(String.valueOf(logEvent.getLogRecord().getMessage()));

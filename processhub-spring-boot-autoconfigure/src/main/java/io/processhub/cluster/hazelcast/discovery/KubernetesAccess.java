@@ -41,7 +41,7 @@ public final class KubernetesAccess {
 	private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
 	/**
-	 * How often a request at startup is retried after HTTP 429 (Too Many Requests).
+	 * How many times a request at startup is retried after HTTP 429 (Too Many Requests).
 	 */
 	private static final int MAX_THROTTLE_RETRIES = 10;
 

@@ -48,9 +48,9 @@ public final class KubernetesDiscovery {
 	}
 
 	/**
-	 * Disable Hazelcast's Kubernetes discovery again if a customizer has enabled it along
-	 * with its settings. Those settings still apply, and a member would not start with
-	 * both discoveries.
+	 * Disable Hazelcast's own Kubernetes discovery if a customizer has enabled it while
+	 * ProcessHub's is in use, because a member would not start with both. The Kubernetes
+	 * settings that the customizer has made still apply.
 	 */
 	public static void disableBuiltInDiscovery(Config config) {
 		if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::usesKubernetes)) {

@@ -49,8 +49,8 @@ record KubernetesHttp(String url, String token, String certificate) {
 	 */
 	ApiResponse get(String path) {
 		try {
-			// Unlike HttpClient, HttpURLConnection starts no threads, and its read
-			// timeout also covers the body
+			// Use HttpURLConnection instead of HttpClient, because it starts no threads,
+			// and its read timeout also covers the body
 			HttpURLConnection connection = (HttpURLConnection) URI.create(this.url + path).toURL().openConnection();
 			try {
 				return execute(connection);

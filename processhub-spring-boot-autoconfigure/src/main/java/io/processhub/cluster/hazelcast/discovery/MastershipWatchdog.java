@@ -20,13 +20,15 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a member from following a silent master forever.
+ * Prevents a member from waiting forever for an unresponsive master, which is Hazelcast's
+ * term for the oldest member.
  * <p>
- * A member claims the mastership if it suspects all older members, but Hazelcast checks
- * that condition only when a suspicion is raised. If a delayed member list removes the
- * last older member that was not suspected, no further suspicion is raised. The member
- * then neither claims the mastership nor merges, because only a master searches for other
- * clusters. The watchdog repeats the suspicion of a master that stays silent.
+ * A member takes over as master if it suspects all older members of being dead, but
+ * Hazelcast checks that condition only when a new suspicion is raised. If a delayed
+ * member list removes the last older member that was not suspected, the condition becomes
+ * true without being checked. The member then neither becomes the master nor merges,
+ * because only a master searches for other clusters. The watchdog triggers the check by
+ * suspecting the unresponsive master again.
  */
 final class MastershipWatchdog {
 

@@ -85,9 +85,9 @@ final class MemberHosts {
 	}
 
 	/**
-	 * Return whether the configuration designates a candidate as the address of a member,
-	 * rather than as one port of a range. The first port of another host counts, because
-	 * a member listens there unless that port is taken.
+	 * Return whether the configuration names an address specifically as that of a member,
+	 * rather than as one port of a range to search. The first port of the range on
+	 * another host also counts, because a member listens there unless that port is taken.
 	 */
 	boolean isDesignated(Address candidate) {
 		return this.designated.contains(candidate);

@@ -35,11 +35,13 @@ import io.processhub.cluster.direct.PollingWait;
 import io.processhub.cluster.hazelcast.MemberAddresses;
 
 /**
- * Prevents a merge into a cluster unless this member reaches all members of that cluster.
+ * Prevents a merge into another cluster unless this member reaches all members of that
+ * cluster.
  * <p>
- * Hazelcast resolves a partial partition by removing a member, but merges as soon as the
- * oldest members of two clusters reach each other. The removed member would return within
- * seconds and block the cluster again, for as long as the fault lasts.
+ * If only some members cannot reach each other, Hazelcast removes one of them from the
+ * cluster. However, it merges two clusters as soon as their oldest members reach each
+ * other. Without this check, the removed member would therefore return within seconds and
+ * block the cluster again, for as long as the network fault lasts.
  * <p>
  * The check uses Hazelcast's own merge validation request, which members accept from
  * outside of their cluster. The oldest member replies with its member list, and all
@@ -91,7 +93,8 @@ final class MergePrecheck {
 		Set<Address> unreachable = new HashSet<>();
 		replies.forEach((address, reply) -> reply.ifPresent((other) -> {
 			Set<Address> missing = new HashSet<>();
-			// A smaller cluster merges into this one, so it performs this check itself
+			// Skip the check if the other cluster is smaller, because it then merges into
+			// the local cluster and performs the check itself
 			if (other.getDataMemberCount() >= local.getDataMemberCount()) {
 				missing.addAll(other.getMemberAddresses());
 				missing.removeAll(local.getMemberAddresses());
@@ -160,8 +163,9 @@ final class MergePrecheck {
 	}
 
 	/**
-	 * Close a silent connection, because TCP's retransmission backoff could keep it
-	 * silent for minutes after the network has recovered.
+	 * Close a connection on which no reply has arrived, unless it leads to a member of
+	 * the local cluster. TCP's retransmission backoff could otherwise block it for
+	 * minutes after the network has recovered.
 	 */
 	private void discard(Node node, Address address, Connection connection) {
 		if (node.getClusterService().getMember(address) == null) {
@@ -170,9 +174,10 @@ final class MergePrecheck {
 	}
 
 	/**
-	 * Close connections whose handshake has not been answered. Hazelcast makes no other
-	 * attempt while one is open, and never notices that the other end has been reset,
-	 * because it sends nothing more.
+	 * Close the connections to an address whose handshake has received no reply.
+	 * Hazelcast makes no new attempt while such a connection is open. It also never
+	 * notices that the other end has been reset, because it sends nothing more on the
+	 * connection.
 	 */
 	private void discardStalledHandshakes(Node node, ServerConnectionManager connections, Address address) {
 		long limit = System.currentTimeMillis() - REPLY_TIMEOUT.toMillis();

@@ -47,8 +47,8 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
 	/**
-	 * How long a port is assumed to stay open without being probed again. An open port
-	 * may belong to another cluster, which logs every connection.
+	 * How long a port is assumed to stay open without being probed again. Probes are rare
+	 * because the port may belong to another cluster, which logs every connection.
 	 */
 	private static final Duration OPEN_PORT_TTL = Duration.ofSeconds(60);
 
@@ -125,8 +125,8 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	/**
-	 * Return whether a member is expected at an address, because the configuration
-	 * designates it, or because a member on this machine has labelled the port.
+	 * Return whether a member is expected at an address, because the configuration names
+	 * that address, or because a {@link PortLabel} assigns the port to the given cluster.
 	 */
 	boolean expectsMemberAt(Address address, Address local, String cluster) {
 		try {
@@ -140,8 +140,9 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	/**
-	 * Return whether other members on this machine need a label to recognize the port of
-	 * a suspended member, and no {@link LocalCluster} provides it.
+	 * Return whether the caller must create a {@link PortLabel} for the member. Members
+	 * that search a port range need the label to distinguish a suspended member from
+	 * another program. A {@link LocalCluster} creates the label itself.
 	 */
 	public boolean needsLabel() {
 		return this.hosts.searchesRanges() && this.cluster == null;

@@ -71,7 +71,7 @@ final class OpenPortScanner {
 			}
 		}
 		catch (IOException ex) {
-			// The address is unreachable, or its port is closed
+			// Skip the address, because it is unreachable or its port is closed
 		}
 	}
 
@@ -82,7 +82,7 @@ final class OpenPortScanner {
 			}
 		}
 		catch (IOException ex) {
-			// The address is unreachable, or its port is closed
+			// Skip the address, because it is unreachable or its port is closed
 		}
 	}
 

@@ -104,7 +104,8 @@ public final class PortLabel implements AutoCloseable {
 			}
 		}
 		catch (OverlappingFileLockException ex) {
-			// Another member in this JVM holds the lock
+			// The port cannot be claimed, because another member in this JVM holds the
+			// lock
 		}
 		channel.close();
 		return null;

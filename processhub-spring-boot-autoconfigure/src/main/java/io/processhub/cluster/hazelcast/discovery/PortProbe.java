@@ -104,7 +104,7 @@ final class PortProbe implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			// Nothing is left to release
+			// Ignore the failure, because the channel is no longer needed
 		}
 	}
 

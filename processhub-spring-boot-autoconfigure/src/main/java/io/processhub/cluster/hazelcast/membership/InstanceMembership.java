@@ -189,7 +189,8 @@ public final class InstanceMembership implements Membership {
 
 	private Duration time(HazelcastProperty property) {
 		long millis = new HazelcastProperties(this.instance.getConfig()).getMillis(property);
-		// Hazelcast applies the same default to a heartbeat interval that is not positive
+		// Use one second if the value is not positive, as Hazelcast does for the
+		// heartbeat interval
 		return (millis > 0) ? Duration.ofMillis(millis) : Duration.ofSeconds(1);
 	}
 

@@ -54,7 +54,8 @@ final class MemberRejoin {
 			UUID current = cluster.getThisUuid();
 			Object leaving = userContext.get(IN_PROGRESS);
 			if (leaving != null) {
-				// A member that has joined again is only merging its data
+				// A rejoin is already in progress. Return false if the member has joined
+				// under its new UUID, because it is then only merging its data
 				return leaving.equals(current) || !cluster.isJoined();
 			}
 			if (OpenPortDiscovery.of(instance.getConfig()).isEmpty() || !isStable(cluster, heartbeatTimeout)) {
@@ -62,8 +63,8 @@ final class MemberRejoin {
 			}
 			if (userContext.putIfAbsent(IN_PROGRESS, current) == null) {
 				Thread thread = new Thread(() -> rejoin(cluster, userContext), "processhub-rejoin");
-				// Hazelcast's I/O threads are restarted from this thread, and inherit its
-				// daemon flag
+				// Use a non-daemon thread, because Hazelcast's I/O threads are restarted
+				// from it and inherit its daemon flag
 				thread.setDaemon(false);
 				thread.start();
 			}
@@ -86,7 +87,8 @@ final class MemberRejoin {
 
 	private static void rejoin(ClusterServiceImpl cluster, Map<String, Object> userContext) {
 		try {
-			// Without a target, the member finds the cluster by its discovery
+			// Pass no target address, so that the member finds the cluster through its
+			// discovery
 			cluster.merge(null);
 			refreshQueryPartitions(cluster.getNodeEngine());
 		}
@@ -99,14 +101,14 @@ final class MemberRejoin {
 	}
 
 	/**
-	 * Make queries of maps read the partitions that the member owns now. Hazelcast caches
-	 * that set and refreshes it only after a migration. If all members rejoin at once,
-	 * the partitions can be assigned anew without any migration, and the queries of the
-	 * application would miss entries from then on.
+	 * Refresh Hazelcast's cache of the partitions that this member owns, which map
+	 * queries use. Hazelcast itself refreshes it only after a migration. If all members
+	 * rejoin at once, the partitions can be reassigned without any migration, and the
+	 * queries of the application would miss entries from then on.
 	 */
 	private static void refreshQueryPartitions(NodeEngine nodeEngine) {
 		try {
-			// Waits until each partition has an owner
+			// Call this method only because it blocks until each partition has an owner
 			nodeEngine.getPartitionService().getMemberPartitionsMap();
 			MapService maps = nodeEngine.getService(MapService.SERVICE_NAME);
 			maps.getMapServiceContext().refreshCachedOwnedPartitions();

@@ -71,8 +71,8 @@ public final class MemberZones implements MemberGroupFactory, HazelcastInstanceA
 			String zone = of(member);
 			groups.computeIfAbsent((zone != null) ? zone : member, (key) -> new DefaultMemberGroup()).addMember(member);
 		}
-		// With a single group there would be no backups at all, so use one group per
-		// member in that case
+		// Use one group per member unless there are several zones, because a single group
+		// would get no backups at all
 		return (groups.size() > 1 && groups.size() < members.size()) ? groups.values()
 				: new SingleMemberGroupFactory().createMemberGroups(members);
 	}
@@ -82,7 +82,7 @@ public final class MemberZones implements MemberGroupFactory, HazelcastInstanceA
 	public void setHazelcastInstance(HazelcastInstance instance) {
 		PartitionGroupConfig groups = instance.getConfig().getPartitionGroupConfig();
 		if (groups.isEnabled() && groups.getGroupType() != MemberGroupType.PER_MEMBER) {
-			// The application has configured its own partition groups
+			// Keep the partition groups that the application has configured
 			return;
 		}
 		try {
@@ -96,8 +96,8 @@ public final class MemberZones implements MemberGroupFactory, HazelcastInstanceA
 		}
 	}
 
-	// This class is a listener only because listeners receive the instance before it
-	// joins
+	// Ignore the events. This class is a listener only because Hazelcast passes the
+	// instance to listeners before it joins
 	@Override
 	public void stateChanged(LifecycleEvent event) {
 	}

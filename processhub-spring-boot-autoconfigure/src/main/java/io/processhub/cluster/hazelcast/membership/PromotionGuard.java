@@ -22,7 +22,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a promotion of backups, once it has begun on this member, also ends.
+ * Makes sure that a promotion, in which Hazelcast makes this member the owner of
+ * partitions whose backups it holds, does not stop halfway.
  * <p>
  * Hazelcast runs a promotion in three stages, and only the last one releases the permit
  * that every later promotion needs. If a stage does not run, the partitions remain

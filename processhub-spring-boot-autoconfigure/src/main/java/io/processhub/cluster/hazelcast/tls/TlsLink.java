@@ -56,8 +56,9 @@ public final class TlsLink {
 	private final AtomicReference<Phase> phase;
 
 	/**
-	 * Completes with whether data has arrived before the handshake timeout. Hazelcast
-	 * itself would leave a silent connection open.
+	 * Completes with {@code true} when application data arrives, or with {@code false}
+	 * when the handshake timeout expires first. The connection is then closed, because
+	 * Hazelcast itself would leave it open.
 	 */
 	private final CompletableFuture<Boolean> authenticated = new CompletableFuture<>();
 
@@ -139,8 +140,9 @@ public final class TlsLink {
 	}
 
 	/**
-	 * Close the connection because its engine is closed. During the handshake, the
-	 * outbound handler may have caused that, and may still have to send its alert.
+	 * Close the connection because its {@code SSLEngine} is closed. During the handshake
+	 * the close is delayed, because the outbound handler may have closed the engine and
+	 * may still have to send its TLS alert.
 	 */
 	void ended() {
 		String reason = "the peer has ended TLS";
@@ -203,9 +205,11 @@ public final class TlsLink {
 		this.phase.set(Phase.FAILED);
 		if (!this.channel.isClosed()
 				&& this.channel.attributeMap().get(ServerConnection.class) instanceof ServerConnection connection) {
-			// Hazelcast logs any other type of exception with a stack trace
+			// Pass an EOFException, because Hazelcast logs any other type of exception
+			// with a stack trace
 			connection.close(reason, new EOFException(reason));
-			// The socket stays open until both selectors have woken up
+			// Wake up both pipelines, because the socket stays open until both their
+			// selectors have run
 			this.channel.outboundPipeline().wakeup();
 			this.channel.inboundPipeline().wakeup();
 		}

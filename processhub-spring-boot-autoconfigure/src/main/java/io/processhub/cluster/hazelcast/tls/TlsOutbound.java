@@ -75,13 +75,13 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 				return HandlerStatus.DIRTY;
 			}
 			if (result.getStatus() == Status.CLOSED) {
-				// The engine has written the alert for a failure that the inbound handler
-				// has just detected. That handler closes the connection.
+				// Stop writing. The engine has just written the alert for a failure that
+				// the inbound handler detected, and that handler closes the connection.
 				return HandlerStatus.BLOCKED;
 			}
-			// A key update may have arrived since the status was read. The engine has
-			// then written the reply to it instead of data, and the inbound handler can
-			// continue.
+			// If no data was consumed, the engine wrote a handshake message, such as the
+			// reply to a key update that has just arrived. Wake up the inbound handler,
+			// which may be waiting for that.
 			if (result.bytesConsumed() == 0) {
 				this.channel.inboundPipeline().wakeup();
 			}

@@ -177,15 +177,17 @@ public final class ExecutorMessaging implements FallbackMessaging {
 	}
 
 	/**
-	 * Send the pending messages, and then stop sending. The wait is needed because this
-	 * node may hold the only copy of a call that it has forwarded, and the caller has
-	 * already been notified of the forwarding.
+	 * Wait briefly until the pending messages have been sent, and then stop sending.
+	 * Without the wait, a call that this node has forwarded could be lost: it may exist
+	 * only in this node's outbox, while its caller has already been notified that it was
+	 * forwarded.
 	 */
 	@Override
 	public void close() {
 		drain(CLOSE_TIMEOUT);
 		this.userContext.remove(HubObjects.inbox(this.hub), this.inbox);
-		// Calls that arrived during the first wait may have been forwarded as well
+		// Wait again, because calls that arrived during the first wait may have been
+		// forwarded as well
 		drain(FINAL_CLOSE_TIMEOUT);
 		this.closed = true;
 		this.membershipRegistration.close();
@@ -313,8 +315,8 @@ public final class ExecutorMessaging implements FallbackMessaging {
 		@SuppressWarnings("unchecked")
 		private CompletionStage<byte @Nullable []> submit(Lane lane, BatchTask task) {
 			IExecutorService executor = Objects.requireNonNull(ExecutorMessaging.this.executors.get(lane));
-			// Cast the future, because Hazelcast's callback variant costs an additional
-			// thread switch
+			// Cast the future to a CompletionStage, because passing a callback to
+			// Hazelcast instead would cost an additional thread switch
 			return (CompletionStage<byte @Nullable []>) executor.submitToMember(task, this.member);
 		}
 

@@ -267,7 +267,8 @@ final class Outbox {
 	 *
 	 * @param messages the maximum number of messages
 	 * @param bytes the maximum number of bytes
-	 * @param memory the budget of the node, which a probing outbox may exceed
+	 * @param memory the memory budget of the node. It does not limit a probing outbox,
+	 * which carries coordination messages
 	 */
 	record Limits(int messages, long bytes, MemoryBudget memory) {
 
@@ -286,7 +287,8 @@ final class Outbox {
 		/**
 		 * Send a batch.
 		 * @param onCompletion the callback to run when the batch has completed or failed
-		 * @return whether the batch is in flight; if not, {@code completed} is not called
+		 * @return whether the batch is in flight; if not, {@code onCompletion} is not
+		 * called
 		 */
 		boolean sendBatch(List<Message> messages, Runnable onCompletion);
 

@@ -65,7 +65,8 @@ final class AllowedClasses {
 	}
 
 	/**
-	 * Return whether Hazelcast's filter accepts a class, on nodes of every release.
+	 * Return whether Hazelcast's deserialization filter accepts a class, so that nodes of
+	 * every release can read it.
 	 */
 	boolean isListed(String name) {
 		if (this.filter == null) {
@@ -81,7 +82,9 @@ final class AllowedClasses {
 	}
 
 	/**
-	 * Return whether a class may occur in a stream that this codec reads itself.
+	 * Return whether a class may occur in a Java serialization stream that the codec
+	 * reads without Hazelcast. This allows more than {@link #isListed}, such as enums and
+	 * declared exceptions.
 	 */
 	boolean isAllowed(Class<?> type) {
 		String name = type.getName();

@@ -71,7 +71,8 @@ abstract sealed class ClassParts {
 
 	/**
 	 * Return the index of the first part with the given name that has not been received
-	 * yet. A field that shadows another one has the lower index.
+	 * yet. Two parts have the same name if a field shadows an inherited one, and the
+	 * field of the subclass then comes first.
 	 * @param received which parts have been received so far
 	 * @return the index, or -1 if no such part is left
 	 */
@@ -204,9 +205,9 @@ abstract sealed class ClassParts {
 		private final @Nullable Constructor<?> constructor;
 
 		/**
-		 * Creates objects without a constructor. Hazelcast's shared cache of these finds
-		 * classes by name, and so confuses those of two class loaders, as after a restart
-		 * by DevTools.
+		 * Creates objects without calling a constructor. Hazelcast's shared cache of
+		 * instantiators is not used, because it is keyed by class name and would confuse
+		 * the classes of two class loaders, as after a restart by DevTools.
 		 */
 		private final Supplier<ObjectInstantiator<?>> allocator;
 
@@ -226,7 +227,8 @@ abstract sealed class ClassParts {
 				return (this.constructor != null) ? this.constructor.newInstance() : this.allocator.get().newInstance();
 			}
 			catch (ReflectiveOperationException ex) {
-				// A constructor that only exists for a framework may throw an exception
+				// Create the object without a constructor, because a no-argument
+				// constructor that only exists for a framework may throw an exception
 				return this.allocator.get().newInstance();
 			}
 		}

@@ -36,7 +36,8 @@ final class ClassTraits {
 		if (!ClassParts.isOfApplication(type) || type.isHidden() || type.isSynthetic() || Proxy.isProxyClass(type)) {
 			return false;
 		}
-		// The fields of these two are only a counter and cached views
+		// Look for fields that JDK superclasses declare. Ignore AbstractList and
+		// AbstractMap, whose only fields are modCount and cached views
 		return hierarchy(type)
 			.filter((each) -> !ClassParts.isOfApplication(each) && each != AbstractList.class
 					&& each != AbstractMap.class)
@@ -85,7 +86,8 @@ final class ClassTraits {
 	}
 
 	/**
-	 * Return the instance fields of a class that the JDK does not declare.
+	 * Return the instance fields of a class and its superclasses, except those that JDK
+	 * classes declare.
 	 */
 	static Stream<Field> ownFields(Class<?> type) {
 		return hierarchy(type).filter(ClassParts::isOfApplication).flatMap(ClassTraits::declaredFields);

@@ -11,18 +11,19 @@ import io.processhub.value.PeerVersions;
 import io.processhub.value.ProcessHandles;
 
 /**
- * The collaborators of the writers and readers of a codec. Codecs that are derived from
- * each other share the caches.
+ * The collaborators of the writers and readers of a codec. A codec that is derived from
+ * another one shares its caches.
  *
  * @param serialization the serialization service of Hazelcast
- * @param classes caches the classes of values, and their parts
+ * @param classes caches the classes of values, and their fields or record components
  * @param types decides how each class is written
  * @param compact decides whether Compact serialization preserves an object
  * @param enumSets caches the serialized forms of enum sets
  * @param warnings logs values that do not arrive unchanged
  * @param allowed the classes that Java deserialization may create
- * @param peers reports whether the hub has older nodes
- * @param handles converts clients and references, or {@code null} outside a hub
+ * @param peers reports whether the hub has nodes of an earlier release
+ * @param handles converts the clients and references of processes, or {@code null}
+ * outside a hub
  */
 record CodecContext(InstanceSerialization serialization, KnownClasses classes, ValueTypes types, CompactProof compact,
 		EnumSets enumSets, ValueWarnings warnings, AllowedClasses allowed, PeerVersions peers,

@@ -90,15 +90,17 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 	}
 
 	/**
-	 * Return whether a class is a list, set or map of a library, which can be replaced by
-	 * a JDK collection if its fields cannot be written.
+	 * Return whether a class is a list, set or map that is not allowed for Java
+	 * deserialization, typically one of a library. It may be written as a JDK collection
+	 * if its fields cannot be written.
 	 */
 	boolean isSubstitutable(Class<?> type) {
 		return ValueTypes.isListSetOrMap(type) && !this.context.allowed().isListed(type.getName());
 	}
 
 	/**
-	 * Check that a receiver can assign the substitute of a collection to its field.
+	 * Refuse a collection that would be written as a JDK collection, if the receiver
+	 * could not convert that back to the declared type of its field.
 	 */
 	static void checkDeclared(@Nullable Object value, Type declared, ValueTypes types) {
 		if (value == null) {

@@ -28,10 +28,11 @@ import org.springframework.util.ClassUtils;
 import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
 
 /**
- * Decides whether Compact serialization preserves an object. Compact writes fields by
- * their declared types: it drops the class and the comparator of a collection, and
- * replaces unpaired surrogates. The declared types are analyzed once per class, which
- * leaves only those fields to be inspected whose run-time value matters.
+ * Decides whether Hazelcast's Compact serialization preserves an object. Compact writes
+ * fields by their declared types: it drops the class and the comparator of a collection,
+ * and replaces unpaired surrogates in strings. The declared types are analyzed once per
+ * class. For each object, only those fields are inspected whose declared type does not
+ * already decide the result.
  */
 final class CompactProof {
 
@@ -129,7 +130,8 @@ final class CompactProof {
 		ValueType valueType = this.types.of(type);
 		return (element == NEVER) ? NEVER : (value, visit, depth) -> {
 			visit.add(value, valueType);
-			// Compact packs booleans into bits
+			// Count one byte per element, or per eight booleans, which Compact packs into
+			// bits
 			visit.addContent(Array.getLength(value) / ((value instanceof boolean[]) ? Byte.SIZE : 1));
 			return value.getClass() == type
 					&& (!(value instanceof Object[] array) || all(Arrays.asList(array), element, visit, depth));
@@ -194,7 +196,7 @@ final class CompactProof {
 
 		@Override
 		public boolean test(Object value, VisitedObjects visit, int depth) {
-			// The writer has recorded the outermost object
+			// Skip the outermost object, because ValueWriter has already recorded it
 			if (depth > 1) {
 				visit.add(value, this.type);
 			}

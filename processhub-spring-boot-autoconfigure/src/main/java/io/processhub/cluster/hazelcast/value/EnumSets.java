@@ -16,9 +16,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the serialized forms of {@link EnumSet EnumSets} in both directions. Java
- * serialization is the only form in which every release reads their class, but it is
- * slow, and an application has few distinct sets.
+ * Caches the serialized forms of {@link EnumSet EnumSets}, for both writing and reading.
+ * Enum sets are written with Java serialization, the only format from which every release
+ * restores their class. Caching pays off because that format is slow, and an application
+ * has few distinct sets.
  */
 final class EnumSets {
 
@@ -44,7 +45,9 @@ final class EnumSets {
 	}
 
 	/**
-	 * Read bytes in the format of Hazelcast, from the cache if they are a known set.
+	 * Deserialize bytes that are in Hazelcast's format with the given reader. If they
+	 * represent an enum set that was read before, return a copy of the cached set
+	 * instead.
 	 */
 	Object read(byte[] bytes, Function<byte[], Object> reader) {
 		int end = NAME_OFFSET + PROXY.length;
@@ -70,8 +73,8 @@ final class EnumSets {
 	}
 
 	/**
-	 * Identifies a set together with its enum. All empty sets are equal, so these are
-	 * identified by their complements.
+	 * The cache key of a set. Empty sets of different enums are equal to each other, so
+	 * an empty set is identified by its complement instead.
 	 */
 	private record Key(EnumSet<?> constants, boolean complement) {
 

@@ -13,7 +13,8 @@ import io.processhub.value.ContainerWrapper;
 enum Form {
 
 	/**
-	 * A JDK type without parts that Hazelcast has an exact serializer for.
+	 * A simple JDK type, such as a number, a date or a primitive array, that one of
+	 * Hazelcast's built-in serializers restores exactly.
 	 */
 	SCALAR,
 
@@ -28,13 +29,15 @@ enum Form {
 	ARRAY,
 
 	/**
-	 * An unsorted list, set or map of which only the kind and the iteration order matter.
+	 * An unsorted list, set or map whose exact class does not matter. Only its elements,
+	 * their order, and whether it is a list, set or map are preserved.
 	 */
 	PLAIN_COLLECTION,
 
 	/**
-	 * A container whose class is that of a plain collection, but which has a
-	 * {@link ContainerWrapper} or is a view of a container that is not plain.
+	 * A collection or map that would be a {@link #PLAIN_COLLECTION} by its class, but has
+	 * behavior that must be preserved: it has a {@link ContainerWrapper}, or it is a view
+	 * of another container, such as a sorted one.
 	 */
 	WRAPPED,
 
@@ -61,7 +64,7 @@ enum Form {
 	CONFIGURED,
 
 	/**
-	 * A record or class that is written by its {@link ClassParts}.
+	 * A record or class that is written field by field (see {@link ClassParts}).
 	 */
 	PARTS,
 
@@ -71,7 +74,8 @@ enum Form {
 	JAVA,
 
 	/**
-	 * An optional number, written by {@link TextValues}.
+	 * An {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}, which is
+	 * written by {@link TextValues}.
 	 */
 	TEXT,
 

@@ -50,8 +50,9 @@ final class InstanceSerialization {
 	private final InternalSerializationService serialization;
 
 	/**
-	 * A service with the same configuration that does not wait for an unresponsive member
-	 * to receive a schema.
+	 * A second service with the same configuration, which fails instead of waiting until
+	 * an unresponsive member has received a Compact schema. It is the same as
+	 * {@link #serialization} if no second service could be created.
 	 */
 	private final InternalSerializationService failFast;
 
@@ -60,7 +61,8 @@ final class InstanceSerialization {
 	private final ConfiguredTypes configured;
 
 	/**
-	 * Whether Hazelcast writes a Java stream without changing it.
+	 * Whether Hazelcast stores the output of Java serialization as it is, for example
+	 * without compression, so that an existing stream can be reused.
 	 */
 	private final boolean plainJavaStreams;
 
@@ -94,8 +96,8 @@ final class InstanceSerialization {
 
 	private static @Nullable SharedSchemas schemas(HazelcastInstance instance) {
 		SerializationConfig config = instance.getConfig().getSerializationConfig();
-		// With custom serializers no second service is created, because it would
-		// initialize them again
+		// Return null if there are custom serializers, because building the failFast
+		// service would initialize them a second time
 		boolean plain = config.getSerializerConfigs().isEmpty() && config.getGlobalSerializerConfig() == null;
 		return (plain && instance instanceof HazelcastInstanceProxy proxy)
 				? new SharedSchemas(proxy.getOriginal().node.getSchemaService()::putAsync) : null;
@@ -109,8 +111,8 @@ final class InstanceSerialization {
 	}
 
 	/**
-	 * Serialize a value in Compact, unless a member {@link SharedSchemas#isPending lacks
-	 * its schema}.
+	 * Serialize a value with Compact serialization. If a member has not received the
+	 * schema yet, fail with an exception that {@link SharedSchemas#isPending} recognizes.
 	 */
 	byte[] toBytesIfShared(Object value) {
 		return Objects.requireNonNull(this.failFast.<Data>toData(value).toByteArray());
@@ -121,7 +123,8 @@ final class InstanceSerialization {
 	}
 
 	/**
-	 * Return the bytes of a value that has been written by Java serialization already.
+	 * Serialize a value in Hazelcast's format, reusing its existing Java serialization
+	 * stream if possible.
 	 */
 	byte[] toBytes(Object value, byte[] javaStream) {
 		if (value instanceof Externalizable || !this.plainJavaStreams) {

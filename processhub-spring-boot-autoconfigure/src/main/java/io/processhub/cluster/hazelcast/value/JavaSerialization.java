@@ -28,9 +28,10 @@ import io.processhub.memory.LimitedOutputStream;
 import io.processhub.memory.SizeLimit;
 
 /**
- * Java serialization of the {@link AllowedClasses}. Every other object in the graph, such
- * as a record in a subclass of {@code ArrayList}, is replaced by a placeholder and
- * written by the codec beside the stream.
+ * Applies Java serialization to objects of the {@link AllowedClasses}. Every other object
+ * in the graph, such as a record in a subclass of {@code ArrayList}, is replaced by a
+ * placeholder in the stream. The codec writes these <em>embedded</em> objects separately,
+ * after the stream.
  */
 final class JavaSerialization {
 
@@ -56,10 +57,11 @@ final class JavaSerialization {
 	}
 
 	/**
-	 * Replace the serialized forms of JSON trees, which lose the types of numbers, with
-	 * the original trees. The stream does not expose which object it has replaced, so
-	 * each tree is written again and matched by its back reference, which equals that of
-	 * its placeholder.
+	 * Replace the serialization proxies of JSON trees among the embedded objects with the
+	 * original trees, because the proxies lose the types of numbers. The stream does not
+	 * expose which tree a proxy stands for. To find out, each placeholder and each tree
+	 * is written to the stream a second time: a tree and its placeholder then produce the
+	 * same back reference.
 	 */
 	private static Result withOriginalTrees(Result result, Output output, ByteArrayOutputStream bytes)
 			throws IOException {
@@ -146,8 +148,8 @@ final class JavaSerialization {
 		@Override
 		protected Object replaceObject(Object value) {
 			Class<?> type = value.getClass();
-			// A nested proxy gets a placeholder, because it may be the client of a
-			// process
+			// Replace a nested dynamic proxy with a placeholder even if it is
+			// serializable, because it may be the client of a process
 			if (value == this.root || (this.allowed.isSerializable(type) && !Proxy.isProxyClass(type))) {
 				return value;
 			}

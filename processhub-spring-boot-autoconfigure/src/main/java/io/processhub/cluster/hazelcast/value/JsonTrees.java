@@ -35,7 +35,7 @@ final class JsonTrees {
 	private static final String NODES = "tools.jackson.databind.node.";
 
 	/**
-	 * Jackson's default limit for parsing.
+	 * The maximum nesting depth of a tree, which is Jackson's default limit for parsing.
 	 */
 	private static final int MAX_DEPTH = 500;
 
@@ -73,7 +73,8 @@ final class JsonTrees {
 	}
 
 	/**
-	 * Only loaded if Jackson is on the class path.
+	 * The code that uses Jackson, in a separate class so that it is loaded only if
+	 * Jackson is on the class path.
 	 */
 	private static final class JsonNodes {
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * Caches the classes and the parts of the values that have been sent or received.
+ * Caches the classes of the values that have been sent or received, and their
+ * {@link ClassParts}.
  */
 final class KnownClasses {
 
@@ -56,8 +57,9 @@ final class KnownClasses {
 	}
 
 	/**
-	 * Return the parts of a class that another node has named. Creating an object from
-	 * its fields must not bypass the filter for Java deserialization.
+	 * Return the parts of a class whose name was received from another node. A
+	 * {@code Serializable} class that is not allowed for Java deserialization is
+	 * rejected, so that creating an object from its fields cannot bypass that filter.
 	 */
 	ClassParts received(String name) {
 		ClassParts known = this.received.get(name);

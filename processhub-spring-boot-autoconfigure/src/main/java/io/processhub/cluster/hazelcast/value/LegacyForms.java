@@ -24,8 +24,9 @@ import io.processhub.value.ValueRefusedException;
 record LegacyForms(ValueWriter values, ValueOutput out, CodecContext context) {
 
 	/**
-	 * Write a value.
-	 * @return {@code false} if older nodes cannot write it either
+	 * Write a value in the format of earlier releases.
+	 * @return {@code false} if nothing was written, because those releases could not
+	 * write the value either
 	 */
 	boolean write(Object value, ValueType type) {
 		int start = this.out.writer().size();

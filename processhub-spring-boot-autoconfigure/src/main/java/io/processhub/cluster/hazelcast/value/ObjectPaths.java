@@ -29,8 +29,9 @@ import io.processhub.value.SortedContainers;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Searches an object graph for the paths of objects, for warnings and refusals. The
- * search is slow and bounded.
+ * Finds the property paths at which objects occur in an object graph, so that warnings
+ * and exceptions can name them. The search is slow, and limited in the number of objects
+ * that it visits.
  */
 final class ObjectPaths {
 
@@ -110,7 +111,8 @@ final class ObjectPaths {
 			.filter((field) -> !Modifier.isTransient(field.getModifiers()) && field.trySetAccessible())
 			.forEach((field) -> child.accept("." + field.getName(), ReflectionUtils.getField(field, value)));
 		if (ClassTraits.isOfHibernate(value.getClass())) {
-			// Iterating would load a lazy association
+			// Skip the elements of a Hibernate collection, because iterating would load a
+			// lazy association
 			return;
 		}
 		child.accept(".comparator", SortedContainers.comparatorOf(value));

@@ -30,8 +30,9 @@ import org.springframework.util.ReflectionUtils;
 import io.processhub.value.SortedContainers;
 
 /**
- * The lists, sets and maps that have no behavior beyond their kind and iteration order.
- * They are read as {@code ArrayList}, {@code LinkedHashSet} and {@code LinkedHashMap}.
+ * Identifies the <em>plain</em> collections: the lists, sets and maps whose exact class
+ * need not be preserved, because only their elements and iteration order matter. They are
+ * read as {@code ArrayList}, {@code LinkedHashSet} and {@code LinkedHashMap}.
  */
 final class PlainCollections {
 
@@ -68,8 +69,8 @@ final class PlainCollections {
 	}
 
 	/**
-	 * Find a field that a subclass of a JDK collection has set, which a plain collection
-	 * would lose.
+	 * Find a field that a subclass adds to a JDK collection and that has a non-default
+	 * value, which would be lost if only the elements were written.
 	 * @return the field, or {@code null} if there is none
 	 */
 	static @Nullable Field findAddedField(Object collection) {
@@ -78,8 +79,8 @@ final class PlainCollections {
 			.findFirst()
 			.orElse(Object.class);
 		if (base == Object.class || Modifier.isAbstract(base.getModifiers())) {
-			// Without a concrete JDK superclass, the fields of the class hold its
-			// elements
+			// Report no field, because a class without a concrete JDK superclass uses its
+			// own fields to store the elements
 			return null;
 		}
 		return ClassTraits.ownFields(collection.getClass())

@@ -136,8 +136,9 @@ final class ReceivedValueConverter {
 	}
 
 	/**
-	 * Replace the empty array that Hazelcast shares between all values, because a set or
-	 * a map would keep only one occurrence of it.
+	 * Return a new array in place of an empty byte array, and any other value unchanged.
+	 * Hazelcast returns the same instance for all empty byte arrays, so a set or a map
+	 * would otherwise keep only one of them.
 	 */
 	static Object unshared(Object value) {
 		return (value instanceof byte[] bytes && bytes.length == 0) ? new byte[0] : value;

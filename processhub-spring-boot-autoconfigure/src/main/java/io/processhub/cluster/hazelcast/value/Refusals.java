@@ -15,7 +15,8 @@ import io.processhub.logging.ErrorText;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * The reasons and remedies with which the codec refuses values.
+ * Creates the exceptions with which the codec refuses to serialize a value. Each names
+ * the reason and a remedy.
  */
 final class Refusals {
 
@@ -27,7 +28,8 @@ final class Refusals {
 	}
 
 	/**
-	 * Return the refusal for a class that has no {@link Form} to be written in.
+	 * Create the exception for a class whose objects cannot be serialized in any
+	 * {@link Form}.
 	 */
 	static ValueRefusedException of(Class<?> type) {
 		if (Proxy.isProxyClass(type)) {
@@ -94,7 +96,8 @@ final class Refusals {
 	}
 
 	/**
-	 * Return the refusal for a value whose own code has thrown an exception.
+	 * Create the exception for a value whose own code has thrown an exception during
+	 * serialization.
 	 */
 	static ValueRefusedException failed(Class<?> type, Exception cause) {
 		String reason = ClassTraits.isOfHibernate(type) ? "it is a lazy association that cannot be loaded (%s)"

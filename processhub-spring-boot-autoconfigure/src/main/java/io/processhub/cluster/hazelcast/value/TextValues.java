@@ -12,7 +12,8 @@ import java.util.OptionalLong;
 import io.processhub.wire.WireException;
 
 /**
- * The optional numbers of the JDK, which are written as text.
+ * Converts {@code OptionalInt}, {@code OptionalLong} and {@code OptionalDouble} to and
+ * from strings. Also reads JSON trees that were written as strings.
  */
 final class TextValues {
 

@@ -77,7 +77,7 @@ enum ValueKind {
 	JAVA_STREAM,
 
 	/**
-	 * The list of the nodes of one of the {@link JsonTrees}.
+	 * A {@code JsonNode} as a flat list of its nodes (see {@link JsonTrees}).
 	 */
 	JSON_TREE,
 

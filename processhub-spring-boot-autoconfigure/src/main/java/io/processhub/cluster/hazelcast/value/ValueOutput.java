@@ -46,15 +46,17 @@ final class ValueOutput {
 	}
 
 	/**
-	 * Return whether a part that was refused may still be sent as older nodes expect it.
+	 * Return whether a refused value may be written in the lossy format of earlier
+	 * releases instead (see {@link LegacyForms}).
 	 */
 	boolean mayWriteAsBefore() {
 		return this.olderNodes && !this.cyclic;
 	}
 
 	/**
-	 * Write the tag that starts a value.
-	 * @param value the value, whose class is named if older nodes cannot read this kind
+	 * Write the tag that starts a value. Refuses the value if the hub has nodes of an
+	 * earlier release that cannot read this kind.
+	 * @param value the value, which is used only to name its class in the exception
 	 */
 	WireWriter begin(ValueKind kind, Object value) {
 		if (this.olderNodes && kind.needsProtocol6()) {
@@ -90,7 +92,8 @@ final class ValueOutput {
 	}
 
 	/**
-	 * Write the parts of an object, one level deeper.
+	 * Run a callback that writes the fields or elements of an object. Refuses the object
+	 * if it contains itself, or if it is nested too deeply.
 	 */
 	void inside(Object value, boolean hasParts, Runnable parts) {
 		for (Object each : this.enclosing) {
@@ -112,7 +115,8 @@ final class ValueOutput {
 	}
 
 	/**
-	 * Write the key of a map or the elements of a set.
+	 * Run a callback that writes the key of a map or the elements of a set, during which
+	 * {@link #isInKey()} returns {@code true}.
 	 */
 	void asKey(Runnable key) {
 		this.keyDepth++;

@@ -46,8 +46,8 @@ final class ValueReader {
 	}
 
 	@Nullable Object read(byte[] bytes) {
-		// Hazelcast's serializers trust every length field, so corrupt data must not
-		// reach them
+		// Verify the checksum first, because Hazelcast's serializers trust every length
+		// field and must not see corrupt data
 		WireReader reader = WireReader.withChecksum(bytes);
 		Object value = read(reader, 0);
 		if (reader.remaining() > 0) {

@@ -67,7 +67,8 @@ final class ValueTypes {
 	}
 
 	/**
-	 * Return whether a writer of any release may send a class by its parts.
+	 * Return whether a received object of a class may be created from its field values.
+	 * That is the case if a node of any release may send the class field by field.
 	 */
 	boolean mayBeCreatedFromParts(Class<?> type) {
 		return type.isRecord() || !Serializable.class.isAssignableFrom(type) || isLibraryValue(type)

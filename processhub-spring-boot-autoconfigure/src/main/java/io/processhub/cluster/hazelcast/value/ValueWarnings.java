@@ -69,7 +69,7 @@ final class ValueWarnings {
 	}
 
 	/**
-	 * Warn about a value that is sent as an earlier release sent it.
+	 * Warn that a value is sent in the lossy format of an earlier release.
 	 */
 	void sentAsBefore(Class<?> type, ValueRefusedException refusal) {
 		if (this.changed.add(type)) {

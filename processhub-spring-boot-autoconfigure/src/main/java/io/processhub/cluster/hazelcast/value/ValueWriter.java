@@ -27,8 +27,8 @@ import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Writes one value, each of its parts in the {@link Form} of its run-time class. Not
- * thread-safe.
+ * Writes one value. The value and each object in it are written in the {@link Form} of
+ * their run-time class. Not thread-safe.
  */
 final class ValueWriter {
 
@@ -37,8 +37,9 @@ final class ValueWriter {
 	private final ValueOutput out;
 
 	/**
-	 * Whether the value is near the size limit, so that the shortest encoding is worth
-	 * waiting for.
+	 * Whether to use the shortest encoding, even if that means waiting for a Compact
+	 * schema to be replicated. Set for the second attempt, after the first one has
+	 * exceeded the size limit.
 	 */
 	private final boolean brief;
 
@@ -68,9 +69,10 @@ final class ValueWriter {
 	}
 
 	/**
-	 * Return the form of a value. Only plain collections need more than their class: the
-	 * key set of a {@code ConcurrentHashMap} is a concurrent set if it supports
-	 * additions, and a wrapper can hide any container.
+	 * Return the form of a value. The class determines the form, except for plain
+	 * collections, where the instance must be inspected: the key set of a
+	 * {@code ConcurrentHashMap} is a concurrent set if it supports additions, and a
+	 * wrapper can hide any container.
 	 */
 	static Form formOf(Object value, ValueType type) {
 		if (type.form() != Form.PLAIN_COLLECTION) {
@@ -202,7 +204,8 @@ final class ValueWriter {
 			writeByHazelcast(value);
 		}
 		catch (HazelcastSerializationException ex) {
-			// A global serializer need not support every class
+			// Fall back to writing the fields if possible, because the application's
+			// global serializer need not support every class
 			if (!type.byFields() || this.context.serialization().isConfigured(value.getClass())
 					|| !this.context.types().mayBeCreatedFromParts(value.getClass())) {
 				throw ex;
@@ -250,7 +253,8 @@ final class ValueWriter {
 			writeParts(value);
 		}
 		catch (ValueRefusedException ex) {
-			// Only Compact allows this depth, so it is worth waiting for the schema
+			// Wait for the schema after all, because only Compact serialization can write
+			// an object that is nested this deeply
 			this.out.writer().truncate(start);
 			writeByHazelcast(value);
 		}
@@ -272,8 +276,8 @@ final class ValueWriter {
 					wrappers.writePart(value, type, i, content);
 				}
 				catch (ValueRefusedException ex) {
-					// The map inside Spring's case-insensitive map is not part of the
-					// path
+					// Add the field name to the path in the exception, except for the
+					// internal fields of Spring's LinkedCaseInsensitiveMap
 					throw (value instanceof LinkedCaseInsensitiveMap) ? ex : ex.inField(part.name());
 				}
 			}
@@ -318,8 +322,8 @@ final class ValueWriter {
 			if (this.context.types().of(embedded.getClass()).form() == Form.PARTS && embedded instanceof Serializable
 					&& ClassTraits.hasReadResolve(embedded.getClass())
 					&& ClassTraits.ownFields(embedded.getClass()).findAny().isPresent()) {
-				// This is the serialization proxy of another object, and the receiver
-				// would not call its readResolve method
+				// Refuse the object, because it is the serialization proxy of another
+				// object, and the receiver would not call its readResolve method
 				throw Refusals.notAllowed(embedded.getClass());
 			}
 			write(embedded);
@@ -336,7 +340,7 @@ final class ValueWriter {
 			return paths.get(0);
 		}
 		// The object is hidden inside a JDK class, like the comparator behind a view of a
-		// sorted map
+		// sorted map, so report the innermost visible object that contains it
 		String holder = ObjectPaths.findInnermost(owner, (part) -> embeds(part, embedded));
 		return StringUtils.trimLeadingCharacter((embedded instanceof Comparator) ? holder + ".comparator" : holder,
 				'.');

@@ -15,8 +15,8 @@ import java.util.Set;
 import io.processhub.memory.SizeLimitException;
 
 /**
- * The mutable objects that one value consists of, to find those that are reachable twice.
- * Not thread-safe.
+ * Records the mutable objects that are visited while one value is written, to find those
+ * that it refers to more than once. Not thread-safe.
  */
 final class VisitedObjects {
 
@@ -35,7 +35,8 @@ final class VisitedObjects {
 	}
 
 	void add(Object value, ValueType type) {
-		// Bounds the time for a graph that expands exponentially when it is copied
+		// Limit the number of visits, because shared objects are written once per
+		// reference, which can make a small graph expand exponentially
 		if (++this.count > this.limit) {
 			throw new SizeLimitException(this.limit);
 		}
@@ -45,8 +46,9 @@ final class VisitedObjects {
 	}
 
 	/**
-	 * Add to a lower bound for the Compact size of an object, and fail if it exceeds the
-	 * limit. Compact serialization has no size limit of its own.
+	 * Add bytes to the estimated minimum size of the current object in Compact
+	 * serialization, and fail if the estimate exceeds the limit. Compact serialization
+	 * has no size limit of its own.
 	 */
 	void addContent(long bytes) {
 		this.contentSize += bytes;
@@ -64,7 +66,8 @@ final class VisitedObjects {
 	}
 
 	/**
-	 * Forget the objects since a {@link #mark()}, because they will be visited again.
+	 * Forget the objects that were added since a {@link #mark()}, because they will be
+	 * visited again.
 	 */
 	void reset(int mark) {
 		if (mark < this.mutable.size()) {

@@ -46,15 +46,17 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 			return;
 		}
 		this.out.begin(ValueKind.WRAPPED, container).writeString(wrapper.name());
-		// The wrapper is the lock that guards the inner container
+		// Lock the wrapper, because a synchronized wrapper guards its inner container
+		// with its own monitor
 		synchronized (container) {
 			this.out.inside(container, true, () -> this.values.write(wrapper.unwrap(container)));
 		}
 	}
 
 	/**
-	 * Write a view exactly. If its comparator is refused and its order cannot change,
-	 * write it as a plain collection in its current order instead.
+	 * Write a view with the given callback, which preserves its comparator. If the
+	 * comparator cannot be serialized and the order of the view cannot change, write the
+	 * view as a plain collection in its current order instead.
 	 */
 	void writeView(Object view, Runnable exactly) {
 		int start = this.out.writer().size();
@@ -74,8 +76,9 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 	}
 
 	/**
-	 * Write a part of an object. A refused comparator is left out if the constructor of a
-	 * record sorts the elements in the same way again.
+	 * Write a field or record component of an object. If it is a sorted collection whose
+	 * comparator cannot be serialized, it is written without the comparator, provided
+	 * that the constructor of the record sorts the elements in the same way again.
 	 */
 	void writePart(Object owner, ClassParts parts, int index, @Nullable Object content) {
 		int start = this.out.writer().size();
@@ -83,8 +86,8 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 		try {
 			if (content != null && ContainerViews.hasFixedOrder(content)
 					&& SortedContainers.isSorted(ReceivedValueConverter.raw(parts.parts().get(index).type()))) {
-				// The declared type exposes the comparator, so preserving only the order
-				// is not enough
+				// Write the comparator too, because the declared type exposes it, so
+				// preserving only the order is not enough
 				this.collections.writeSubstitute(content);
 			}
 			else {
