@@ -64,8 +64,9 @@ final class Checkpoints {
 	}
 
 	/**
-	 * Copy the checkpoint that the instance with the given epoch has written on the other
-	 * side of a network partition, unless it has written a later one on this side.
+	 * Copy the checkpoint of an instance from the same slot on the other side of a
+	 * network partition, unless this side has a later checkpoint of that instance.
+	 * @param epoch the epoch of the instance
 	 */
 	void copyIfLater(String id, long epoch, Checkpoints other) {
 		Checkpoint theirs = other.checkpoints.get(id);

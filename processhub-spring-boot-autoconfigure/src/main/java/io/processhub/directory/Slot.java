@@ -134,8 +134,8 @@ public final class Slot {
 
 	private SlotReply change(SlotCommand.Change change) {
 		if (change.knownRevision() > this.revision) {
-			// The slot has lost data. Skip far ahead, because other nodes may know higher
-			// revisions than this sender
+			// The slot has lost data. Raise its revision far above the sender's, because
+			// other nodes may know even higher revisions
 			this.revision = change.knownRevision() + MAX_UNSEEN_REVISIONS;
 			this.incompleteUpToRevision = this.revision;
 		}
@@ -190,7 +190,7 @@ public final class Slot {
 				return refused(current.withoutHandover());
 			}
 			if (this.checkpoints.store(copy.id(), copy.expectedEpoch(), copy.number(), copy.state())) {
-				// The checkpoint supersedes the handover state
+				// Drop the handover state, because the checkpoint is newer
 				this.records.put(current.id(), current.withoutHandover());
 			}
 			return new Outcome(true, current.epoch(), current.revision(), null, null);
@@ -363,8 +363,8 @@ public final class Slot {
 		boolean blank = this.revision == 0;
 		this.revision = Math.max(this.revision, rejoin.knownRevision() + MAX_UNSEEN_REVISIONS);
 		if (blank) {
-			// A blank slot may have lost its records. With the raised revision, a later
-			// change could no longer detect that
+			// Mark an empty slot as incomplete now, because it may have lost its records.
+			// Once its revision is raised, a later change could no longer detect the loss
 			this.incompleteUpToRevision = this.revision;
 		}
 		rejoin.removed().forEach((id, incarnation) -> addTombstone(id, incarnation, this.records.get(id)));
@@ -386,8 +386,9 @@ public final class Slot {
 	private ProcessRecord rejoin(ProcessRecord theirs, @Nullable ProcessRecord ours) {
 		boolean continued = ours != null && ours.incarnation() == theirs.incarnation()
 				&& ours.node().equals(theirs.node()) && ours.epoch() < theirs.epoch() && ours.handover() == null;
-		// The rejoining node's newer assignment to itself wins, unless this side has
-		// already handed over to that node the state of the instance that ran here
+		// If both sides assign the process to the rejoining node, take that node's newer
+		// record. The exception is a record on this side that has handover state for that
+		// node, which must not be lost
 		return continued ? put(theirs.withRevision(revisionAbove(theirs))) : merge(theirs, ours);
 	}
 
@@ -433,14 +434,16 @@ public final class Slot {
 	/**
 	 * Merge the same slot of the other side after a network partition has healed. A
 	 * process that was removed on either side is removed. If both sides have a record for
-	 * an id, the record of this side wins, because its node was not affected. If the
-	 * other record has a higher epoch, the winner gets an epoch above both. Every changed
-	 * record gets a new revision, so that all registries notice the change.
+	 * an id, the record of this side wins, because the nodes of this side stay in the
+	 * cluster while those of the other side must rejoin. If the other record has a higher
+	 * epoch, the winner gets an epoch above both. Every changed record gets a new
+	 * revision, so that all registries notice the change.
 	 * @param other the slot of the side that joins this one, which is not modified
 	 */
 	public void merge(Slot other) {
 		this.revision = Math.max(this.revision, other.revision);
-		// If either side has lost nothing, it has all records from before the partition
+		// The merged slot is complete if either side is complete, because that side has
+		// all records from before the partition
 		this.incompleteUpToRevision = (this.incompleteUpToRevision == 0 || other.incompleteUpToRevision == 0) ? 0
 				: Math.max(this.incompleteUpToRevision, other.incompleteUpToRevision);
 		for (ProcessRecord ours : List.copyOf(this.records.values())) {
@@ -464,8 +467,10 @@ public final class Slot {
 	}
 
 	/**
-	 * Return whether a record is of an additional replica that this side does not know,
-	 * and its node already hosts another instance of the same process on this side.
+	 * Return whether a record from the other side of a network partition would put a
+	 * second instance of a process on one node. That is the case for an additional
+	 * replica that is unknown on this side, if its node already has an instance of the
+	 * process here.
 	 */
 	private boolean isNodeOccupied(ProcessRecord theirs) {
 		if (theirs.replicaNumber() == 0 || this.records.containsKey(theirs.id())) {

@@ -102,8 +102,9 @@ public sealed interface SlotCommand {
 			writer.writeString(this.memberId).writeAll(this.records, (to, record) -> record.writeTo(to));
 			writer.writeAll(this.removed.entrySet(),
 					(to, removal) -> to.writeString(removal.getKey()).writeLong(removal.getValue()));
-			// Without the trailing flag, nodes of release c2f0cb6 assign new epochs that
-			// the other side may assign as well
+			// Append a flag for nodes of release c2f0cb6 (see docs/upgrading.md); this
+			// release ignores it. Without the flag, those nodes assign new epochs that
+			// the other side of the network partition may assign as well
 			return writer.writeBoolean(true).toByteArray();
 		}
 

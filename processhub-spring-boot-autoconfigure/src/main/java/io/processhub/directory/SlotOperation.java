@@ -213,9 +213,10 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Restore a record that the slot may have lost. Succeeds unless the slot has a
-	 * tombstone or a record that is at least as new, or has a complete history for the
-	 * revision of the record.
+	 * Restore a record that the slot may have lost. Fails if the slot has a tombstone for
+	 * the incarnation or a record that is at least as new. Also fails if the slot has
+	 * lost no data from the revision of the record, because the record was then removed
+	 * or replaced deliberately.
 	 *
 	 * @param record the record from a registry
 	 */

@@ -226,8 +226,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Record that a slot has reached a revision at some time, possibly before a full
-	 * cluster restart.
+	 * Raise the highest known revision of a slot to at least the given one, which may
+	 * date from before a full cluster restart.
 	 */
 	public void advanceRevision(int slot, long revision) {
 		SlotCache replica = this.slots[slot];
@@ -336,8 +336,9 @@ public final class Registry {
 					change(replica, current, RegistryChange.removal(id, revision));
 				}
 			}
-			// The dropped records were not removed from the directory, so they must not
-			// leave tombstones that would reject later updates
+			// Forget the removals that the loop above has recorded. They are not real
+			// removals from the directory, and would cause later updates of those ids to
+			// be rejected
 			replica.removals.clear();
 			replica.revision = revision;
 		}
@@ -507,14 +508,14 @@ public final class Registry {
 		private final Map<String, Long> removals = new HashMap<>();
 
 		/**
-		 * The last removed incarnation of each id, kept for sides of a network partition
-		 * that have missed the removal.
+		 * The last removed incarnation of each id. It is kept in case the other side of a
+		 * network partition has missed the removal.
 		 */
 		private final Map<String, Long> tombstones = new HashMap<>();
 
 		/**
-		 * The earlier removed incarnations of each id. An isolated side may still run one
-		 * of them.
+		 * The removed incarnations of each id that precede the last one. The other side
+		 * of a network partition may still run one of them.
 		 */
 		private final Map<String, Set<Long>> earlierTombstones = new HashMap<>();
 
@@ -544,7 +545,8 @@ public final class Registry {
 			if (removal.incarnation() == 0) {
 				return;
 			}
-			// Even a stale change may be the first to name the removed incarnation
+			// Add the tombstone even for a stale change, because the newer change that
+			// was applied may not have named the removed incarnation
 			Long other = latest ? this.tombstones.put(removal.id(), removal.incarnation())
 					: this.tombstones.putIfAbsent(removal.id(), removal.incarnation());
 			if (other != null && other != removal.incarnation()) {

@@ -18,9 +18,10 @@ import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * A future that completes when a durable message is committed. If the commit happens only
- * after the sending transaction or handler has ended, blocking on this future there would
- * deadlock, so the future fails instead.
+ * A future that completes when a durable message is committed. A message that is sent in
+ * a transaction or handler may be committed only after that has ended. Blocking on this
+ * future inside the transaction or handler would then deadlock, so the future fails
+ * instead.
  */
 final class CommitFuture extends CallFuture<Void> {
 
@@ -53,10 +54,10 @@ final class CommitFuture extends CallFuture<Void> {
 	}
 
 	/**
-	 * Fail this future if it has dependent stages while the sender stays blocked on the
-	 * same object. This is the only way to detect a sender that waits through
-	 * {@link CompletableFuture#allOf} or similar, because those call no method of this
-	 * class.
+	 * Detect a deadlocked sender: fail this future if it has dependent stages and the
+	 * sender is blocked on the same object at two consecutive checks. This is the only
+	 * way to detect a sender that waits through {@link CompletableFuture#allOf} or
+	 * similar, because those call no method of this class.
 	 * @param interval the interval between two checks
 	 * @param blockedOn returns the object that the sender is blocked on, or {@code null}
 	 * if the sender is not blocked

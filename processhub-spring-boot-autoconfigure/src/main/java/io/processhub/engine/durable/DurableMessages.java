@@ -28,7 +28,8 @@ public record DurableMessages(MessageTable table, DurableSender sender, MessageW
 	}
 
 	/**
-	 * Flush the messages that this node has sent and handled to the store.
+	 * Write the pending changes to the store: add the messages that this node has sent,
+	 * and remove those that it has handled.
 	 * @return a stage that completes when the writes have succeeded or failed permanently
 	 */
 	public CompletionStage<Void> flush() {

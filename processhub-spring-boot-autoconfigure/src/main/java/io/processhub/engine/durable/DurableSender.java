@@ -36,9 +36,9 @@ import io.processhub.time.HubScheduler;
 import io.processhub.work.Worker;
 
 /**
- * Sends durable messages. A message is committed in the sender's transaction if there is
- * one, together with the state of a sending stored process, or else in a commit of its
- * own.
+ * Sends durable messages. If the sender has an open transaction, the message is committed
+ * in it. Otherwise, a message from a stored process is committed together with the state
+ * of that process, and any other message is committed by the {@link MessageWriter}.
  */
 public final class DurableSender {
 
@@ -89,7 +89,8 @@ public final class DurableSender {
 	 */
 	public CompletableFuture<Void> send(String id, @Nullable Class<?> type, Object message, SendOptions options) {
 		if (this.table.isClosed()) {
-			// A reference can outlive the hub that created it
+			// Check here, because the application may keep using a process reference
+			// after its hub has stopped
 			throw new HubNotRunningException(this.calls.hubId(), id,
 					"Hub '%s' has stopped on this node".formatted(this.calls.hubId()));
 		}

@@ -27,16 +27,16 @@ import io.processhub.logging.ErrorText;
 import io.processhub.store.MessageStore;
 
 /**
- * Counts the durable messages of a hub by their status and error, and retries such
- * groups. Messages are read in pages, so no statement takes long however large the table
- * is.
+ * Groups the unhandled durable messages of a hub by status and error. Counts the messages
+ * in each group, and retries all messages of a group on request. Messages are read in
+ * pages, so that no SQL statement takes long even on a large table.
  */
 public final class MessageGroups {
 
 	private static final int PAGE = 1000;
 
 	/**
-	 * The number of pages of each status after which counting ends.
+	 * The maximum number of pages that are counted for each status.
 	 */
 	private static final int MAX_PAGES = 20;
 
@@ -133,7 +133,8 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Visit the messages of a status on the threads of the store, a page at a time.
+	 * Apply an action to the messages that have a status, a page at a time. The action
+	 * runs on the threads that access the store.
 	 * @param after the last message of the previous page
 	 * @return whether all messages have been visited
 	 */

@@ -118,8 +118,8 @@ public final class MessageReader {
 				}
 			}
 		}
-		// Release the deliveries of instances that are gone, because an abandoned handler
-		// may never return
+		// Cancel the deliveries to instances that are gone, so that the messages stay in
+		// the store and are read again. Their handlers may never return
 		busy.stream()
 			.filter((batch) -> batch.recipient.isGone())
 			.forEach((batch) -> batch.deliveries.forEach(DurableDelivery::leaveInStore));

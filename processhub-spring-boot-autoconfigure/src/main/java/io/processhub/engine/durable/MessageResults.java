@@ -100,8 +100,9 @@ public final class MessageResults {
 	}
 
 	/**
-	 * Remove handled messages. If a durable message that a handler may have sent was
-	 * lost, the handled message is marked as a failed attempt instead, so that it is
+	 * Remove handled messages from the store. If an outgoing durable message could not be
+	 * stored while a message was being handled, its handler may have been the sender. The
+	 * handled message is then marked as a failed attempt instead, so that it is
 	 * redelivered.
 	 */
 	private CompletionStage<?> remove(List<Removal> batch) {

@@ -31,9 +31,10 @@ import io.processhub.store.UncertainCommitException;
 import io.processhub.time.Backoff;
 
 /**
- * Commits the durable messages that belong to neither a transaction nor a state. Only one
- * commit is in flight at a time, which keeps the messages in order. Each commit contains
- * the messages that were queued during the previous one.
+ * Commits the durable messages that are not committed with a transaction of the
+ * application or with the state of a stored process. Only one commit is in flight at a
+ * time, which keeps the messages in order. Each commit contains the messages that were
+ * queued during the previous one.
  */
 public final class MessageWriter {
 

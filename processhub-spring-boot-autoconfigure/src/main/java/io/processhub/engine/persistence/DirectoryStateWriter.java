@@ -38,7 +38,8 @@ import io.processhub.time.Backoff;
 /**
  * Writes state to the directory for processes that wait for the write to complete. Each
  * slot has at most one command in flight, which batches all writes that have accumulated
- * since the previous one. A failed write is retried for as long as its instance exists.
+ * since the previous one. A failed write is retried for as long as the process instance
+ * that requested it exists.
  */
 public final class DirectoryStateWriter implements StateWriter {
 
@@ -133,8 +134,8 @@ public final class DirectoryStateWriter implements StateWriter {
 
 	/**
 	 * Confirm that the directory still assigns a process to an instance. The check is
-	 * sent as a change that leaves the checkpoint untouched, because only changes reach
-	 * the backups.
+	 * sent as a change that leaves the checkpoint untouched rather than as a query,
+	 * because queries do not reach the backups.
 	 * @param assignment returns the current assignment of the instance, or {@code null}
 	 * once it has ended
 	 * @return completes when the directory and its backups have accepted the assignment;

@@ -75,14 +75,16 @@ public final class FailoverStateWriter implements StateWriter {
 	private final Map<String, Pending> pending = new HashMap<>();
 
 	/**
-	 * The assignments that have continued under a new epoch, by process id. An entry is
-	 * added only after the store has confirmed that this node still owns the row, which
-	 * proves that no other side of a partition had taken the process by then.
+	 * The assignments whose epoch was raised while the instance kept running, by process
+	 * id. An entry is added only after the store has confirmed that this node still owns
+	 * the row, which proves that no other side of a network partition had taken the
+	 * process by then.
 	 */
 	private final Map<String, Assignment> renewed = new HashMap<>();
 
 	/**
-	 * The pending confirmations that have been sent only to the store so far.
+	 * The pending ownership checks that have been sent to the store but not yet to the
+	 * directory.
 	 */
 	private final Set<Confirmation> unconfirmed = new LinkedHashSet<>();
 
@@ -182,8 +184,9 @@ public final class FailoverStateWriter implements StateWriter {
 
 	/**
 	 * Return the last acknowledged state of an ended instance, if the store does not have
-	 * it and the next instance runs under the same assignment. This is needed because the
-	 * directory hands over state only from one assignment to another.
+	 * it and the next instance runs under the same assignment. That instance would not
+	 * receive the outage copy, because the directory hands over state only when the
+	 * assignment changes.
 	 * @param next the activation of the next instance
 	 * @return the state, or {@code null} if there is none
 	 */
@@ -247,13 +250,13 @@ public final class FailoverStateWriter implements StateWriter {
 		long epoch;
 		synchronized (this) {
 			save = process.newest;
-			// Skip a state that is already copied, or already in the store: nothing would
-			// remove the copy of the latter
+			// Skip a state that has already been copied. Also skip a state that the store
+			// has accepted in the meantime, because its copy would never be removed
 			if (save == process.lastCopied || this.pending.get(process.id) != process) {
 				return;
 			}
-			// A copy cannot hold durable messages, so it would acknowledge the state
-			// without them
+			// Skip a snapshot with durable messages. An outage copy cannot hold them, so
+			// the save would be acknowledged although they are not persisted
 			if (!save.state().messages().isEmpty()) {
 				return;
 			}
@@ -319,10 +322,10 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Fail the writes up to a state that the store has refused permanently. An outage
-	 * copy of that state would prevent the next instance from starting. The copy is
-	 * therefore removed, or replaced by the last acknowledged state if the store does not
-	 * have that yet.
+	 * Handle a state that the store has refused permanently, by failing its write and all
+	 * earlier pending ones. An outage copy of that state would prevent the next instance
+	 * from starting. The copy is therefore removed, or replaced by the last acknowledged
+	 * state if the store does not have that yet.
 	 */
 	private void refuse(Pending process, Save save, Throwable refusal) {
 		List<Save> lost;
@@ -344,8 +347,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Continue after the store has accepted or refused a state: remove the outage copy
-	 * unless it is newer, and write the next state if there is one.
+	 * Continue after the store has accepted or refused a state. Remove the outage copy
+	 * unless it is newer than that state, and then write the next state if there is one.
 	 */
 	private void written(Pending process, Save save) {
 		boolean newest;
@@ -363,8 +366,8 @@ public final class FailoverStateWriter implements StateWriter {
 		}
 		acknowledge(process, save);
 		if (outdated) {
-			// Writes to the directory are ordered, so this removal cannot overwrite a
-			// later copy
+			// Remove the outage copy by writing null. This cannot overwrite a later copy,
+			// because writes to the directory are ordered
 			this.checkpoints.save(process.id, process.assignment, null).thenRun(() -> written(process, save));
 		}
 		else if (!newest) {
@@ -386,7 +389,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Rejects writes while the directory has a newer snapshot than the store.
+	 * A transaction that rejects writes while the directory has a newer snapshot of the
+	 * process than the store.
 	 */
 	private final class GuardedTransaction implements StateTransaction {
 

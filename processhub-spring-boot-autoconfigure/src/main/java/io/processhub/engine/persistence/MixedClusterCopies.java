@@ -25,8 +25,10 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Maintains the copies that {@link MixedClusterStateWriter} writes: at a handover, and
- * when nodes that do not store a process type join or leave.
+ * Maintains the copies of stored state in the directory that
+ * {@link MixedClusterStateWriter} writes for nodes that do not store a process type. The
+ * copies must be updated when an instance hands over its state, and when such nodes join
+ * or leave.
  */
 public final class MixedClusterCopies {
 
@@ -89,14 +91,16 @@ public final class MixedClusterCopies {
 		if (type != null && this.nodes.cluster().isPartlyStored(type)) {
 			return this.outages.isCopied(id) ? null : this.states.share(type, state);
 		}
-		// A handover would replace the outage copy in the directory
+		// Hand over no state if outage copies are enabled for the process, because the
+		// handover would replace its outage copy in the directory
 		return (this.failover && type != null && this.stored.isStored(type.name())) ? null : state;
 	}
 
 	/**
-	 * Create the copies for a type when the first node joins that does not store it, and
-	 * remove them when the last such node has left. Otherwise, the next such node would
-	 * find stale copies.
+	 * Copy the state of a type's processes to the directory when the first node joins
+	 * that does not store the type. Remove the copies when the last such node has left,
+	 * because they are no longer updated and the next such node would start from stale
+	 * state.
 	 */
 	public void clusterChanged(Cluster before, Cluster after) {
 		if (before.sharedSettings().equals(after.sharedSettings())) {
@@ -115,9 +119,9 @@ public final class MixedClusterCopies {
 	}
 
 	/**
-	 * Remove the row of a process that has ended in a mixed cluster. The node that
-	 * removed the process from the directory may not store its type, and then leaves the
-	 * row behind.
+	 * Remove the row of a process that has ended while some nodes do not store its type.
+	 * If one of those nodes removed the process from the directory, it has left the row
+	 * behind.
 	 * @param before the record before the change, or {@code null}
 	 */
 	public void registryChanged(@Nullable ProcessRecord before, RegistryChange change) {

@@ -62,8 +62,9 @@ public final class MixedClusterStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Confirm the ownership. A successor on a node that does not store the type leaves
-	 * the row alone, so the directory is asked as well while there are such nodes.
+	 * Confirm that an instance still owns its process. While some nodes do not store the
+	 * type, the directory is checked as well as the row, because such a node takes over a
+	 * process without changing its row.
 	 */
 	@Override
 	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {

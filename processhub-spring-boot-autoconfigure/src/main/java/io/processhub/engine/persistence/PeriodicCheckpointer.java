@@ -43,8 +43,8 @@ public final class PeriodicCheckpointer {
 	private static final Log logger = LogFactory.getLog(PeriodicCheckpointer.class);
 
 	/**
-	 * The ratio of the delay between two rounds to the time that the last round took, so
-	 * that checkpoints take little capacity from calls.
+	 * The delay before the next round, as a multiple of the time that the last round
+	 * took. This limits the capacity that checkpoints take away from calls.
 	 */
 	private static final int DELAY_FACTOR = 25;
 
@@ -140,9 +140,10 @@ public final class PeriodicCheckpointer {
 	}
 
 	/**
-	 * Checkpoint all processes again after a member has left or this node has merged into
-	 * another side of a partition. Slots may have been lost, or may never have received
-	 * the checkpoints.
+	 * Checkpoint all processes again after a member has left, after this node has
+	 * rejoined the cluster following a network partition, or after checkpointing was
+	 * suspended. The directory may have lost the checkpoints, or may never have received
+	 * them.
 	 */
 	private void copyAgainIfLost() {
 		Set<String> current = Set.copyOf(this.membership.members());
@@ -162,8 +163,8 @@ public final class PeriodicCheckpointer {
 		long began = this.context.now();
 		return this.supervisor.states().takeSnapshots(next, SNAPSHOT_TIMEOUT, ids::addFirst).thenApply((copies) -> {
 			long took = this.context.now() - began;
-			// Reaching the timeout means that a process was busy, which does not count as
-			// checkpoint work
+			// Do not count a wait that has timed out as checkpoint work, because the time
+			// was spent waiting for a busy process
 			this.workNanos += (took < SNAPSHOT_TIMEOUT.toNanos()) ? took : 0;
 			return copies;
 		}).thenComposeAsync(this::writeCheckpoints, this.context.background()).thenCompose((kept) -> save(ids));

@@ -32,10 +32,10 @@ import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.Backoff;
 
 /**
- * Confirms that instances still own their stored processes. A successor raises the epoch
- * of the row before it handles a message, so reading the epoch is enough. Confirmations
- * that accumulate while queries are in flight share the next query, and failed queries
- * are retried. An instance whose row has another epoch is stopped.
+ * Confirms that instances still own their stored processes. Reading the epoch of the row
+ * is sufficient, because a new owner raises that epoch before it handles a message.
+ * Confirmations that accumulate while queries are in flight share the next query, and
+ * failed queries are retried. An instance whose row has another epoch is stopped.
  */
 final class RowConfirmer {
 
@@ -116,8 +116,9 @@ final class RowConfirmer {
 	}
 
 	/**
-	 * Take the confirmations for the next query, with the epochs that they expect. If
-	 * there are none, the query no longer counts as in flight.
+	 * Take the confirmations for the next query, each with the epoch that it expects. If
+	 * no confirmation is waiting, decrement the number of queries in flight and return an
+	 * empty map.
 	 */
 	private Map<Confirmation, Long> nextBatch() {
 		Map<Confirmation, Long> batch = new LinkedHashMap<>();
@@ -158,9 +159,10 @@ final class RowConfirmer {
 	 * A request to confirm the ownership of a process.
 	 *
 	 * @param id the process id
-	 * @param assignment returns the assignment that the process was taken under, or
+	 * @param assignment returns the assignment under which the row was taken, or
 	 * {@code null} once the instance has ended
-	 * @param done completed when the ownership is confirmed, here or by other means
+	 * @param done completed when the store has confirmed the ownership or, during an
+	 * outage of the store, the directory has
 	 */
 	record Confirmation(String id, Supplier<@Nullable Assignment> assignment, CompletableFuture<Void> done) {
 	}

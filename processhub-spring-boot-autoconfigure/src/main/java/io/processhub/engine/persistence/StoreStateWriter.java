@@ -253,8 +253,8 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Stop an instance whose row another node has taken before this node has learned of
-	 * it.
+	 * Stop an instance that can no longer save its state, typically because another node
+	 * has taken its row without this node noticing.
 	 */
 	private void fence(String id) {
 		this.fence.stop(id, this.supervisor.epoch(id), StopReason.FENCED);
@@ -301,8 +301,8 @@ public final class StoreStateWriter implements StateWriter {
 
 		private boolean save(String hub, StateSave save, Snapshot state) {
 			this.written = save;
-			// Track the commit even if the snapshot has no durable messages, because the
-			// transaction may contain some
+			// Track the commit as in doubt even if the snapshot has no durable messages,
+			// because the application may have sent some in the same transaction
 			StoreStateWriter.this.store.commits().begin(save);
 			return state.messages().isEmpty() ? this.transaction.save(hub, save)
 					: this.transaction.saveWithMessages(hub, new StateCommit(save, changes(state, save.revision())));
@@ -315,8 +315,8 @@ public final class StoreStateWriter implements StateWriter {
 					StoreStateWriter.this.store.commits().end(this.written);
 				}
 				if (failure != null && !this.id.isEmpty()) {
-					// The outcome of the commit is unknown, so the process must restart
-					// from the state in the store
+					// Stop the instance, because the outcome of the commit is unknown.
+					// The process then restarts from the state in the store
 					fence(this.id);
 				}
 			});

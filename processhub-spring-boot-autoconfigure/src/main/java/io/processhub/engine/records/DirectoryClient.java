@@ -66,9 +66,9 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Return a counter that increases whenever the registry is reloaded after a merge.
-	 * Pass it to {@link #isCurrent} later to check whether replies of the directory are
-	 * still valid.
+	 * Return a counter that increases whenever the registry is reloaded after a network
+	 * partition has healed. Pass it to {@link #isCurrent} later to check whether replies
+	 * of the directory are still valid.
 	 */
 	public int generation() {
 		return this.generation;
@@ -228,8 +228,9 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Read the whole directory. Unlike other reads, this also works after a merge, before
-	 * the registry has been reloaded.
+	 * Read the whole directory. Unlike other reads, this also works when this node has
+	 * just rejoined the cluster after a network partition and has not reloaded its
+	 * registry yet.
 	 * @return the replies by slot
 	 */
 	public CompletionStage<Map<Integer, SlotReply>> readAllUnchecked() {
@@ -248,8 +249,9 @@ public final class DirectoryClient {
 
 	private CompletionStage<Map<Integer, SlotReply>> checked(CompletionStage<Map<Integer, SlotReply>> execution) {
 		return execution.thenApply((replies) -> {
-			// After a merge, the directory does not know the processes of this node yet,
-			// so its replies must not be acted on
+			// Reject the replies if this node has just rejoined after a network
+			// partition, because the directory does not know the processes of this node
+			// yet
 			Assert.state(this.memberIdAtLastLoad.equals(this.membership.local()),
 					"This node has just rejoined the cluster after a network partition and has not caught up yet");
 			return replies;

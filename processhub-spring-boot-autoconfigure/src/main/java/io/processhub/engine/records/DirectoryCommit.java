@@ -73,8 +73,9 @@ public final class DirectoryCommit {
 	}
 
 	/**
-	 * Publish the removal of the replicas whose node a primary instance has been assigned
-	 * to. The new assignment itself is published by the node that starts the instance.
+	 * Publish the removal of any additional replica on the node to which the given first
+	 * instance has just been assigned. The new assignment itself is published by the node
+	 * that starts the instance.
 	 */
 	public void publishReplacedReplicas(ProcessRecord primary) {
 		this.changes.addAll(this.synchronizer.replacedBy(primary));

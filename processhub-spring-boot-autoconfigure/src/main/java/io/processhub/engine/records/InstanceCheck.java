@@ -12,8 +12,9 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * The result of comparing the instance of a process on this node with its record. Every
- * decision to fence, adopt or keep an instance is based on it.
+ * The result of comparing the local instance of a process with the directory record of
+ * that process. Every decision to fence, adopt or keep an instance is based on this
+ * result.
  */
 public enum InstanceCheck {
 

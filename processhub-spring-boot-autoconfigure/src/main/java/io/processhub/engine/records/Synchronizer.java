@@ -369,8 +369,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Merge a slot of the directory with the registry. Newer records of the slot are
-	 * applied here, and records that the slot has lost are restored there.
+	 * Merge a slot of the directory with the registry. The registry receives the newer
+	 * records of the slot, and the records that the slot has lost are written back to the
+	 * directory.
 	 */
 	private void merge(int slot, SlotReply reply) {
 		this.behind.remove(slot);
@@ -396,13 +397,14 @@ public final class Synchronizer {
 			}
 			else if (record == null && current != null && current.replicaNumber() == 0
 					&& this.registry.hasTombstone(current)) {
-				// The directory has lost the removal together with the only copy of the
-				// slot that contained it
+				// Remove the process from the directory again. The directory has lost the
+				// removal, because the only copy of the slot that contained it was lost
 				lost.add(new SlotOperation.MarkRemoved(current.id(), current.incarnation()));
 			}
 		}
 		if (!lost.isEmpty()) {
-			// A replica can only be restored after the first instance of its process
+			// Sort by replica number, because the directory restores an additional
+			// replica only if it has the first instance of the process
 			lost.sort(Comparator.comparingInt((operation) -> ReplicaId.number(operation.id())));
 			restore(lost);
 		}
@@ -411,11 +413,11 @@ public final class Synchronizer {
 	/**
 	 * Return the operation that restores a record which the directory has lost.
 	 * <p>
-	 * The directory may have a competing assignment to a present node, which can result
-	 * from a takeover after the loss. Revisions do not show which of the two assignments
-	 * is newer. Unless this node knows that the lost one is still valid, it submits the
-	 * directory's own record instead. The directory rejects that, and the rejection
-	 * corrects the registry of this node.
+	 * A failover after the loss may have assigned the process again, so the directory may
+	 * have a competing assignment to a present node. Revisions do not show which of the
+	 * two assignments is newer. Unless this node knows that the lost assignment is still
+	 * valid, the operation therefore contains the directory's own record. The directory
+	 * rejects that operation, and its reply corrects the registry of this node.
 	 */
 	private SlotOperation restoration(ProcessRecord lost, @Nullable ProcessRecord current) {
 		boolean competing = current != null && current.incarnation() == lost.incarnation()
@@ -479,7 +481,8 @@ public final class Synchronizer {
 			for (SlotOperation operation : lost) {
 				DirectoryClient.RecordReply reply = replies.get(operation.id());
 				if (reply != null && !reply.done()) {
-					// The directory has removed the process or has a newer record
+					// Correct the registry, because the directory has removed the process
+					// or has a newer record
 					correct(operation.id(), reply.outcome().present(), reply.slotRevision());
 				}
 			}
@@ -544,8 +547,8 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return the removals of the replicas that the first instance has replaced by being
-	 * assigned to their node.
+	 * Return a removal for each additional replica that was on the node to which the
+	 * first instance has since been assigned.
 	 * @param first the current record of the first instance
 	 */
 	List<RegistryChange> replacedBy(ProcessRecord first) {

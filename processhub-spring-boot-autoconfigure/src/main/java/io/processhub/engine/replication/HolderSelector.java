@@ -34,13 +34,14 @@ record HolderSelector(int backupCount) {
 	}
 
 	/**
-	 * Choose holders. Nodes that take processes come first, then those in a zone without
-	 * a holder, then the current holders. The process id spreads the rest evenly.
+	 * Choose the holders of a process. Nodes that accept new processes are preferred,
+	 * then nodes in a zone that has no holder yet, then the current holders. Ties are
+	 * broken by a hash of the process id and the node, which spreads the copies evenly.
 	 * @param candidates the ids of the nodes to choose from
 	 * @param owner the node that runs the process and must be the first holder, or
 	 * {@code null} if the process does not run
 	 * @param current the current holders
-	 * @return the holders, which are too few if the candidates are
+	 * @return the holders; fewer than required if there are too few candidates
 	 */
 	List<String> select(Cluster cluster, String id, Collection<String> candidates, @Nullable String owner,
 			List<String> current) {
@@ -63,7 +64,8 @@ record HolderSelector(int backupCount) {
 	}
 
 	/**
-	 * Return whether holders are all present, and no other choice would be better.
+	 * Return whether all of the given holders are present and {@link #select} would not
+	 * replace any of them with a better node or add one.
 	 * @param running whether the first holder runs the process
 	 */
 	boolean isOptimal(Cluster cluster, List<String> holders, boolean running) {

@@ -13,13 +13,15 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The nodes that hold the state of a process from one term on.
+ * The nodes that hold a copy of the state of a process. The set is valid until one with a
+ * higher term is published.
  *
  * @param term the term in which the set was published
  * @param type the name of the process type
  * @param holders the node ids, beginning with the node that maintains the set
- * @param incarnations the last incarnations that have used the state, the latest at the
- * end. There is more than one if a process was started again without having been stopped
+ * @param incarnations the most recent incarnations that have used the state, oldest
+ * first. There is more than one if a process was started again without having been
+ * stopped
  */
 record HolderSet(long term, String type, List<String> holders, List<Long> incarnations) {
 

@@ -26,8 +26,10 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.logging.RateLimitedLog;
 
 /**
- * Carries out the steps in which this node acquires a register. A step that fails with a
- * {@link RegisterException} ends the attempt, and the next attempt uses a higher term.
+ * Carries out the steps in which this node acquires the register (the replicated state)
+ * of a process: {@link #prepare}, {@link #read} and {@link #install}. A step that fails
+ * with a {@link RegisterException} ends the attempt, and the next attempt uses a higher
+ * term.
  */
 final class RegisterAcquirer {
 
@@ -61,7 +63,8 @@ final class RegisterAcquirer {
 	}
 
 	/**
-	 * Obtain promises for a new term, and find the newest state.
+	 * Ask all nodes to promise a new term, so that they reject lower terms from then on,
+	 * and find out which node has the newest state.
 	 * @param process the process that is to use the state, or {@code null} if the state
 	 * is only to be copied to other holders
 	 */
@@ -111,7 +114,7 @@ final class RegisterAcquirer {
 	 * Decide whether a process may use the state of a holder set. A new incarnation
 	 * continues with the state of the previous one, unless that was stopped or had
 	 * another type.
-	 * @return completes with the set, or with {@code null} if its state is void
+	 * @return completes with the set, or with {@code null} if its state must not be used
 	 */
 	private CompletionStage<@Nullable HolderSet> unlessVoid(@Nullable HolderSet holders, ProcessRecord process) {
 		if (holders == null || holders.lastIncarnation() == process.incarnation()) {
@@ -179,7 +182,9 @@ final class RegisterAcquirer {
 		}
 		RegisterTable.Register register = this.table.find(promises.id());
 		StateCopy local = (register != null) ? register.copy() : null;
-		// Attempts of one session can write different states with the same sequence
+		// Use the local copy if it is the newest. Compare the term rather than the
+		// session, because two attempts of one session can write different states with
+		// the same sequence number
 		if (local != null && local.term() == newest.term() && local.sequence() == newest.sequence()) {
 			return CompletableFuture.completedStage(local);
 		}
@@ -195,7 +200,8 @@ final class RegisterAcquirer {
 	}
 
 	/**
-	 * Write a state to new holders, and publish them.
+	 * Choose new holders, write a state to them, and publish the new holder set to all
+	 * nodes.
 	 * @param running whether the process runs on this node
 	 * @return completes with the holder set once a quorum has accepted it
 	 */
@@ -213,7 +219,9 @@ final class RegisterAcquirer {
 		return sendToAll(set, RegisterCommand.write(id, copy.withTerm(set.term())))
 			.thenCompose((written) -> this.channels.broadcast(RegisterCommand.publish(id, set)))
 			.thenApply((responses) -> {
-				// A holder that does not know the set would delete its copy as unused
+				// Require every holder to accept the set, in addition to a quorum,
+				// because a holder that does not know the set would delete its copy as
+				// unused
 				if (!areAccepted(responses) || !responses.keySet().containsAll(holders)
 						|| !this.nodes.isQuorum(responses.keySet())
 						|| promises.responders().mayBeBypassed(responses.keySet(), this.nodes)) {
@@ -239,13 +247,13 @@ final class RegisterAcquirer {
 	}
 
 	/**
-	 * The result of the first step.
+	 * The result of {@link RegisterAcquirer#prepare}.
 	 *
 	 * @param id the process id
 	 * @param term the term that was promised
 	 * @param responders the nodes that have promised it
-	 * @param holders the newest holder set, or {@code null} if there is none or it is
-	 * void
+	 * @param holders the newest holder set, or {@code null} if there is none or its state
+	 * must not be used
 	 * @param newest the header of the newest copy, or {@code null} if there is none
 	 * @param source the id of a node that has the newest copy
 	 */

@@ -44,7 +44,8 @@ final class RegisterChannels {
 	static final int MAX_BATCH_BYTES = 1024 * 1024;
 
 	/**
-	 * The time that a request may take in addition for each full batch of bytes.
+	 * The time that is added to the timeout of a request for every
+	 * {@link #MAX_BATCH_BYTES} bytes that it transfers.
 	 */
 	private static final Duration TRANSFER_TIME = Duration.ofSeconds(1);
 
@@ -135,7 +136,8 @@ final class RegisterChannels {
 			.thenApply((reply) -> read(reply, batch.size()))
 			.whenComplete((responses, failure) -> {
 				if (failure != null) {
-					// A timeout arrives on the scheduler's thread
+					// Switch to a background thread, because a timeout is reported on the
+					// scheduler thread, which must not be held up
 					this.context.background().execute(() -> fail(node, batch));
 					return;
 				}
@@ -176,8 +178,8 @@ final class RegisterChannels {
 	}
 
 	/**
-	 * Fail a batch together with the commands behind it, so that no command waits for
-	 * more than one timeout.
+	 * Fail a batch together with the commands that are queued for the same node, so that
+	 * no command waits for more than one timeout.
 	 */
 	private void fail(String node, List<Pending> batch) {
 		this.unresponsive.add(node);
@@ -190,11 +192,12 @@ final class RegisterChannels {
 	}
 
 	/**
-	 * Execute the commands of another node.
-	 * @return writes the reply
+	 * Execute the commands that another node has sent.
+	 * @return a callback that writes the reply
 	 */
 	Consumer<WireWriter> execute(WireReader request) {
-		// A hub that restarts on the same member must not reply for its predecessor
+		// Ignore commands for another node id: a hub that has restarted on the same
+		// member is a new node, and must not reply in the name of the old one
 		boolean addressed = request.readString().equals(this.context.node().id());
 		List<RegisterCommand> commands = request.readAll(RegisterCommand::readFrom);
 		List<RegisterReply> replies = addressed ? commands.stream().map(this.table::execute).toList() : List.of();

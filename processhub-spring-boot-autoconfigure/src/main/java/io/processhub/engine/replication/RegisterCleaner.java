@@ -35,8 +35,9 @@ final class RegisterCleaner {
 	private final RemovedIncarnations removed;
 
 	/**
-	 * The terms of the registers that were irregular in the previous run, by process id.
-	 * Waiting for a second run keeps the cleaner away from operations in flight.
+	 * The promised terms of the registers that looked unused in the previous run, by
+	 * process id. A register is cleaned up only if it looks unused in two consecutive
+	 * runs with the same term, so that operations in flight are not disturbed.
 	 */
 	private Map<String, Long> suspects = Map.of();
 
@@ -76,7 +77,8 @@ final class RegisterCleaner {
 	}
 
 	/**
-	 * Delete the unused registers that event-driven cleanup has missed.
+	 * Delete the unused registers that were not already deleted when their process
+	 * stopped or their type ceased to be replicated.
 	 */
 	synchronized void clean() {
 		Map<String, Long> found = new HashMap<>();
@@ -107,8 +109,9 @@ final class RegisterCleaner {
 		}
 		else if ((copy == null || copy.state() == null)
 				&& this.context.node().id().equals(RegisterMaintenance.responsibleNode(this.nodes.cluster(), set))) {
-			// The start of the process has failed. Deleting the local copy first
-			// makes any later write of this term fail
+			// The register has no state and its process is not in the registry, so the
+			// start has failed. Delete the local copy before the others, so that any
+			// later write of this term fails
 			if (this.table.delete(id, register)) {
 				this.channels.broadcast(RegisterCommand.delete(id, set.term()));
 			}

@@ -76,13 +76,16 @@ record RegisterCommand(Kind kind, String id, long term, @Nullable HolderSet hold
 
 	enum Kind {
 
-		/** Promise the term, and return the holder set and the header of the copy. */
+		/**
+		 * Promise to reject lower terms, and return the holder set and the header of the
+		 * local copy of the state.
+		 */
 		PREPARE,
 
-		/** Return the copy. */
+		/** Return the local copy of the state. */
 		READ,
 
-		/** Store the copy, unless a newer one is there. */
+		/** Store a copy of the state, unless the node has a newer one. */
 		WRITE,
 
 		/** Check that no higher term has been promised. */

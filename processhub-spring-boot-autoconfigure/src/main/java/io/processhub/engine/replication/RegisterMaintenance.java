@@ -24,22 +24,25 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 
 /**
- * Keeps the registers of this node in good order: synchronizes them after a change of the
- * view, replaces holders that have left or are leaving, and deletes unused registers.
+ * Maintains the registers of this node: synchronizes the holder sets after a change of
+ * the view, and replaces holders that have left or are leaving. Unused registers are
+ * deleted by {@link RegisterCleaner}.
  */
 final class RegisterMaintenance {
 
 	private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
 
 	/**
-	 * How long after a change of the view the state of a process that does not run here
-	 * is left alone, because a failover is about to acquire it anyway.
+	 * How long to wait after a change of the view before replacing the holders of a
+	 * process that does not run here. A failover is likely to acquire the register and
+	 * choose new holders in that time anyway.
 	 */
 	private static final Duration FAILOVER_GRACE = Duration.ofSeconds(1);
 
 	/**
-	 * For how long after a change of the view waiting processes are retried in every
-	 * round. Other nodes may notice the change later.
+	 * For how long after a change of the view each round retries the start of the
+	 * processes that wait for missing nodes. One retry is not enough, because other nodes
+	 * may notice the change later.
 	 */
 	private static final Duration RETRY_PERIOD = Duration.ofSeconds(3);
 
@@ -139,10 +142,10 @@ final class RegisterMaintenance {
 	}
 
 	/**
-	 * Return the processes of which this node holds a copy, and whose holders should be
+	 * Return the processes whose state this node holds and whose holders should be
 	 * replaced.
-	 * @param ownOnly whether to return only those for which this node is responsible,
-	 * because it is the first of their holders that is present
+	 * @param ownOnly whether to return only the processes for which this node is the
+	 * {@linkplain #responsibleNode responsible node}
 	 */
 	private List<String> degraded(boolean ownOnly) {
 		Cluster cluster = this.nodes.cluster();
@@ -166,8 +169,8 @@ final class RegisterMaintenance {
 	}
 
 	/**
-	 * Return the node that maintains a holder set, or {@code null} if no holder is
-	 * present.
+	 * Return the node that maintains a holder set, which is the first holder that is
+	 * present, or {@code null} if no holder is present.
 	 */
 	static @Nullable String responsibleNode(Cluster cluster, HolderSet set) {
 		return set.holders().stream().filter((node) -> cluster.member(node) != null).findFirst().orElse(null);
@@ -182,7 +185,8 @@ final class RegisterMaintenance {
 			.stream()
 			.map((id) -> repair(id).exceptionally((failure) -> null).toCompletableFuture())
 			.toArray(CompletableFuture[]::new);
-		// A renewal never completes if its lease is superseded
+		// Wait with a timeout, because the renewal of a lease never completes if another
+		// instance has taken over
 		return TimeLimit
 			.withTimeout(this.context, CompletableFuture.allOf(repairs), RegisterChannels.TIMEOUT, () -> null)
 			.thenComposeAsync((repaired) -> repair(ids, to), this.context.background());
@@ -190,7 +194,8 @@ final class RegisterMaintenance {
 
 	private CompletionStage<Void> repair(String id) {
 		if (this.busy.contains(id)) {
-			// The process is starting or moving, which chooses new holders
+			// Skip a process that is starting or migrating, because its new instance
+			// chooses new holders anyway
 			return CompletableFuture.completedStage(null);
 		}
 		StateLease lease = this.leases.active(id);
@@ -203,8 +208,9 @@ final class RegisterMaintenance {
 	}
 
 	/**
-	 * Replace the holders of a process that does not run here. The session is preserved,
-	 * so an instance that runs elsewhere continues.
+	 * Replace the holders of a process that does not run here. The copy keeps its
+	 * {@linkplain StateCopy#session() session}, so an instance that runs on another node
+	 * is not fenced.
 	 */
 	private CompletionStage<Void> copyToNewHolders(String id) {
 		return this.acquirer.prepare(id, null)

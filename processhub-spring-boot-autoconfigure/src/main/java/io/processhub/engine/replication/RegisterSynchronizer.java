@@ -53,8 +53,10 @@ final class RegisterSynchronizer {
 	}
 
 	/**
-	 * Make one attempt. The roster records whether it was sufficient. Only nodes with the
-	 * same view count, which also ensures that they publish holder sets to this node.
+	 * Make one attempt to copy the holder sets, and record in the {@link Roster} whether
+	 * this node now knows all of them. Only the replies of nodes that have the same view
+	 * as this one count. That also ensures that those nodes publish later holder sets to
+	 * this node.
 	 */
 	CompletionStage<Void> synchronize() {
 		long version = this.roster.version();
@@ -66,7 +68,8 @@ final class RegisterSynchronizer {
 		cluster.members().forEach((node, member) -> {
 			if (!node.equals(local) && !cluster.isForeign(node)) {
 				pulls.add(pull(member, own.present(), 0).thenAccept((report) -> {
-					// A node with another view has not recorded this attempt
+					// Ignore the report of a node with a different view, because that
+					// node has not recorded this attempt in its roster
 					if (report.present().equals(own.present())) {
 						synchronized (reports) {
 							reports.put(node, report);
@@ -87,8 +90,8 @@ final class RegisterSynchronizer {
 	}
 
 	/**
-	 * Copy the slots of a member, page by page.
-	 * @return completes with the report that the member gave before the first page
+	 * Copy the holder sets of a member, page by page.
+	 * @return completes with the report that the member sent with the first page
 	 */
 	private CompletableFuture<RosterReport> pull(String member, Set<String> view, int firstSlot) {
 		long[] digests = this.table.digests();
@@ -113,8 +116,8 @@ final class RegisterSynchronizer {
 	}
 
 	/**
-	 * Serve one page to another node.
-	 * @return writes the reply
+	 * Handle the request of another node for a page of holder sets.
+	 * @return a callback that writes the reply
 	 */
 	Consumer<WireWriter> serve(WireReader request) {
 		Set<String> view = RosterReport.readView(request);

@@ -42,9 +42,10 @@ final class RegisterTable {
 	private long floor;
 
 	/**
-	 * Create an empty table. The later a node starts, the lower its terms begin. If it
-	 * works alone before it finds the cluster, the state of the cluster therefore wins
-	 * over its own. The clock has no other influence.
+	 * Create an empty table. The initial term is derived from the start time, and is
+	 * lower the later a node starts. If a new node works alone before it finds the
+	 * cluster, the state of the cluster therefore has higher terms and wins. The clock is
+	 * not used for anything else.
 	 * @param startMillis the time at which this node started
 	 * @param replicatedTypes returns whether the table may keep processes of a type
 	 */
@@ -111,8 +112,9 @@ final class RegisterTable {
 	}
 
 	/**
-	 * Store a holder set unless a newer one is known. An older copy is released, because
-	 * a set is published only after its holders have the state.
+	 * Store a holder set unless a newer one is known. A local copy of the state from an
+	 * earlier term is dropped, which is safe because a set is published only after its
+	 * holders have the state.
 	 * @return {@code false} if the type of the process is not replicated
 	 */
 	synchronized boolean learn(String id, HolderSet holders) {
@@ -130,8 +132,8 @@ final class RegisterTable {
 	}
 
 	/**
-	 * Replace the local copy with a later state of the same session, whatever term has
-	 * been promised since.
+	 * Replace the local copy with a later state of the same session, even if a higher
+	 * term has been promised in the meantime.
 	 */
 	synchronized void advance(String id, long session, long sequence, byte @Nullable [] state) {
 		Register register = find(id);

@@ -22,14 +22,15 @@ import io.processhub.registry.Registry;
  * Finds out which incarnations of a process have been stopped.
  *
  * @param context the context of the hub
- * @param registry knows the recent removals
- * @param directory knows the older ones
+ * @param registry the registry, which has the tombstones of recent removals
+ * @param directory the directory, which is asked about older removals
  */
 record RemovedIncarnations(HubContext context, Registry registry, DirectoryClient directory) {
 
 	/**
-	 * Return those among some incarnations that have been removed.
-	 * @return fails if the directory does not reply in time
+	 * Return those of the given incarnations that have been removed.
+	 * @return completes with the incarnations, or fails if the directory does not reply
+	 * in time
 	 */
 	CompletionStage<Set<Long>> among(String id, Collection<Long> incarnations) {
 		Set<Long> removed = new HashSet<>();

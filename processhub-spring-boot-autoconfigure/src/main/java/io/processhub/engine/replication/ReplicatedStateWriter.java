@@ -17,8 +17,8 @@ import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * The writer of a type that is not stored. It writes to the registers while the type is
- * replicated, and to the directory in any case.
+ * The state writer for a process type that is not kept in the store. It always writes to
+ * the directory, and also to {@link ReplicatedStates} while the type is replicated.
  */
 public final class ReplicatedStateWriter implements StateWriter {
 
@@ -45,7 +45,8 @@ public final class ReplicatedStateWriter implements StateWriter {
 			return this.directory.write(id, assignment, snapshot);
 		}
 		byte[] bytes = SnapshotFormat.write(snapshot);
-		// A node that does not replicate the type may join, and reads only the directory
+		// Write to the directory as well, because a node that does not replicate the type
+		// may join, and such a node reads only the directory
 		return this.registers.save(id, assignment, bytes)
 			.thenCombine(this.directory.saveSecondary(id, assignment, bytes), (first, second) -> null);
 	}

@@ -137,7 +137,8 @@ public final class ReplicatedStates {
 		Map<String, Throwable> failures = new ConcurrentHashMap<>();
 		List<CompletableFuture<?>> starts = new ArrayList<>();
 		CompletionStage<?> previous = CompletableFuture.completedStage(null);
-		// Otherwise the reconciler would consider the processes missing while they wait
+		// Mark the processes as busy, so that the reconciler does not consider them
+		// missing while their registers are being acquired
 		this.busy.mark(ids(activations));
 		for (int from = 0; from < activations.size(); from += BATCH) {
 			List<Activation> batch = activations.subList(from, Math.min(from + BATCH, activations.size()));
@@ -157,8 +158,8 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Wait for acquisitions, but not for so long that one which is being retried would
-	 * hold up the others.
+	 * Wait for the acquisitions, but at most for {@link #BATCH_TIMEOUT}, so that an
+	 * acquisition that is being retried does not hold up the others.
 	 */
 	private CompletionStage<List<Acquisition>> awaitBriefly(List<Acquisition> acquisitions) {
 		CompletableFuture<Void> all = CompletableFuture
@@ -168,7 +169,8 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Start the processes whose registers have been acquired, and the others later.
+	 * Start the processes whose registers have been acquired. Wait again for the
+	 * remaining acquisitions, and start those processes as they become ready.
 	 */
 	private CompletionStage<?> startAcquired(List<Acquisition> acquisitions,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start,
@@ -197,7 +199,8 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Return whether an instance runs under the assignment already, and keeps its state.
+	 * Return whether an instance is already running for this assignment and is not
+	 * suspended. Such an instance keeps its current state.
 	 */
 	private boolean isRunning(Activation activation) {
 		ProcessSupervisor supervisor = this.fence.supervisor();
@@ -305,8 +308,9 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Release unused leases and registers, and replace lost holders that event-driven
-	 * maintenance has missed.
+	 * Release unused leases and registers, and replace lost holders. This is called
+	 * periodically, to catch the cases that were missed when the view or the registry
+	 * changed.
 	 */
 	public void clean() {
 		Cluster cluster = this.nodes.cluster();
@@ -318,11 +322,11 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Wait until this node, which is starting, knows the holder sets of the cluster.
-	 * Until then the cluster may not survive the loss of another node. Without a quorum
-	 * there is nothing to wait for.
+	 * Wait until this starting node has copied the holder sets of the cluster. Until
+	 * then, the cluster may not survive the loss of another node. Do not wait if there is
+	 * no quorum or the synchronization is blocked by missing nodes.
 	 * @param deadline the monotonic time at which to stop waiting
-	 * @return completes then, or at the deadline
+	 * @return completes when the holder sets have been copied, or at the deadline
 	 */
 	public CompletionStage<Void> catchUp(long deadline) {
 		Cluster cluster = this.nodes.cluster();
@@ -334,9 +338,9 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Wait until other nodes hold the copies of this node, which is leaving.
+	 * Wait until the state that this leaving node holds has been copied to other nodes.
 	 * @param deadline the monotonic time at which to stop waiting
-	 * @return completes then, or at the deadline
+	 * @return completes when the state has been copied, or at the deadline
 	 */
 	public CompletionStage<Void> handOff(long deadline) {
 		if (this.context.now() - deadline > 0 || !this.maintenance.hasCopiesToHandOff()) {

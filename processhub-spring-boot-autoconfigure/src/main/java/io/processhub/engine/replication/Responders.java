@@ -21,7 +21,9 @@ import io.processhub.HubNode;
 import io.processhub.engine.view.Nodes;
 
 /**
- * The nodes that have replied in one round, with their reports.
+ * The nodes that have replied to a {@code PREPARE} command or a synchronization request,
+ * with their reports. A responder is called <em>informed</em> if it has copied the holder
+ * sets of the cluster since it started.
  *
  * @param reports the reports by node id
  */
@@ -63,29 +65,35 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return whether the absent nodes may be working as a second quorum. Two quorums need
-	 * not overlap if nodes have joined during a partition, or if a dynamic quorum has
-	 * forgotten lost nodes. As in dynamic voting, only the side that has kept the
-	 * majority of the last synchronized view may then continue. Nodes do not complete a
-	 * synchronization at the same time, so the side also needs the majority of each view
-	 * in which one may have been completed elsewhere. The other side may have forgotten
-	 * all of its losses, so none counts against its quorum.
+	 * Return whether the absent nodes may be working as a second quorum, on the other
+	 * side of a network partition. Two quorums need not overlap if nodes have joined
+	 * during the partition, or if a dynamic quorum has forgotten lost nodes.
+	 * <p>
+	 * As in dynamic voting, only the side that has the majority of the last synchronized
+	 * view may then continue. Because nodes do not complete a synchronization at the same
+	 * time, that side also needs the majority of each later view in which another node
+	 * may have completed one. The quorum of the other side is evaluated as if that side
+	 * had lost no nodes, because it may have forgotten its losses.
 	 */
 	private boolean mayFaceASecondQuorum(Nodes nodes) {
 		if (this.reports.values().stream().allMatch((report) -> report.confirmsMajority(ids()))) {
 			return false;
 		}
 		List<HubNode> side = otherSide(nodes);
-		// The other side may not know of the nodes that have joined this one since
+		// Judge the other side's quorum by the cluster size at the last synchronization,
+		// because it may not know of the nodes that have joined our side since
 		int largest = this.reports.values().stream().mapToInt(RosterReport::largestAtSync).max().orElse(0);
-		// With a quorum of one node, every crash would otherwise block the failover
+		// Never treat a single absent node as a second quorum. If one node suffices for a
+		// quorum, every crash would otherwise block the failover
 		return side.size() > 1 && nodes.isQuorumOf(side, 0, largest);
 	}
 
 	/**
-	 * Return the nodes that may have formed another side. They include nodes that have
-	 * restarted since, because the absent nodes keep the state of that side, unless the
-	 * successor of such a node is informed.
+	 * Return the nodes that may have formed the other side of a network partition. These
+	 * are the absent nodes, and also the nodes that have restarted while they were
+	 * missing, because the absent nodes may have state that was written together with
+	 * them. A restarted node is left out if the node that replaced it is an informed
+	 * responder.
 	 * @return the nodes, or none if no node is absent
 	 */
 	private List<HubNode> otherSide(Nodes nodes) {
@@ -115,8 +123,8 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return whether a second quorum may continue without any of the given nodes, and so
-	 * without a holder set that only they have accepted.
+	 * Return whether a second quorum may exist that contains none of the nodes that have
+	 * accepted a holder set. Such a quorum would continue without knowing that set.
 	 */
 	boolean mayBeBypassed(Set<String> acceptors, Nodes nodes) {
 		Map<String, RosterReport> accepted = new LinkedHashMap<>(this.reports);
@@ -144,8 +152,9 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return all nodes but the informed responders. An uninformed responder stands for
-	 * the node that it may have replaced.
+	 * Return all known nodes except the informed responders. An uninformed responder is
+	 * included, because it may be the restart of a node that was part of an earlier
+	 * quorum.
 	 */
 	private List<HubNode> others(Nodes nodes, Set<String> informed) {
 		return Stream
@@ -157,7 +166,8 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return the ids of the nodes that a responder sees, but that have not replied.
+	 * Return the ids of the nodes that are in the view of a responder but have not
+	 * replied.
 	 */
 	Set<String> unresponsive() {
 		Set<String> unresponsive = new HashSet<>();
@@ -167,7 +177,8 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return the nodes that a responder has lost, and that have not replied.
+	 * Return the nodes that a responder reports as missing from its view, and that have
+	 * not replied.
 	 */
 	List<HubNode> missing() {
 		return this.reports.values()

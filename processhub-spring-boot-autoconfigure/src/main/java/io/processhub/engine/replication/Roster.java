@@ -41,8 +41,10 @@ final class Roster {
 	private final Set<String> lostSinceSync = new LinkedHashSet<>();
 
 	/**
-	 * The first node of each name that has restarted while it was missing. It still
-	 * counts against a majority, because it may have worked on another side before.
+	 * The nodes that have restarted while they were missing, by name; only the first is
+	 * kept for each name. Such a node still counts as lost when a majority is calculated,
+	 * because it may have worked on the other side of a network partition before its
+	 * restart.
 	 */
 	private final Map<String, HubNode> restartedSinceSync = new LinkedHashMap<>();
 
@@ -82,8 +84,8 @@ final class Roster {
 	}
 
 	/**
-	 * Return the nodes that this node or another present one has lost. This node may
-	 * never have seen some of them.
+	 * Return the nodes that this node or another present node reports as missing. This
+	 * node may never have seen some of them.
 	 */
 	List<HubNode> missingOnThisSide() {
 		return this.missingOnThisSide;
@@ -97,7 +99,8 @@ final class Roster {
 	}
 
 	/**
-	 * Return whether this node has copied the holder sets since the last change.
+	 * Return whether this node has copied the holder sets since the {@link #version()}
+	 * last changed.
 	 */
 	synchronized boolean isSynchronized() {
 		return this.synchronizedVersion == this.version;
@@ -114,7 +117,8 @@ final class Roster {
 		if (current.equals(this.present) && currentResets == this.resets) {
 			return false;
 		}
-		// Losses while a new cluster is still forming must not block its start
+		// Record departed nodes as missing only once the cluster is established, so that
+		// a departure while a new cluster is forming does not block its start
 		boolean established = this.informed || this.blockedVersion >= 0;
 		for (HubNode node : this.present) {
 			if (established && cluster.member(node.id()) == null && !this.nodes.hasStopped(node.id())) {
@@ -128,7 +132,8 @@ final class Roster {
 			this.restartedSinceSync.clear();
 			this.attemptedViews.clear();
 		}
-		// A node that has only ever been alone knows nothing about the cluster it meets
+		// Reset 'informed' when a node that has always been alone first meets other
+		// nodes, because it does not know their holder sets
 		this.informed &= !current.isEmpty() && (this.accompanied || current.size() == 1);
 		this.accompanied |= current.size() > 1;
 		this.uninterrupted &= this.informed;
@@ -141,8 +146,9 @@ final class Roster {
 	}
 
 	/**
-	 * Record that another node may complete its synchronization with the reply of this
-	 * one, even if this node never completes its own.
+	 * Record that another node is synchronizing with this one in the given view. The
+	 * other node may complete its synchronization and continue in that view, even if this
+	 * node never completes its own.
 	 * @param view the ids of the nodes in the view of the other node
 	 * @return the report for the reply
 	 */
@@ -154,9 +160,10 @@ final class Roster {
 	}
 
 	/**
-	 * Record that this node has copied the holder sets of nodes that know all of them.
-	 * @param began the version at which the copying began
-	 * @param missingElsewhere the nodes that those nodes have lost
+	 * Record that this node has completed a synchronization, and therefore knows all
+	 * holder sets.
+	 * @param began the version at which the synchronization began
+	 * @param missingElsewhere the nodes that the responders report as missing
 	 */
 	synchronized void synchronizedWith(long began, Collection<HubNode> missingElsewhere) {
 		if (began != this.version) {
@@ -175,9 +182,10 @@ final class Roster {
 	}
 
 	/**
-	 * Record that the present nodes may not know all holder sets.
-	 * @param began the version at which the copying began
-	 * @param missingElsewhere the nodes that the present nodes have lost
+	 * Record that a synchronization cannot be completed, because missing nodes may know
+	 * holder sets that the present nodes do not.
+	 * @param began the version at which the synchronization began
+	 * @param missingElsewhere the nodes that the responders report as missing
 	 */
 	synchronized void blocked(long began, Collection<HubNode> missingElsewhere) {
 		if (began == this.version) {
@@ -188,8 +196,9 @@ final class Roster {
 	}
 
 	/**
-	 * Adopt the nodes that were lost before this node joined, so that they are still
-	 * known to be missing when the nodes that lost them have restarted.
+	 * Record the nodes that other nodes report as missing. A newly joined node adds them
+	 * to its own missing nodes, so that they are not forgotten when the reporting nodes
+	 * restart.
 	 */
 	private void inherit(Collection<HubNode> missingElsewhere) {
 		this.missingOnThisSide = List.copyOf(missingElsewhere);
@@ -221,7 +230,8 @@ final class Roster {
 	}
 
 	/**
-	 * Remove the nodes from the attempted views that no longer count against a majority.
+	 * Remove stopped and restarted nodes from the attempted views, so that a majority no
+	 * longer depends on them. Nodes that restarted while they were missing are kept.
 	 * @return the node ids of each view
 	 */
 	private List<Set<String>> pruneAttemptedViews(Set<String> presentIds, Set<String> restartedIds) {
@@ -238,8 +248,9 @@ final class Roster {
 	}
 
 	/**
-	 * Return whether another node has taken the name of a node. A name that several nodes
-	 * share proves nothing.
+	 * Return whether a node has restarted, which is assumed if exactly one present node,
+	 * other than this one, has its name. A name that several present nodes share does not
+	 * indicate a restart.
 	 */
 	private boolean hasRestarted(HubNode node) {
 		List<HubNode> successors = this.present.stream().filter((each) -> each.name().equals(node.name())).toList();

@@ -38,8 +38,9 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 		List<Set<String>> attemptedViews) {
 
 	/**
-	 * Return whether the responders are the majority of every view in which the cluster
-	 * may last have worked.
+	 * Return whether the responders form a majority of the last synchronized view and of
+	 * every {@linkplain #attemptedViews() attempted view}, which are the views in which
+	 * the cluster may last have worked.
 	 */
 	boolean confirmsMajority(Set<String> responders) {
 		return (!this.informed || countKept(this.presentAtSync, responders) > countLost(responders))

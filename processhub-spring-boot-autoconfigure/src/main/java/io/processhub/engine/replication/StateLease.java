@@ -21,8 +21,9 @@ import io.processhub.time.Backoff;
 
 /**
  * The right of one activation of a process to write its register. The lease has no time
- * limit: it lasts until another activation starts. It runs one operation at a time, which
- * serves all writes and ownership checks that have been requested before. Thread-safe.
+ * limit: it lasts until another activation starts. Only one operation is in flight at a
+ * time, and it covers all writes and ownership checks that were requested before it
+ * began. Thread-safe.
  */
 final class StateLease {
 
@@ -98,8 +99,8 @@ final class StateLease {
 	/**
 	 * Make one attempt to acquire the register for an instance that is about to start.
 	 * @param fallback the state to use if the register has none
-	 * @return completes with the newest copy as it was found, or else with the fallback
-	 * in a copy of session 0
+	 * @return completes with the newest copy that the register had before, or with a copy
+	 * that has the fallback state and session 0 if it had none
 	 */
 	CompletionStage<StateCopy> acquire(byte @Nullable [] fallback) {
 		long incarnation = this.process.incarnation();
@@ -171,7 +172,8 @@ final class StateLease {
 	CompletionStage<Void> renew(BooleanSupplier alive) {
 		synchronized (this) {
 			if (this.holders == null) {
-				// The first acquisition is in progress, and the state is not known yet
+				// Skip the renewal, because the first acquisition is still in progress
+				// and the state is not known yet
 				return CompletableFuture.completedStage(null);
 			}
 			this.renewalNeeded = true;
@@ -190,8 +192,9 @@ final class StateLease {
 
 	/**
 	 * Stop using the register.
-	 * @param completing whether pending requests succeed, because the state is no longer
-	 * replicated
+	 * @param completing {@code true} to complete the pending requests successfully,
+	 * because the type is no longer replicated; {@code false} to leave them incomplete,
+	 * because the lease is superseded
 	 */
 	void close(boolean completing) {
 		List<Request> pending;

@@ -30,8 +30,9 @@ import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * The leases of the instances on this node: acquires one before an instance starts, and
- * routes the writes of the instance to it. Thread-safe.
+ * Manages the {@linkplain StateLease leases} of the instances on this node. Acquires a
+ * lease before an instance starts, and routes the writes of the instance to that lease.
+ * Thread-safe.
  */
 final class StateLeases {
 
@@ -56,7 +57,8 @@ final class StateLeases {
 	private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
 	/**
-	 * The processes that are assigned to this node and wait for missing nodes.
+	 * The processes that are assigned to this node but cannot start, because their newest
+	 * state may be on missing nodes.
 	 */
 	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
 
@@ -127,8 +129,10 @@ final class StateLeases {
 			entry.lease.acquire(activation.handover()).whenComplete((copy, failure) -> {
 				if (failure == null) {
 					this.waiting.remove(id);
-					// A state that the previous instance has left on this node is
-					// valid only if no other instance has run since
+					// Check whether the register was last written by the previous
+					// instance on this node. If another instance has run since, the state
+					// that is still in local memory is stale, and the loaded state must
+					// be used
 					boolean continued = previousSession != 0 && copy.session() == previousSession;
 					entry.acquired.complete((continued || copy.session() == 0) ? activation.withHandover(copy.state())
 							: activation.withLoadedState(copy.state()));
@@ -196,8 +200,8 @@ final class StateLeases {
 		Assignment current = assignment.get();
 		ProcessRecord record = this.registry.get(id);
 		if (current != null && record != null && !this.entries.containsKey(id)) {
-			// The instance started before its type was replicated. Its first write
-			// succeeds only if the register is empty
+			// Create a lease for an instance that started before its type was replicated.
+			// Its first write succeeds only if the register is empty
 			Entry entry = new Entry(newLease(record, current.token()), new CompletableFuture<>());
 			entry.activating = false;
 			if (this.entries.putIfAbsent(id, entry) == null && closeIfUnreplicated(id, entry)) {
@@ -219,8 +223,9 @@ final class StateLeases {
 	}
 
 	/**
-	 * Return the lease of an instance. An instance without one has not read the register,
-	 * so it is stopped, and its successor starts with the newest state.
+	 * Return the lease of an instance, or {@code null} if it has none. An instance
+	 * without a lease has not read the register and may have stale state. It is therefore
+	 * stopped, and its successor starts with the newest state.
 	 */
 	private @Nullable StateLease leaseOf(String id, @Nullable Assignment assignment) {
 		Entry entry = this.entries.get(id);
@@ -237,7 +242,8 @@ final class StateLeases {
 	private void superseded(StateLease lease) {
 		Entry entry = this.entries.get(lease.id());
 		Assignment assignment = this.fence.supervisor().assignment(lease.id());
-		// A suspended instance is moving. If it resumes, its next write stops it
+		// Stop the superseded instance unless it is suspended for a migration. If a
+		// suspended instance resumes, its next write stops it
 		if (entry != null && entry.lease == lease && assignment != null && assignment.token() == lease.token()
 				&& !this.fence.supervisor().isSuspended(lease.id(), assignment.replica())) {
 			stop(lease.id(), ANY_EPOCH);

@@ -42,7 +42,9 @@ public final class UnreachableStates {
 		Set<String> present = this.roster.report().present();
 		List<String> holders = (register.holders() != null) ? register.holders().holders() : List.of();
 		if (this.roster.isBlocked()) {
-			// A refused attempt to acquire the register leaves its term on all nodes
+			// Treat the process as waiting if a holder is absent or a higher term has
+			// been promised, because a failed attempt to acquire the register leaves its
+			// term on all nodes
 			boolean running = present.containsAll(holders) && register.promised() == register.term();
 			return running ? null : describe(missing);
 		}

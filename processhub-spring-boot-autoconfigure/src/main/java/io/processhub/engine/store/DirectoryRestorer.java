@@ -87,9 +87,9 @@ public final class DirectoryRestorer {
 	}
 
 	/**
-	 * Restore the stored processes after a full cluster restart. If other nodes are
-	 * already running, they have done so and are better placed to detect later losses, so
-	 * only empty slots are checked.
+	 * Restore the directory records of the stored processes when this node starts. If
+	 * other nodes are already running, only empty slots are checked, because those nodes
+	 * have done the full restore and are better placed to detect later losses.
 	 * @param others whether other nodes already accept processes
 	 * @return completes when the directory has the records; does not wait for the store
 	 * if other nodes are running
@@ -101,13 +101,14 @@ public final class DirectoryRestorer {
 		if (others) {
 			return this.directory.ask(Slots.all(), new SlotCommand.Digest()).thenAccept((replies) -> {
 				remember(replies);
-				// Empty slots may have just been lost. Do not wait for their restore,
-				// because the store may be unavailable
+				// Restore the empty slots, because their data may just have been lost. Do
+				// not wait for the result, because the store may be unavailable
 				restoreAll(emptySlots(replies));
 			});
 		}
 		return epochs(Slots.all()).thenCompose((epochs) -> {
-			// New epochs must be higher than all that have ever been stored
+			// Raise the known revisions, so that new epochs are higher than all epochs in
+			// the store
 			epochs.forEach(this.registry::advanceRevision);
 			return epochs.isEmpty() ? CompletableFuture.<Set<Integer>>completedStage(Set.of())
 					: this.directory.ask(epochs.keySet(), new SlotCommand.Digest())
@@ -138,8 +139,8 @@ public final class DirectoryRestorer {
 	}
 
 	/**
-	 * Restore the slots that have lost data since this node last saw them, including
-	 * records that no other node may know.
+	 * Restore the records of the slots that have lost data since this node last saw them.
+	 * The store may have processes that no registry knows any more.
 	 * @param replies recent replies of the slots, to any command
 	 * @return completes when the directory has the records, with whether any slot needed
 	 * a restore
@@ -195,8 +196,9 @@ public final class DirectoryRestorer {
 			return inFlight;
 		}
 		SlotVersion now = new SlotVersion(reply.slotRevision(), reply.incompleteUpToRevision(), this.context.now());
-		// The revision of an empty slot does not show whether it has been filled and lost
-		// since the last check
+		// Search the store again for an empty slot after an interval, because its
+		// revision does not show whether it was filled and then lost since the last
+		// search
 		boolean blank = now.revision() == 0
 				&& now.at() - this.seen.getOrDefault(slot, SlotVersion.NOTHING).at() > EMPTY_SLOT_INTERVAL_NANOS;
 		return (blank || hasLost(slot, now)) ? restoreAll(Set.of(slot)) : null;
@@ -205,8 +207,8 @@ public final class DirectoryRestorer {
 	/**
 	 * Restore the stored processes of the given slots.
 	 * @param inUse whether the slots may already have records again. Existing records are
-	 * then kept, because a row may name a node on another side of a partition that no
-	 * longer exists
+	 * then kept, because the row may be outdated: it may name a node from a network
+	 * partition that has ended
 	 */
 	private CompletionStage<Void> restore(Collection<Integer> slots, boolean inUse) {
 		return restore(new TreeSet<>(slots), 0, inUse);
@@ -268,9 +270,9 @@ public final class DirectoryRestorer {
 	}
 
 	/**
-	 * Create a directory record from a row, assigned to a node that is gone. Its epoch is
-	 * one below that of the row, so that the record of any node that still knows the
-	 * process takes precedence.
+	 * Create a directory record from a row, assigned to the node that last ran the
+	 * process. The epoch of the record is one below that of the row, so that the record
+	 * of any node that still knows the process takes precedence.
 	 */
 	ProcessRecord record(StoredProcess process) {
 		return new ProcessRecord(this.specs.read(process.id(), process.spec()), process.node(), process.incarnation(),

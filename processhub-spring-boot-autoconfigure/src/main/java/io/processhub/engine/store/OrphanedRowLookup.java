@@ -74,7 +74,8 @@ public final class OrphanedRowLookup {
 	}
 
 	/**
-	 * Exclude the processes with a tombstone, because a stop removes the row last.
+	 * Return the ids of the processes that have no tombstone. A process that is being
+	 * stopped gets its tombstone before its row is removed.
 	 */
 	private CompletionStage<List<String>> notStopped(List<ProcessRecord> records) {
 		List<CompletableFuture<List<String>>> checks = records.stream()

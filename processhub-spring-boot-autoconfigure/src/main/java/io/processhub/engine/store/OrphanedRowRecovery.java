@@ -62,8 +62,9 @@ public final class OrphanedRowRecovery {
 	private static final int BACKOFF_FACTOR = 4;
 
 	/**
-	 * How long a row must stay without a record. The row and the record of a process that
-	 * is being stopped, passivated or abandoned disagree for a moment.
+	 * How long a running row must be without a directory record before it is recovered.
+	 * The delay is needed because the row and the record disagree for a moment while a
+	 * process is being stopped, passivated or abandoned.
 	 */
 	private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
 
@@ -261,8 +262,9 @@ public final class OrphanedRowRecovery {
 	}
 
 	/**
-	 * Return whether the row of a process is known to be authoritative. A node that does
-	 * not store the type stops processes without removing their rows.
+	 * Return whether every node that has the type of a process keeps it in the store.
+	 * Only then does a running row prove that the process was not stopped, because a node
+	 * that does not store the type stops processes without removing their rows.
 	 */
 	private boolean isStoredEverywhere(ProcessRecord process) {
 		ProcessType type = this.context.types().get(process.spec().type());
@@ -277,7 +279,8 @@ public final class OrphanedRowRecovery {
 			if (!this.readiness.mayAct()) {
 				throw new IllegalStateException("The view of this node may be stale");
 			}
-			// The directory refuses a record for which it has a tombstone
+			// Restore the records that have no tombstone in the registry. The directory
+			// checks its own tombstones and refuses the records of stopped processes
 			return this.synchronizer
 				.restoreAssignments(orphans.stream().filter((each) -> !this.registry.hasTombstone(each)).toList())
 				.thenApply((done) -> orphans);

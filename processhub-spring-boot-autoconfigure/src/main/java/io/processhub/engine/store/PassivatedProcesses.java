@@ -161,8 +161,8 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Passivate a process again that this node has taken from the store but should no
-	 * longer run.
+	 * Return a process to its passivated state because it was stopped or reassigned while
+	 * this node was taking its row.
 	 */
 	void passivateUnwanted(Activation activation, StoredState state) {
 		if (activation.type().idle(activation.spec().id()) != null) {
@@ -213,7 +213,7 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Passivate the processes again that were being activated and failed to start.
+	 * Passivate those of the given processes again whose activation has failed.
 	 */
 	CompletionStage<?> passivateAgain(Collection<ProcessRecord> records) {
 		List<SleepRequest> requests = new ArrayList<>();

@@ -6,8 +6,9 @@
 package io.processhub.engine.store;
 
 /**
- * The kinds of requests to the store, ordered by how much their success proves. A
- * database that has become read-only, or whose disk is full, still answers queries.
+ * The kinds of requests to the store, in ascending order of how much a success says about
+ * the health of the store. For example, a successful read says little, because a database
+ * that is read-only or whose disk is full still answers queries.
  */
 public enum RequestKind {
 

@@ -39,8 +39,9 @@ public record StateTranscoder(PayloadCodec codec) {
 	private static final Log logger = LogFactory.getLog(StateTranscoder.class);
 
 	/**
-	 * Convert the snapshot of a stored process to a form that every node can read. The
-	 * result is flagged, so that a node which stores the type reads the row instead.
+	 * Convert the snapshot of a stored process to the binary form, which every node can
+	 * read. The result is flagged as already stored, so that a node which stores the type
+	 * ignores it and reads the row instead.
 	 * @param type the type of the process
 	 * @param bytes the serialized snapshot, or {@code null}
 	 * @return the converted snapshot, or the given one if it cannot be converted
@@ -59,14 +60,15 @@ public record StateTranscoder(PayloadCodec codec) {
 								(message) -> new ReminderMessage(null, this.codec.encode(message)))));
 		}
 		catch (RuntimeException | LinkageError ex) {
-			// A node that cannot read these bytes refuses the process, and reports that
+			// Return the unconverted bytes. A node that cannot read them refuses to start
+			// the process and reports the error
 			return bytes;
 		}
 	}
 
 	/**
-	 * Convert a snapshot that comes from a node which does not store the type, and is
-	 * therefore newer than the row.
+	 * Convert a snapshot to JSON if it comes from a node that does not store the type.
+	 * Such a snapshot is newer than the row.
 	 * @param type the type of the process
 	 * @param bytes the handover, or {@code null}
 	 * @return the snapshot to store, or {@code null} if the row is authoritative
@@ -96,8 +98,9 @@ public record StateTranscoder(PayloadCodec codec) {
 	}
 
 	/**
-	 * Return whether the state or, if there is none, the reminders were written for the
-	 * store.
+	 * Return whether a snapshot was written by a node that stores the type. This is
+	 * recognized from the encoding of the state or, if there is no state, of the
+	 * reminders.
 	 */
 	private static boolean isFromStoringNode(Snapshot snapshot) {
 		EncodedState state = snapshot.state();

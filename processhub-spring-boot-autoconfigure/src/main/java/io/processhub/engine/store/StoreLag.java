@@ -12,14 +12,15 @@ import java.util.stream.Stream;
 
 /**
  * Measures for how long requests to the store have been waiting, separately for each
- * {@link RequestKind}. A success ends the lag of its own kind and of the kinds before it,
- * so only a write ends a write outage.
+ * {@link RequestKind}. A successful request resets the lag of its own kind and of the
+ * kinds that are declared before it. A successful read therefore does not hide that
+ * writes are failing.
  */
 final class StoreLag {
 
 	/**
-	 * After this time without a request, nothing waits for the store any more. It is
-	 * longer than any backoff between attempts.
+	 * How long a failed request still counts as waiting if it is not retried. This is
+	 * longer than the backoff between attempts to reach an unresponsive store.
 	 */
 	private static final long IDLE_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -89,8 +90,8 @@ final class StoreLag {
 		private boolean pending;
 
 		/**
-		 * The time of the last success or, if that is later, of the first request after
-		 * an idle period.
+		 * The time from which the lag is measured: the last success, or the first request
+		 * after an idle period if that is later.
 		 */
 		private long since;
 

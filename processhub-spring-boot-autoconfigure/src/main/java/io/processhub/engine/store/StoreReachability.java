@@ -56,9 +56,10 @@ public final class StoreReachability {
 	private static final Duration FAILOVER_DELAY = Duration.ofSeconds(2);
 
 	/**
-	 * The delay that applies instead if the other nodes have failed as well. Nodes
-	 * reconnect at different times when an outage ends: a connection pool backs off, and
-	 * a request on an unresponsive connection takes ten seconds to time out.
+	 * The delay that replaces {@link #FAILOVER_DELAY} if the other nodes could not reach
+	 * the store either. It is longer because nodes reconnect at different times when an
+	 * outage ends: a connection pool backs off, and a request on an unresponsive
+	 * connection takes ten seconds to time out.
 	 */
 	private static final Duration FAILOVER_DELAY_AFTER_OUTAGE = Duration.ofSeconds(15);
 
@@ -217,8 +218,8 @@ public final class StoreReachability {
 	private void sendProbe() {
 		StoreAccess.Request<?> request = (store) -> store.save(this.context.hubId(), List.of(PROBE));
 		if (this.failedOver) {
-			// This node sends no saves any more, so the probes must count towards the lag
-			// that the health indicator reports
+			// Count the probe towards the lag that the health indicator reports, because
+			// this node sends no saves after a failover
 			this.store.execute(RequestKind.WRITE, request);
 		}
 		else {

@@ -43,10 +43,11 @@ import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Takes ownership of rows for the instances that are about to start, and loads their
- * newest state. The newest state is normally in the store. It is in the directory instead
- * after an outage of the store, or if the previous instance ran on a node that does not
- * store the type. In that case, it is written to the store in the same request.
+ * Takes ownership of the rows of starting instances, and loads their state. A newer state
+ * may exist outside the store: a copy that was written to the directory during an outage
+ * of the store, an unsaved state of the previous instance on this node, or a handover
+ * from a node that does not store the process type. Such a state is written to the store
+ * in the request that takes the row.
  */
 final class StoreTaker {
 
@@ -121,8 +122,8 @@ final class StoreTaker {
 			String id = activation.spec().id();
 			ProcessRecord known = this.registry.get(id);
 			if (known == null) {
-				// The process has just been stopped, and taking its row would recreate it
-				// as a new process
+				// Skip a process that has just been stopped, because taking its row would
+				// recreate it as a new process
 				continue;
 			}
 			try {
@@ -144,8 +145,8 @@ final class StoreTaker {
 
 	private TakeRequest request(Activation activation, long incarnation) {
 		StoredSpec spec = activation.spec();
-		// Still an activation after a failover: the activating node may have been lost
-		// before it reached the store
+		// Report a process that a reminder has activated as WOKEN even after a failover,
+		// because the activating node may have been lost before it updated the row
 		TakeCause cause = HubContext.isActivationToken(incarnation) ? TakeCause.WOKEN : cause(activation);
 		return new TakeRequest(spec.id(), Slots.of(spec.id()), incarnation, activation.epoch(),
 				this.context.node().name(), spec(activation.type(), spec), cause, copy(activation));
@@ -167,8 +168,9 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Return the state that may be newer than the row: an outage copy, or the handover
-	 * from a node that does not store the type.
+	 * Return a state that may be newer than the row: an outage copy from the directory,
+	 * the unsaved state of the previous instance on this node, or the handover from a
+	 * node that does not store the type.
 	 */
 	private @Nullable StateSave copy(Activation activation) {
 		String id = activation.spec().id();
@@ -221,8 +223,8 @@ final class StoreTaker {
 
 	/**
 	 * Reassign a process to this node, under an epoch that is higher than that of its
-	 * row. If two sides of a partition do so in turn, each continues with the state that
-	 * the other has saved.
+	 * row, so that the row can be taken. Two sides of a network partition may do this
+	 * alternately; each then continues with the state that the other has saved.
 	 */
 	void reassign(Activation activation) {
 		String id = activation.spec().id();

@@ -144,8 +144,8 @@ public final class StoredProcesses {
 		if (stored.isEmpty()) {
 			return CompletableFuture.completedStage(taken).thenCompose(start);
 		}
-		// The store may take longer than the reconciler waits before it starts a missing
-		// process itself
+		// Mark the processes as busy, because the reconciler would otherwise start them
+		// as missing while the store is slow to respond
 		List<String> ids = stored.stream().map((each) -> each.spec().id()).toList();
 		this.busy.mark(ids);
 		List<CompletableFuture<?>> parts = new ArrayList<>();
@@ -191,8 +191,8 @@ public final class StoredProcesses {
 			unwanted(activation, taken);
 		}
 		else if (inDoubt.contains(activation.spec().id())) {
-			// A commit is in doubt. Proceed as if another node owned the row, so that it
-			// is taken again under a higher epoch
+			// A commit of the previous instance may still take effect. Proceed as if
+			// another node owned the row, so that it is taken again under a higher epoch
 			taken(activation, new TakeResult(result.epoch(), result.removed(), null), taken);
 		}
 		else {
@@ -245,8 +245,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Return whether an activation starts or activates a process, as opposed to
-	 * continuing one that was already running.
+	 * Return whether an activation creates a process or reactivates a passivated one, as
+	 * opposed to a restart, migration or failover.
 	 */
 	private static boolean isStart(Activation activation) {
 		return StoreTaker.cause(activation) != TakeCause.CONTINUED;
@@ -287,8 +287,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Create the rows of processes that have just been assigned to another node, which
-	 * may not have created them.
+	 * Create the rows of processes that have just been assigned to another node, in case
+	 * that node was lost before it created them.
 	 * @return completes when the rows exist
 	 */
 	public CompletionStage<Void> add(Collection<ProcessRecord> processes) {
@@ -315,8 +315,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Record that the starts of some processes were rolled back, so that their rows keep
-	 * their state.
+	 * Mark the tombstones of processes whose starts were rolled back, so that
+	 * {@link TombstonedRows} keeps the state in their rows instead of deleting it.
 	 * @param processes the records that were removed from the directory
 	 */
 	public void startsRolledBack(Collection<ProcessRecord> processes) {

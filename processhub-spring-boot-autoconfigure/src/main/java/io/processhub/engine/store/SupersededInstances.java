@@ -30,9 +30,10 @@ import io.processhub.time.Backoff;
 
 /**
  * Stops the instances on this node whose rows another node has taken. That happens during
- * a partition without a quorum, and goes unnoticed if the other node ends before it has
- * rejoined. Such an instance can neither save nor confirm a reply, but it would serve
- * {@code readOnly} calls from its old state and miss the reminders in its row until then.
+ * a network partition in a hub that requires no quorum, and goes unnoticed if the other
+ * node ends before it has rejoined. A superseded instance can neither save its state nor
+ * confirm its ownership. Until it tries, however, it would serve {@code readOnly} calls
+ * from stale state and miss the reminders that the other node has saved.
  */
 public final class SupersededInstances {
 
@@ -56,7 +57,7 @@ public final class SupersededInstances {
 
 	/**
 	 * Create a new {@code SupersededInstances}.
-	 * @param fence stops the instance of a process that runs under an epoch, so that the
+	 * @param fence stops the instance with the given process id and epoch, so that the
 	 * process restarts from its row
 	 */
 	public SupersededInstances(HubContext context, Registry registry, ProcessSupervisor supervisor, BusyIds busy,
@@ -131,7 +132,8 @@ public final class SupersededInstances {
 			return;
 		}
 		if (this.busy.contains(id)) {
-			// The target of a move takes the row while the process is still here
+			// Check again later, because the process may be migrating, and the target
+			// node takes the row while the instance is still here
 			this.context.retryLater(BACKOFF, () -> check(List.of(id)));
 		}
 		else {

@@ -13,12 +13,13 @@ import io.processhub.directory.SlotOperation;
 import io.processhub.engine.records.DirectoryClient;
 
 /**
- * Distinguishes the tombstone of a start that has timed out from that of a stop. Such a
- * start may have taken over a row with acknowledged state, which must not be deleted: the
- * row of an orphan, or of a process on the other side of a partition.
+ * Marks the tombstones of starts that have timed out, to distinguish them from those of
+ * stopped processes. The row of a stopped process is deleted. A timed-out start, however,
+ * may have taken over an existing row whose acknowledged state must be kept: an orphaned
+ * row, or that of a process on the other side of a network partition.
  * <p>
- * The marker is a second tombstone, for the complement of the incarnation. Nodes of all
- * releases can store it, and it expires together with the first one.
+ * The marker is a second tombstone, for the bitwise complement of the incarnation. Nodes
+ * of all releases can store it, and it expires together with the first one.
  */
 final class TimedOutStarts {
 

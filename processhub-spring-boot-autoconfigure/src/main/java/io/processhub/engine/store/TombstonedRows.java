@@ -27,12 +27,14 @@ import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Retires rows that are marked as running although the directory has a tombstone for
- * their process, so that it stays stopped when the tombstone expires.
+ * Cleans up rows that are marked as running although the directory has a tombstone for
+ * their process. Otherwise the process would be recovered from its row once the tombstone
+ * has expired.
  * <p>
- * The row of a stopped process is removed. A row is passivated instead, and keeps its
- * state for the next start, if its process can be passivated anyway, or if it has a state
- * and the tombstone is that of a {@linkplain TimedOutStarts start that has timed out}.
+ * Normally the row is removed. In two cases it is marked as passivated instead, and keeps
+ * its state for the next start: if the process may be passivated when idle, or if the row
+ * has a state and the tombstone is that of a {@linkplain TimedOutStarts start that has
+ * timed out}.
  */
 final class TombstonedRows {
 
@@ -51,7 +53,8 @@ final class TombstonedRows {
 	}
 
 	/**
-	 * Try once to retire rows. Those that remain are found again by the next scan.
+	 * Try once to remove or passivate the given rows. If that fails, the next scan of
+	 * {@link OrphanedRowRecovery} finds them again.
 	 * @param records the records that were made from the rows
 	 * @return completes when the store has replied
 	 */
@@ -73,8 +76,8 @@ final class TombstonedRows {
 			ProcessType type = this.context.types().get(record.spec().type());
 			if ((type != null && type.idle(record.id()) != null)
 					|| (timedOut.test(record) && mayHaveState(store, record))) {
-				// A record that was created from a row has an epoch one below that of the
-				// row
+				// Add 1 to get the epoch of the row, because DirectoryRestorer.record()
+				// has subtracted 1
 				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
 			}
 			else {

@@ -4,9 +4,10 @@
  */
 
 /**
- * The processes that are kept in the store: taking them for an instance, passivating and
- * removing them, recovering them after a full restart, and listing them. The writes of
- * running instances are in {@code engine.persistence}.
+ * Manages the rows of the processes that are kept in the store: takes ownership of a row
+ * when an instance starts, passivates and removes processes, recovers them after a full
+ * cluster restart, and lists them. The writes of running instances are in
+ * {@code engine.persistence}.
  */
 @NullMarked
 package io.processhub.engine.store;
