@@ -176,9 +176,9 @@ public final class DeclaredSets {
 		}
 
 		/**
-		 * Return the declared specs of processes that another caller has started
-		 * concurrently with a different spec. A process that turns out to have another
-		 * tag is reported as an error instead.
+		 * Return the declared specs of the processes that this reconciliation tried to
+		 * start, but that another caller has started concurrently with a different spec.
+		 * A process that turns out to have another tag is reported as an error instead.
 		 */
 		private List<StoredSpec> startedByOthers() {
 			List<StoredSpec> different = new ArrayList<>();
@@ -260,7 +260,8 @@ public final class DeclaredSets {
 			}
 			return DeclaredSets.this.stopper.withdraw(surplus, this.deadline).thenAccept((result) -> {
 				this.stopped.addAll(result.stopped());
-				// A process that another node has stopped in the meantime is not an error
+				// Ignore NOT_FOUND, which only means that another node has stopped the
+				// process in the meantime
 				add(result.errors().stream().filter((error) -> error.reason() != Reason.NOT_FOUND).toList());
 			});
 		}
@@ -296,8 +297,9 @@ public final class DeclaredSets {
 					byNode.computeIfAbsent(current.node(), (node) -> new ArrayList<>()).add(spec);
 				}
 				else {
-					// The type has changed. The new type cannot read the old state, and
-					// the current node may not have that type
+					// The type has changed, so stop the process and start a new one. The
+					// new type cannot read the old state, and the current node may not
+					// have that type
 					others.add(spec);
 				}
 			}

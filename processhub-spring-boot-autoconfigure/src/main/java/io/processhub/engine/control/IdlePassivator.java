@@ -45,8 +45,8 @@ import io.processhub.time.Backoff;
 
 /**
  * Passivates the processes of this node that have been idle for too long. A passivated
- * process has no directory record and exists at most in the store. The next message finds
- * the process missing and starts it again.
+ * process has no instance and no directory record; only a stored process keeps its row in
+ * the store. The next message finds the process missing and starts it again.
  */
 public final class IdlePassivator {
 
@@ -171,9 +171,9 @@ public final class IdlePassivator {
 	}
 
 	/**
-	 * Return whether every node could activate a passivated process of this type. A node
-	 * that does not start the type on demand could not, and a node without the store
-	 * would not find its state.
+	 * Return whether processes of this type may be passivated, which requires that every
+	 * node can activate them again. Each node must therefore start the type on demand
+	 * and, if the type is stored, keep it in the store.
 	 */
 	private boolean mayPassivate(Cluster cluster, String type) {
 		ProcessType known = this.context.types().get(type);
@@ -187,7 +187,8 @@ public final class IdlePassivator {
 		suspended.forEach((id, process) -> {
 			ProcessRecord record = records.get(id);
 			if (record == null || this.supervisor.isSuspendedWithMessages(id, 0)) {
-				// A message arrived during the suspension, so the process stays active
+				// Resume the process instead of passivating it, because a message arrived
+				// while it was being suspended
 				active.put(id, process);
 			}
 			else if (this.stored.isStored(record.spec().type())) {
@@ -214,8 +215,9 @@ public final class IdlePassivator {
 	}
 
 	/**
-	 * Remove passivated processes from the directory. Each slot is updated separately, so
-	 * that a slot on an unresponsive node does not delay the others.
+	 * Remove passivated processes from the directory. Each slot (shard of the directory)
+	 * is updated separately, so that a slot on an unresponsive node does not delay the
+	 * others.
 	 */
 	private CompletionStage<Void> removeRecords(Collection<ProcessRecord> records) {
 		return CompletableFuture.allOf(records.stream()

@@ -141,8 +141,8 @@ public final class NodeCommands {
 
 	/**
 	 * Handle a request from another node to rebalance the processes of this node.
-	 * @return a callback that writes to the reply why processes have stayed; an older
-	 * node ignores that text
+	 * @return a callback that writes the reply, which contains the reason if processes
+	 * could not be moved; a node of an older release ignores that reason
 	 */
 	public CompletionStage<Consumer<WireWriter>> rebalanceRequested() {
 		return rebalanceHere().thenApply((blocked) -> (writer) -> blocked.ifPresent(writer::writeString));
@@ -337,11 +337,11 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * The reply of a node to a command.
+	 * The reply of a node to a drain command.
 	 *
 	 * @param progress the progress of the command
-	 * @param blocked why the node keeps processes, or {@code null}. An older node ignores
-	 * this text, and fails the drain without a reason
+	 * @param blocked why processes cannot be moved off the node, or {@code null}. A node
+	 * of an older release ignores this text, and fails the drain without that reason
 	 */
 	private record Report(Progress progress, @Nullable String blocked) {
 

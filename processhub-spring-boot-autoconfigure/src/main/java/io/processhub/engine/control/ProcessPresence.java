@@ -18,8 +18,9 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.registry.Registry;
 
 /**
- * Finds out whether a process exists, without starting it. A miss in the registry proves
- * nothing: the registry lags behind the directory, and neither has passivated processes.
+ * Finds out whether a process exists, without starting it. A process that is not in the
+ * registry is also looked up in the store and the directory, because the registry lags
+ * behind the directory and does not contain passivated processes.
  */
 public final class ProcessPresence {
 

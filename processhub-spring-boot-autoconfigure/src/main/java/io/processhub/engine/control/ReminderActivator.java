@@ -67,8 +67,9 @@ public final class ReminderActivator {
 	}
 
 	/**
-	 * Activate one batch of processes whose reminders are due. Among the nodes that have
-	 * the same process types, only the first does this.
+	 * Activate one batch of processes whose reminders are due. Does nothing unless this
+	 * node is the first in the cluster view that has one of the process types concerned
+	 * and can reach the store.
 	 * @return whether more processes may be due
 	 */
 	private CompletionStage<Boolean> activateDue() {

@@ -167,8 +167,8 @@ public final class Activator {
 	}
 
 	/**
-	 * Run processes that have moved to this node and that are returned to their previous
-	 * node if they fail to start.
+	 * Run processes that have moved to this node on trial: a process that fails to start
+	 * is returned to its previous node, which still has the old instance.
 	 * @param records the records, which assign the processes to this node
 	 * @param trial the period in which a process can still be returned
 	 * @param confirm whether a process that is still starting at the end of that period
@@ -192,8 +192,8 @@ public final class Activator {
 	private CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start, Duration retention,
 			StartCause cause, ProcessStart why) {
-		// Start the processes in groups by the source of their state, so that none waits
-		// for a store or a replicated register that it does not use
+		// Start the processes in groups by the source of their state, so that no process
+		// waits for the store or for replicated state that it does not use
 		Map<StateLocation, List<ProcessRecord>> parts = new EnumMap<>(StateLocation.class);
 		records.forEach(
 				(record) -> parts.computeIfAbsent(stateLocationOf(record), (home) -> new ArrayList<>()).add(record));
@@ -245,8 +245,10 @@ public final class Activator {
 				continue;
 			}
 			if (isOutdated(record)) {
-				// Skip the start but register the assignment: the replica may run here
-				// later, once another instance has left this node
+				// Do not start an instance for an outdated assignment, but still apply
+				// the record to the registry. If it is a replica that conflicts with
+				// another instance on this node, it may run here once that instance has
+				// left
 				this.registry.apply(RegistryChange.of(record));
 				continue;
 			}
@@ -270,8 +272,9 @@ public final class Activator {
 		}
 		CompletionStage<Map<String, Throwable>> started = activations.isEmpty()
 				? CompletableFuture.completedStage(Map.of()) : start.apply(activations);
-		// Register continued instances only after the start, because a passive instance
-		// must not receive messages before it has become active
+		// Update the registry for instances that keep running under a new assignment only
+		// after the start. Otherwise, a passive replica that is being promoted would
+		// receive messages before it has become active
 		continued.forEach((record) -> this.registry.apply(RegistryChange.of(record)));
 		List<ProcessRecord> assigned = List.copyOf(wanted.values());
 		AtomicBoolean announced = new AtomicBoolean();
@@ -284,12 +287,13 @@ public final class Activator {
 			this.events.started(cause, fresh, failures);
 			Map<String, Throwable> unreadable = UnreadableStateException.filter(failed);
 			if (isNew(why)) {
-				// The process was passivated. This is not a failure, because it is
-				// redirected to a node that can read its state
+				// Do not report an unreadable state, typically that of a passivated
+				// process, as a failed start. The process is redirected below to a node
+				// that may be able to read it
 				failures.keySet().removeAll(unreadable.keySet());
 			}
-			// Complete the caller's future first, so that it does not wait for the
-			// bookkeeping
+			// Complete the caller's future first, so that the caller does not wait for
+			// the announcement and the cleanup below
 			result.complete(failures);
 			announce(assigned, assigned.stream().filter((record) -> !failed.containsKey(record.process())).toList(),
 					(cause == StartCause.TAKEN_OVER) ? withoutState(fresh) : Set.of(), announced, lineage);
@@ -342,8 +346,8 @@ public final class Activator {
 
 	private CompletionStage<Map<String, Throwable>> startStored(List<Activation> activations,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start) {
-		// An instance that is already running and continues under the new assignment
-		// keeps its state, so it is not loaded from the store
+		// Do not load the state from the store for an instance that is already running
+		// and continues under the new assignment, because it keeps its current state
 		Map<Boolean, List<Activation>> current = activations.stream()
 			.collect(Collectors.partitioningBy(
 					(each) -> InstanceCheck.isContinued(this.supervisor.assignment(each.spec().id()), each.token())
@@ -370,8 +374,8 @@ public final class Activator {
 	}
 
 	/**
-	 * Return whether the replicas of any of these processes need reconciling now that its
-	 * first instance is on this node, because a replica is missing or misplaced.
+	 * Return whether any of these processes has a missing or misplaced replica, which
+	 * this node must reconcile now that it runs the first instance.
 	 */
 	private boolean isAnyUnsettled(List<ProcessRecord> assigned) {
 		Cluster cluster = this.nodes.cluster();
@@ -387,10 +391,13 @@ public final class Activator {
 	}
 
 	/**
-	 * Announce the new location of processes to the other nodes. This is called with the
-	 * running processes when all starts have ended, and before that with all assigned
-	 * processes if the starts are slow. A second call only announces the processes that
-	 * have lost their state.
+	 * Announce the new location of processes to the other nodes. This method is called
+	 * with the running processes when all starts have ended. If the starts are slow, it
+	 * is also called earlier, with all assigned processes. The later call then announces
+	 * only the processes that have lost their state.
+	 * @param announced whether an earlier call has already announced the processes
+	 * @param lineage the generation of the directory at the beginning of the start;
+	 * nothing is announced if it has changed since
 	 */
 	private void announce(List<ProcessRecord> assigned, List<ProcessRecord> running, Set<String> withoutState,
 			AtomicBoolean announced, int lineage) {
@@ -416,8 +423,9 @@ public final class Activator {
 		ProcessRecord here = this.registry.on(record.node(), record.process());
 		if (here != null && here.replicaNumber() != record.replicaNumber() && record.replicaNumber() > 0
 				&& (here.replicaNumber() == 0 || here.epoch() > record.epoch())) {
-			// Two nodes with different views of the cluster have each assigned an
-			// instance of the process to this node
+			// Treat this replica as outdated, because this node already has the first
+			// instance or a newer replica. This happens when two nodes with different
+			// views of the cluster each assign an instance to this node
 			return true;
 		}
 		ProcessRecord known = this.registry.get(record.id());
@@ -429,9 +437,9 @@ public final class Activator {
 	}
 
 	/**
-	 * Return whether a process was assigned to this node again during its start and does
-	 * not run under the new assignment. The reconciler skipped that assignment because
-	 * the process was marked as busy.
+	 * Return whether a process received a newer assignment to this node while it was
+	 * starting, and does not run under that assignment yet. The reconciler must then run
+	 * again, because it skips processes that are marked as busy.
 	 */
 	private boolean isReassigned(ProcessRecord record) {
 		String local = this.context.node().id();
@@ -453,8 +461,8 @@ public final class Activator {
 	}
 
 	/**
-	 * Remove the handover state of processes from the directory, once their new instances
-	 * have run for the retention period.
+	 * Remove the handover state (the state that a new instance starts with) of processes
+	 * from the directory, once their new instances have run for the retention period.
 	 */
 	private void discardHandoverAfter(Duration retention, Collection<ProcessRecord> records) {
 		Map<String, Long> waiting = new HashMap<>();

@@ -136,8 +136,8 @@ public final class BatchingProcessCreator implements ProcessCreator {
 	}
 
 	/**
-	 * Return the deadline of a start that begins now. It is computed this late so that a
-	 * slow store lookup does not use up the timeout.
+	 * Return the deadline of a start that begins now. Call this method after the store
+	 * lookup, so that a slow lookup does not use up the timeout of the start.
 	 */
 	private long deadline() {
 		return this.context.now() + OPTIONS.timeout().toNanos();

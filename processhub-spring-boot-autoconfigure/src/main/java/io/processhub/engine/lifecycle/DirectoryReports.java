@@ -108,9 +108,9 @@ public final class DirectoryReports {
 	}
 
 	/**
-	 * Report the permanent failure of a first instance again, so that the directory
-	 * promotes a running replica. The replica was not known when the failure was first
-	 * reported.
+	 * Have the directory promote a running replica, by reporting the permanent failure of
+	 * the first instance again. This is needed if the replica was not yet known when the
+	 * failure was first reported.
 	 * @param first the record of the failed first instance
 	 */
 	void promoteReplica(ProcessRecord first) {

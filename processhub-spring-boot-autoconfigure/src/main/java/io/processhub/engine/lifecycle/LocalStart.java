@@ -85,8 +85,8 @@ public final class LocalStart {
 	private final StoredProcesses stored;
 
 	/**
-	 * The requests in progress by token. A retry of a request can arrive while the
-	 * original is still in progress.
+	 * The start requests in progress, by request token. They are tracked because a retry
+	 * of a request can arrive while the original is still in progress.
 	 */
 	private final Map<Long, Attempt> inProgress = new ConcurrentHashMap<>();
 
@@ -123,8 +123,9 @@ public final class LocalStart {
 		Attempt attempt = new Attempt(request, new CompletableFuture<>());
 		Attempt before = this.inProgress.putIfAbsent(request.token(), attempt);
 		if (before != null && before.includes(request)) {
-			// Join the attempt in progress. If a second attempt ran beside it, the first
-			// one could fail and remove the processes that the second had started
+			// Wait for the attempt in progress instead of starting a second one. If both
+			// ran concurrently, the first could fail and remove the processes that the
+			// second has started
 			return TimeLimit.withTimeout(this.context, before.outcomesOf(request),
 					TimeLimit.remaining(this.context, deadline), () -> this.startErrors.timedOut(request.specs()));
 		}
@@ -149,8 +150,9 @@ public final class LocalStart {
 		List<SlotOperation> claims = new ArrayList<>(request.size());
 		for (StoredSpec spec : request.specs()) {
 			if (!cluster.fitsHere(spec)) {
-				// The sender chose this node without knowing its labels, or the labels
-				// that the type requires
+				// Reject the process, because this node lacks a label that it requires.
+				// The sender did not know the labels of this node or those of the process
+				// type
 				refused.put(spec.id(), new Failed(this.startErrors.missingLabels(spec, cluster)));
 			}
 			else if (this.context.types().get(spec.type()) != null) {
@@ -184,9 +186,10 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Precede claims with the tombstones and records that this node knows, in case the
-	 * directory has lost them. A removed process must not be confused with the new one,
-	 * and an existing process must not be started twice.
+	 * Return the claims, preceded by operations that restore the tombstones and records
+	 * in this node's registry, in case the directory has lost them. Without the
+	 * tombstone, a removed process could be confused with the new one. Without the
+	 * record, an existing process could be started twice.
 	 */
 	private List<SlotOperation> withKnownRecords(List<SlotOperation> claims, List<SlotOperation> restorations) {
 		List<SlotOperation> operations = new ArrayList<>(claims.size());
@@ -226,8 +229,9 @@ public final class LocalStart {
 							"A reminder is reactivating this process; retry the start"));
 					continue;
 				}
-				// Recognize an earlier attempt of this request by the incarnation and not
-				// by the node, because another node may have taken the process over since
+				// Check whether an earlier attempt of this request created the process.
+				// Compare the incarnation (the token of the creating request) and not the
+				// node, because another node may have taken the process over since
 				boolean own = current.incarnation() == request.token();
 				if (own) {
 					repeated.add(current);
@@ -237,15 +241,16 @@ public final class LocalStart {
 			}
 		}
 		if (TimeLimit.remaining(this.context, deadline).isNegative()) {
-			// The deadline has passed, so the caller has already received a failure. Undo
-			// the claims, except for processes that have a handover state to preserve
+			// Undo the claims, because the deadline has passed and the caller has already
+			// received a failure. A process with a handover state is started anyway,
+			// because removing its record would lose that state
 			outcomes.putAll(this.startErrors.timedOut(claimed.values().stream().map(ProcessRecord::spec).toList()));
 			startWithRetries(claimed.values().stream().filter((record) -> record.handover() != null).toList());
 			return abandon(claimed.values().stream().filter((record) -> record.handover() == null).toList())
 				.thenApply((removed) -> outcomes);
 		}
-		// Add the processes of an earlier attempt to the store, because the node that
-		// claimed them may have been lost before it did so
+		// Add the processes that an earlier attempt of this request claimed to the store,
+		// because the node that claimed them may have died before it added them
 		return this.stored.add(repeated)
 			.thenCompose((added) -> confirm(repeated, outcomes))
 			.thenCompose((confirmed) -> activate(request, claimed, deadline))
@@ -263,7 +268,8 @@ public final class LocalStart {
 
 	/**
 	 * Return whether this node is activating a passivated process but has not loaded it
-	 * from the store yet. The process may have been stopped and deleted from the store.
+	 * from the store yet. In that phase the record does not prove that the process
+	 * exists, because it may have been stopped and deleted from the store.
 	 */
 	private boolean isBeingActivated(ProcessRecord current) {
 		return HubContext.isActivationToken(current.incarnation()) && current.node().equals(this.context.node().id())
@@ -288,9 +294,11 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Run the claimed processes on this node. If the request asks for retries, or a
-	 * process had failed permanently and still has a state, the deadline does not stop
-	 * the process, and a failed start is retried as if it had crashed.
+	 * Run the claimed processes on this node. Normally, a process that fails to start or
+	 * misses the deadline is reported as failed. There are two exceptions: the request
+	 * asks for retries, or the process still has the state from before a permanent
+	 * failure. Such a process is not stopped at the deadline, and a failed start is
+	 * retried as if it had crashed.
 	 * @return the failures, excluding processes whose start is being retried
 	 */
 	private CompletionStage<Map<String, Throwable>> activate(ProcessStartRequest request,
@@ -342,10 +350,11 @@ public final class LocalStart {
 
 	/**
 	 * Remove processes whose start failed, first from the directory and then from the
-	 * store. Only processes whose record was really removed are deleted from the store,
+	 * store. A process is deleted from the store only if its record was really removed,
 	 * because a retry of the same request may have succeeded on another side of a network
-	 * partition. The returned stage waits for a limited time, but the ids stay busy until
-	 * the removal has ended.
+	 * partition.
+	 * @return a stage that completes when the removal has ended, or after a short
+	 * timeout; the ids stay marked as busy until the removal has ended
 	 */
 	private CompletionStage<Void> abandon(Collection<ProcessRecord> records) {
 		List<String> ids = records.stream().map(ProcessRecord::id).toList();

@@ -120,8 +120,9 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Start processes for which no caller would retry a failed start. A process that
-	 * fails to start is restarted as if it had crashed, and is reported as started.
+	 * Start processes on behalf of a caller that would not retry a failed start itself. A
+	 * process that fails to start is restarted as if it had crashed, and is reported as
+	 * started.
 	 */
 	public CompletableFuture<StartResult> startWithRetries(Collection<ProcessSpec> specs, StartOptions options) {
 		return start(specs, options, true);
@@ -155,7 +156,8 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Pass the specs through the {@code CHILD_DATA_ALTER} hooks, and start the result.
+	 * Pass the specs through the {@code CHILD_DATA_ALTER} hooks, and start the processes
+	 * with the modified specs.
 	 */
 	private void alter(Collection<ProcessSpec> specs, StartOptions options, boolean retrying,
 			CallFuture<StartResult> result) {
@@ -221,8 +223,8 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Convert the unavailability of the hub into an error for each process. Any other hub
-	 * exception is rethrown.
+	 * Return an {@code UNAVAILABLE} error for each process if the failure means that the
+	 * hub is unavailable. Any other hub exception is rethrown.
 	 */
 	private List<ProcessError> errors(Collection<String> ids, Throwable failure) {
 		ProcessHubException typed = unavailable(failure);
@@ -279,8 +281,9 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Return an error for each process that already exists. A registry hit is verified in
-	 * the directory, because the process may just have been stopped on another node.
+	 * Return an error for each process that already exists. A process that is found in
+	 * the registry is also looked up in the directory, because it may just have been
+	 * stopped on another node.
 	 */
 	private CompletionStage<List<ProcessError>> existing(List<StoredSpec> stored) {
 		List<String> known = known(stored.stream().map(StoredSpec::id).toList()).stream()
@@ -302,9 +305,9 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Load the started processes that the registry lacks from the directory. These either
-	 * existed before the request, or were started while this node merged with another
-	 * side of a network partition.
+	 * Read the directory records of processes that are reported as started but are
+	 * missing from the registry. Such a process either existed before the request, or was
+	 * started while this node merged with another side of a network partition.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> learn(Map<String, StartOutcome> outcomes, boolean current) {
 		List<String> unknown = new ArrayList<>();
@@ -425,8 +428,8 @@ public final class ProcessCommands {
 	private void log(boolean disabled, String what, int count, List<ProcessError> errors, long from) {
 		boolean failed = errors.stream()
 			.anyMatch((error) -> error.reason() != Reason.ALREADY_STARTED && error.reason() != Reason.NOT_FOUND);
-		// An operation on a single process is only logged if debug logging is on or the
-		// operation failed, because the caller may ignore the result
+		// Do not log a successful operation on a single process unless debug logging is
+		// on. Do log a failed one, because the caller may ignore the result
 		if (disabled || (count + errors.size() == 1 && !failed && !logger.isDebugEnabled())) {
 			return;
 		}

@@ -98,8 +98,9 @@ public final class ProcessRedirector {
 			}
 		}
 		plan.forEach((node, passed) -> reassign(cluster, node, passed));
-		// Remove the replicas instead of reassigning them. The node of the first instance
-		// adds new replicas, which start without state
+		// Remove additional replicas with an unreadable state instead of reassigning
+		// them. The node of the first instance replaces them with new replicas, which
+		// start without state
 		this.removal.abandon(further);
 		if (!stranded.isEmpty()) {
 			String first = stranded.get(0).process();
@@ -131,9 +132,8 @@ public final class ProcessRedirector {
 			.thenAccept((back) -> {
 				this.unreadable.refuse(node.id(), back.reasons());
 				if (!back.reasons().isEmpty()) {
-					// The other node has returned some processes, so the reconciler of
-					// this
-					// node must handle them again
+					// Trigger the reconciler of this node, because the other node could
+					// not read the state either and has assigned some processes back
 					this.trigger.sweep();
 				}
 			});

@@ -115,8 +115,8 @@ public final class Replicator {
 	}
 
 	/**
-	 * Have a replica on this node promoted if the first instance of its process has
-	 * failed permanently.
+	 * Ask the directory to promote the given replica on this node if the first instance
+	 * of its process has failed permanently.
 	 */
 	private void promoteIfFirstFailed(ProcessRecord record) {
 		ProcessRecord first = (record.replicaNumber() > 0) ? this.registry.get(record.process()) : null;
@@ -176,8 +176,8 @@ public final class Replicator {
 	}
 
 	/**
-	 * Return a unique token for each replica, so that the promoted replica can be
-	 * identified when one of them becomes the first instance.
+	 * Return a new assignment token. Each replica gets its own, so that the token
+	 * identifies the replica if it is later promoted to first instance.
 	 */
 	private long token() {
 		return this.context.token();
@@ -221,8 +221,8 @@ public final class Replicator {
 		return this.runRequests.send(member, records).handle((reply, failure) -> {
 			HubNode target = this.nodes.node(node);
 			if (failure != null) {
-				// No retry is needed, because the reconciler of that node finds its
-				// assignments
+				// Only log the failure. No retry is needed, because the reconciler of the
+				// target node starts the replicas that are assigned to it
 				logger.warn("Hub '%s' got no confirmation from %s that %d replicas run there: %s"
 					.formatted(this.context.hubId(), target, records.size(), FailureCode.unwrap(failure).getMessage()));
 			}

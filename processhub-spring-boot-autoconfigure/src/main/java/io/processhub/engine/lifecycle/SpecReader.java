@@ -213,8 +213,9 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Serialize an argument so that nodes on which the type is not stored can read it
-	 * too. Falls back to the JSON if the cluster codec rejects the argument.
+	 * Serialize an argument with the cluster codec instead of as JSON, so that nodes that
+	 * do not keep this process type in the store can read it too. Falls back to the given
+	 * JSON if the cluster codec rejects the argument.
 	 */
 	private byte[] shared(ProcessSpec spec, Object argument, byte[] json) {
 		try {
@@ -255,8 +256,8 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Reject declared processes, which must always be running, if their type would
-	 * passivate them when they are idle.
+	 * Reject specs whose type passivates idle processes. This check applies to declared
+	 * processes, which must always be running.
 	 */
 	public void checkNeverPassivated(Collection<StoredSpec> specs) {
 		for (StoredSpec spec : specs) {

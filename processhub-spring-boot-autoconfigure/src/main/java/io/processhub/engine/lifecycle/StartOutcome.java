@@ -24,8 +24,8 @@ public sealed interface StartOutcome {
 	 * The process is running.
 	 *
 	 * @param node the id of the node that it runs on
-	 * @param epoch the epoch of the assignment
-	 * @param revision the revision of the record
+	 * @param epoch the fencing token of the assignment
+	 * @param revision the revision of its directory record
 	 * @param existing whether the process already existed, in which case its spec may
 	 * differ from the requested one
 	 * @param others the additional replicas of a new process
@@ -59,9 +59,9 @@ public sealed interface StartOutcome {
 	 *
 	 * @param number the replica number
 	 * @param node the id of the node that it runs on
-	 * @param epoch the epoch of its assignment
-	 * @param revision the revision of its record
-	 * @param token the token of its assignment
+	 * @param epoch the fencing token of the assignment
+	 * @param revision the revision of its directory record
+	 * @param token the id of the request that made the assignment
 	 */
 	record AdditionalReplica(int number, String node, long epoch, long revision, long token) {
 

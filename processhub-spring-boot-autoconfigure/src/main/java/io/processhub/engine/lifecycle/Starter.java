@@ -129,10 +129,10 @@ public final class Starter {
 	}
 
 	/**
-	 * Return whether a start may wait for a node with the required labels to join.
-	 * Processes that are started with retries do not wait, because they are retried
-	 * anyway and must not delay application startup. Passivated processes do not wait
-	 * either, because they would delay the reminders of other processes.
+	 * Return whether a start may wait for a node with the required labels to join. A
+	 * start with retries does not wait, because it is retried anyway and must not delay
+	 * application startup. The activation of passivated processes does not wait either,
+	 * because that would delay the reminders of other processes.
 	 */
 	private boolean mayWait(ProcessStartRequest startRequest, long deadline) {
 		return !startRequest.retrying() && !startRequest.activating()
@@ -140,9 +140,9 @@ public final class Starter {
 	}
 
 	/**
-	 * Retry the processes that failed because a node was lost or did not reply. The
-	 * directory uses the token to recognize the processes that this request has already
-	 * claimed.
+	 * Retry the start of the processes that failed because a node was lost or did not
+	 * reply. The retry has the same request token, by which the directory recognizes the
+	 * processes that this request has already claimed.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> retryUnavailable(ProcessStartRequest startRequest,
 			Map<String, StartOutcome> outcomes, long deadline) {
@@ -200,9 +200,9 @@ public final class Starter {
 	}
 
 	/**
-	 * Start processes once this node's view of the cluster is current. If this node has
-	 * just merged with another side of a network partition, that side does not know yet
-	 * which processes were stopped here.
+	 * Start processes once this node's view of the cluster is current. The wait is needed
+	 * just after a network partition has healed, because the other side does not know yet
+	 * which processes were stopped on this side.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> startWhenCertain(ProcessStartRequest startRequest,
 			long deadline) {

@@ -118,7 +118,8 @@ public final class Stopper {
 		return TimeLimit.withDirectoryDeadline(this.context, this.sleeping.remove(missing), deadline)
 			.thenCompose((removed) -> {
 				List<String> left = missing.stream().filter((id) -> !removed.contains(id)).toList();
-				// The remaining processes may have been activated in the meantime
+				// Try the directory again for the processes that were not found in the
+				// store, because they may have been activated in the meantime
 				CompletionStage<StopResult> activated = left.isEmpty()
 						? CompletableFuture.completedStage(new StopResult(result.hub(), Set.of(), List.of()))
 						: stopActive(left, deadline);
@@ -139,8 +140,8 @@ public final class Stopper {
 		if (missing.isEmpty()) {
 			return CompletableFuture.completedStage(result);
 		}
-		// Allow a minimum time for the check, because slow instances of other processes
-		// may have used up the timeout
+		// Allow the absence check a minimum time even after the deadline, because waiting
+		// for other instances to stop may have used up the timeout
 		long until = this.context.now() + Math.max(deadline - this.context.now(), MIN_CHECK_NANOS);
 		return this.absence.awaitAbsent(missing, until).thenCompose((absent) -> {
 			List<String> found = missing.stream().filter((id) -> !absent.contains(id)).toList();
@@ -267,10 +268,10 @@ public final class Stopper {
 	}
 
 	/**
-	 * Return the record that a removal has removed, or {@code null} if there was none. A
-	 * removal that is executed twice because a member died finds no record the second
-	 * time. A record that this node knew therefore counts as removed, unless the
-	 * directory has lost it.
+	 * Return the record that a directory operation has removed, or {@code null} if there
+	 * was none. If a member dies, the operation may be executed twice, and the second
+	 * execution finds no record. A record that was in this node's registry therefore
+	 * counts as removed even then, unless the directory has lost it.
 	 */
 	private static @Nullable ProcessRecord removed(DirectoryClient.RecordReply reply, @Nullable ProcessRecord known) {
 		ProcessRecord current = reply.outcome().present();
@@ -295,8 +296,8 @@ public final class Stopper {
 	}
 
 	/**
-	 * Remove records from the directory. If the directory has lost a record that this
-	 * node knows, the record is resolved first and the removal is retried.
+	 * Remove records from the directory. If the directory has lost a record that is in
+	 * this node's registry, the record is restored first and the removal is retried.
 	 */
 	private CompletionStage<Map<String, DirectoryClient.RecordReply>> removeEntries(Collection<String> ids,
 			Function<String, SlotOperation> removal) {
@@ -343,8 +344,8 @@ public final class Stopper {
 			return CompletableFuture.completedStage(null);
 		}
 		if (this.nodes.cluster().isForeign(node)) {
-			// The node uses another protocol version. Its reconciler will notice the
-			// removal and stop the instances
+			// Fail instead of sending a request, because the node uses another protocol
+			// version. Its reconciler will notice the removal and stop the instances
 			return CompletableFuture.failedStage(this.errors.incompatibleProtocol(instances.get(0).id(), node));
 		}
 		return this.requests

@@ -8,8 +8,8 @@
  * <p>
  * A start takes these steps:
  * <ol>
- * <li>{@code lifecycle.ProcessCommands} validates the request and assigns it a token,
- * which makes retries idempotent.</li>
+ * <li>{@code lifecycle.ProcessCommands} validates the request and assigns it a token (a
+ * request id), which makes retries idempotent.</li>
  * <li>{@code lifecycle.Starter} sends each node the processes that are placed on it.</li>
  * <li>On that node, {@code lifecycle.LocalStart} claims the ids in the directory before
  * anything runs.</li>

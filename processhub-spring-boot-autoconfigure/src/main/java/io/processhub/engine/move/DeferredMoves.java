@@ -91,7 +91,8 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Set whether all processes are moved without being asked.
+	 * Set whether the deadline of a drain has passed, after which all processes are moved
+	 * without being asked.
 	 */
 	void overdue(boolean overdue) {
 		this.overdue = overdue;
@@ -104,8 +105,9 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Return the recent refusals of a process. If the process has not been asked for a
-	 * while, its refusals belong to a move that is no longer planned, and are ignored.
+	 * Return when a process first and last declined to move, or {@code null} if it has
+	 * not declined recently. Older refusals are ignored, because they belong to a move
+	 * that is no longer planned.
 	 */
 	private @Nullable Refusals recentRefusals(String id) {
 		Refusals refusals = this.refusals.isEmpty() ? null : this.refusals.get(id);

@@ -115,7 +115,8 @@ public final class IncomingProcesses {
 		HubObservation taking = this.observer.handover(received.records(), received.trace());
 		return assigned(received.records()).thenCompose((records) -> {
 			List<String> ids = records.stream().map(ProcessRecord::id).toList();
-			// Keep the reconciler from starting a process here while it is being returned
+			// Mark the processes as busy, so that the reconciler does not start one here
+			// while it is being returned to the sender
 			this.busy.mark(ids);
 			return this.activator.activateOnTrial(records, received.trial(), received.confirm(), received.retention())
 				.thenCompose((failures) -> this.returner.returnTo(received.from(), records, failures))
@@ -138,7 +139,8 @@ public final class IncomingProcesses {
 		HubObservation taking = this.observer.handover(requested, TraceFields.read(request));
 		return assigned(requested).thenCompose((records) -> {
 			List<String> ids = records.stream().map(ProcessRecord::id).toList();
-			// Keep the reconciler from starting a process here while it is being returned
+			// Mark the processes as busy, so that the reconciler does not start one here
+			// while it is being returned to the sender
 			this.busy.mark(ids);
 			return this.activator.activateMoved(records)
 				.whenComplete((failures, failure) -> Observer.end(taking, requested.size(), failures, failure))
@@ -159,8 +161,8 @@ public final class IncomingProcesses {
 	}
 
 	/**
-	 * Filter the records that another node has sent down to those that are really
-	 * assigned to this node.
+	 * Return those of the received records that are really assigned to this node. A
+	 * record that is not in the registry is verified in the directory.
 	 */
 	CompletionStage<List<ProcessRecord>> assigned(Collection<ProcessRecord> records) {
 		List<ProcessRecord> known = new ArrayList<>();

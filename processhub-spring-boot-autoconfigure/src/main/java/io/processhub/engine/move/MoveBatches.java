@@ -47,10 +47,10 @@ import io.processhub.supervisor.ProcessSupervisor;
  * Moves batches of processes from this node to other nodes, using the steps that the
  * migration strategy chooses.
  * <p>
- * The directory decides where a process is: a single atomic operation transfers both the
- * assignment and the state. After a failure before that operation, the process stays
- * here. After a later failure, it belongs to the target node, or to the node that takes
- * over from the target.
+ * A single atomic directory operation transfers both the assignment and the state of a
+ * process. If the move fails before that operation, the process stays here. If it fails
+ * afterwards, the process belongs to the target node, or to the node that takes over from
+ * the target.
  */
 public final class MoveBatches {
 
@@ -248,13 +248,15 @@ public final class MoveBatches {
 		}
 
 		private CompletionStage<Void> sendOversized(String id, Snapshot snapshot) {
-			// A replica on the target continues with its own state
+			// Do not send the state if the target has a replica of the process, because
+			// that replica continues with its own state
 			CompletionStage<String> sent = (MoveBatches.this.registry.on(this.target.id(), id) != null)
 					? CompletableFuture.completedStage("its new node has another instance of the process")
 					: MoveBatches.this.stateParts.send(this.target, id, this.token, snapshot);
 			return sent.handle((refusal, failure) -> {
 				if (failure != null) {
-					// The process resumes on this node, and its move is planned again
+					// Abort the move of this process. It resumes on this node, and the
+					// move is planned again later
 					this.aborted.put(id, ErrorText.message(FailureCode.unwrap(failure)));
 				}
 				else if (!refusal.isEmpty()) {
@@ -331,8 +333,8 @@ public final class MoveBatches {
 					refused.put(id, process);
 				}
 			});
-			// Resolve the processes whose assignment was rejected now, so that they do
-			// not wait for the rest of the batch
+			// Resume or reroute the processes whose assignment the directory has rejected
+			// right away, so that they do not wait for the rest of the batch
 			this.suspended.keySet().removeAll(refused.keySet());
 			this.resumed = this.suspension.resumeOrReroute(refused, replies);
 		}
@@ -350,8 +352,9 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Take back the processes with an oversized state if the target has left, because
-		 * a failover would start them from their last checkpoint.
+		 * Take back the processes whose state is too large for the directory if the
+		 * target has left. A failover would start them from their last checkpoint,
+		 * whereas this node still has their current state.
 		 */
 		private void reclaimOversized() {
 			this.suspended.forEach((id, process) -> {
@@ -370,9 +373,9 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Poll the registry for the target's announcement that the processes run there.
-		 * The reply of the target may be lost, and messages stay buffered until this step
-		 * completes.
+		 * Poll the registry, and complete the given future once the target has announced
+		 * that the processes run there. Without this fallback, a lost reply from the
+		 * target would keep their messages buffered until the request times out.
 		 */
 		private void pollRegistry(CompletableFuture<ReturnedProcesses> running) {
 			MoveBatches.this.context.later(POLL_INTERVAL, () -> {

@@ -118,8 +118,8 @@ public final class MovePlanner {
 	Plan plan(boolean rebalancing) {
 		this.blocked.forgetResolved();
 		Cluster cluster = this.nodes.cluster();
-		// Processes are asked for their consent, unless this node is shutting down and
-		// has little time
+		// Ask processes for their consent to the move, unless this node is shutting down
+		// and has little time
 		Plan plan = new Plan(new HashMap<>(), new ArrayList<>(), rebalancing ? Reason.BALANCE : Reason.PLACE,
 				!cluster.acceptsProcessesHere(), cluster.acceptsProcessesHere() || this.nodes.isDrained());
 		boolean single = this.replicas.isSingleInstance(cluster);
@@ -138,8 +138,9 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Return whether this node has the labels that all of its processes require. A node
-	 * of an older release that does not support labels may hand a process to any node.
+	 * Return whether this node has the labels that all of its processes require. It may
+	 * lack some, because a node of an older release ignores labels and may move a process
+	 * to any node.
 	 */
 	private boolean allFit(Cluster cluster) {
 		String local = this.context.node().id();
@@ -184,8 +185,8 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Plan to move the given number of processes to each node. Any movable processes are
-	 * chosen.
+	 * Plan to move the given number of processes to each node, choosing arbitrarily among
+	 * the processes that may move there.
 	 */
 	private void planShares(Map<HubNode, Integer> shares, Plan plan) {
 		Cluster cluster = this.nodes.cluster();
@@ -210,9 +211,9 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Return whether another node could load the process now. A stored process should
-	 * stay while the store is unavailable, because it can keep running here without the
-	 * store.
+	 * Return whether another node could load the process now. This is not the case for a
+	 * stored process while the store is unavailable. Such a process should stay, because
+	 * it can keep running here without the store.
 	 */
 	boolean canBeTaken(String id) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
@@ -233,9 +234,9 @@ public final class MovePlanner {
 			// Sort by directory slot, so that a slot is updated by one batch instead of
 			// by every batch
 			ids.sort(Comparator.comparingInt(Slots::of));
-			// Batch slow processes separately, so that they do not delay the others:
-			// background loops and running handlers are slow to stop, and stored
-			// processes wait for the store
+			// Put slow processes into separate batches, so that they do not delay the
+			// others: background processes and processes in a handler are slow to stop,
+			// and stored processes wait for the store
 			ids.stream()
 				.collect(Collectors.groupingBy((id) -> group(id, plan.leaving()), LinkedHashMap::new,
 						Collectors.toList()))
@@ -250,11 +251,13 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Return the key by which processes are batched. A process is cold, which means that
-	 * it moves without a prepared instance on the target, in three cases: its state is
-	 * written through, so that two instances must not coexist; this node is leaving and
-	 * an earlier move was aborted; or it has replicas, one of which may continue on the
-	 * target.
+	 * Return the key by which processes are batched. A process uses a cold swap, which
+	 * means that it moves without a prepared instance on the target, in three cases:
+	 * <ul>
+	 * <li>Its state is persisted write-through, so two instances must not coexist.</li>
+	 * <li>This node is leaving, and an earlier move of the process was aborted.</li>
+	 * <li>It has replicas, one of which may continue on the target.</li>
+	 * </ul>
 	 */
 	private Group group(String id, boolean leaving) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
@@ -292,7 +295,8 @@ public final class MovePlanner {
 	void end(Collection<String> ids) {
 		this.busy.unmark(ids);
 		if (!this.replicas.isSingleInstance(this.nodes.cluster())) {
-			// Replicas may have been assigned to this node while the processes were busy
+			// Trigger the reconciler, which skips busy processes and may therefore have
+			// missed replicas that were assigned to this node during the move
 			this.trigger.sweep();
 		}
 	}
@@ -347,11 +351,13 @@ public final class MovePlanner {
 	/**
 	 * The properties that all processes of a batch share.
 	 *
-	 * @param slow whether the processes may take long to stop
+	 * @param slow whether the processes may take long to stop, because they are
+	 * background processes or are handling a message
 	 * @param stored whether the processes are kept in the store
-	 * @param cold whether the processes move without preparation
-	 * @param stateProblem whether the state could not be copied. If it is oversized, its
-	 * transfer takes long and must not delay other processes
+	 * @param cold whether the processes move without preparing instances on the target
+	 * @param stateProblem whether the state was found to be unserializable or too large
+	 * for the directory. The transfer of a large state takes long and must not delay
+	 * other processes
 	 */
 	private record Group(boolean slow, boolean stored, boolean cold, boolean stateProblem) {
 

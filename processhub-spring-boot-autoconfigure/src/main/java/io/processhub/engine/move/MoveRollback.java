@@ -40,9 +40,9 @@ import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.Backoff;
 
 /**
- * Resolves processes that were suspended on this node but have not moved. Each process
- * resumes here if the directory still assigns it to this node; otherwise its messages are
- * rerouted.
+ * Rolls back the suspension of processes that were suspended on this node but have not
+ * moved. Each process resumes here if the directory still assigns it to this node;
+ * otherwise its messages are rerouted.
  */
 public final class MoveRollback {
 
@@ -92,14 +92,14 @@ public final class MoveRollback {
 	}
 
 	/**
-	 * Acquire stored processes in the store again. A process that another side of a
-	 * network partition has acquired in the meantime is evicted, so that it starts like
-	 * any other process that is assigned to this node.
+	 * Take ownership of the store rows of processes again. If another side of a network
+	 * partition has taken a row in the meantime, the suspended instance is evicted, so
+	 * that the process starts like any other that is assigned to this node.
 	 */
 	private CompletionStage<List<Activation>> take(Map<String, Activation> waiting) {
 		return this.stored.take(waiting.values()).thenApply((taken) -> {
-			// These processes were running before, so they are not waiting for a first
-			// start
+			// Mark the processes as started. They were already running, so they must not
+			// be cleaned up as if their first start had failed
 			this.stored.started(waiting.keySet());
 			taken.failures().keySet().forEach(this.router::reroute);
 			return taken.activations();
@@ -107,9 +107,10 @@ public final class MoveRollback {
 	}
 
 	/**
-	 * Run processes. A process with replicated state first reacquires its register if the
-	 * target of the move may have acquired it. The same applies if a merge has renewed
-	 * its epoch, because it may have run on the other side of the partition.
+	 * Run processes. A process with replicated state first acquires its register (the
+	 * replicated record of its state) again if its assignment has changed, because
+	 * another node may have acquired the register in the meantime. That node is either
+	 * the target of the move or a node on the other side of a network partition.
 	 * @return a stage that completes when all processes have started or failed
 	 */
 	private CompletionStage<?> run(List<Activation> activations,
@@ -243,9 +244,10 @@ public final class MoveRollback {
 				}
 				Assignment own = MoveRollback.this.supervisor.assignment(id);
 				if (own != null && InstanceCheck.of(own, current, context.node().id()) == InstanceCheck.AHEAD) {
-					// A merge has restored an earlier assignment to this node. Resume
-					// under the newer local assignment; the next sweep corrects the
-					// directory
+					// The directory has an older epoch than the suspended instance,
+					// because a merge after a network partition has restored an earlier
+					// assignment. Resume under the instance's own assignment; the
+					// reconciler's next sweep corrects the directory
 					ProcessRecord ahead = current.withAssignment(own.epoch(), own.token());
 					here.put(id, MoveRollback.this.replicas.activation(ahead, type, process.state()));
 					stageOversized(id, process, own.token());
@@ -284,8 +286,9 @@ public final class MoveRollback {
 			ProcessSupervisor supervisor = MoveRollback.this.supervisor;
 			return run(here, supervisor::resume).thenAccept((failures) -> here.forEach((activation) -> {
 				String id = activation.spec().id();
-				// The directory may still hold the handover state for an instance that
-				// never started on the target
+				// If the process has come back from the target, have the directory
+				// discard the handover state, which it may still hold for the instance
+				// that never started there
 				if (this.resumableTokens.contains(activation.token()) && supervisor.isUp(id, activation.epoch())) {
 					MoveRollback.this.reports.settled(id, activation.epoch());
 				}

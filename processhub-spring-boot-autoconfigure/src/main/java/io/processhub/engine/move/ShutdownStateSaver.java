@@ -87,8 +87,9 @@ public final class ShutdownStateSaver {
 		if (unbound && !cluster.view().targets().stream().allMatch(cluster::isHere)) {
 			return CompletableFuture.completedStage(null);
 		}
-		// Report a shutdown if it is uncertain that the processes will resume: the
-		// cluster that holds the directory may or may not outlive the hub
+		// Use the reason SHUTDOWN instead of MIGRATED if it is uncertain that the
+		// processes will resume. No other node accepts them, and the cluster that holds
+		// the directory may stop together with the hub
 		StopReason reason = (unbound || cluster.others().isEmpty()) ? StopReason.SHUTDOWN : StopReason.MIGRATED;
 		List<String> ids = new ArrayList<>(this.supervisor.ids());
 		logUnreadable(ids);

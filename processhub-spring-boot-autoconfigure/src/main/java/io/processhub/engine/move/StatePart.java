@@ -17,15 +17,16 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * One part of an oversized state on its way to the next owner of its process.
+ * One part of a state that is too large for the directory, and is therefore sent directly
+ * to the new node of its process.
  *
  * @param id the process id
- * @param token the token of the assignment that is to start with the state
+ * @param token the token of the assignment whose instance will start with the state
  * @param total the size of the whole state
  * @param offset the position of this part in the state
  * @param content the bytes of this part, with the encoding and version of the state
- * @param reminders the serialized snapshot without its state, which only the last part
- * has
+ * @param reminders the rest of the snapshot (everything but the state) in serialized
+ * form, or {@code null} unless this is the last part
  */
 record StatePart(String id, long token, int total, int offset, EncodedState content, byte @Nullable [] reminders) {
 

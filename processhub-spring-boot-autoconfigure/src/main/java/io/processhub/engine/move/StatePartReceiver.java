@@ -19,15 +19,15 @@ import io.processhub.supervisor.OversizedStates;
 import io.processhub.wire.WireReader;
 
 /**
- * Assembles the parts of oversized states, and stages each complete state for the start
- * of its process. Thread-safe.
+ * Assembles the parts of states that are too large for the directory, and stages each
+ * complete state, which keeps it in memory until its process starts. Thread-safe.
  *
  * @see StatePartSender
  */
 public final class StatePartReceiver {
 
 	/**
-	 * How long a transfer is remembered after its last part.
+	 * How long the data of a transfer is kept after its most recent part has arrived.
 	 */
 	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -115,7 +115,8 @@ public final class StatePartReceiver {
 		private final int total;
 
 		/**
-		 * The state so far, or {@code null} once it has been staged.
+		 * The bytes received so far, or {@code null} once the complete state has been
+		 * staged.
 		 */
 		private byte @Nullable [] bytes;
 

@@ -23,7 +23,8 @@ import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
 
 /**
- * Sends an oversized state to the next owner of its process, one part at a time.
+ * Sends a state that is too large for the directory to the new node of its process, one
+ * part at a time.
  *
  * @see StatePartReceiver
  */
@@ -94,7 +95,8 @@ public final class StatePartSender {
 		CompletionStage<String> sendFrom(int offset) {
 			EncodedState state = Objects.requireNonNull(this.snapshot.state());
 			StatePart part = StatePart.of(this.id, this.token, this.snapshot, state, offset);
-			// The callback must not keep the part reachable
+			// Read the end offset here, so that the callback does not capture the part
+			// and keep its bytes from being garbage collected
 			int end = part.end();
 			return send(this.member, part, 1).thenApply(WireReader::readString)
 				.thenCompose((refusal) -> (refusal.isEmpty() && end < state.bytes().length) ? sendFrom(end)

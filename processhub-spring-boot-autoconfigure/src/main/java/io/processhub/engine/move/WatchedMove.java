@@ -20,8 +20,9 @@ import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * A watchdog around the steps of a move. It stops waiting if the migration strategy does
- * not invoke its next step in time, or if the directory does not respond in time. Steps
- * that are certain to complete are not limited.
+ * not invoke its next step in time, or if the directory does not respond in time. The
+ * watchdog does not time out <em>bounded</em> steps, which are certain to complete. These
+ * are all steps except {@link #transfer}.
  */
 final class WatchedMove implements MigrationStrategy.Move {
 
@@ -41,7 +42,7 @@ final class WatchedMove implements MigrationStrategy.Move {
 	private final CompletableFuture<Void> migrated = new CompletableFuture<>();
 
 	/**
-	 * The number of steps in progress. {@link #boundedSteps} counts those that are
+	 * The number of steps in progress, including the {@link #boundedSteps}, which are
 	 * certain to complete.
 	 */
 	private int stepsInProgress;

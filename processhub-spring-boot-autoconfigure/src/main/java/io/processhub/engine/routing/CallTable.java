@@ -34,8 +34,9 @@ public final class CallTable {
 	private static final Duration SWEEP_INTERVAL = Duration.ofMillis(20);
 
 	/**
-	 * The number of in-flight calls above which callers do not spin for remote replies.
-	 * Under such load, replies arrive in batches and too late for spinning to help.
+	 * The number of in-flight calls above which a caller parks at once instead of
+	 * spinning (busy-waiting) for a remote reply. Under such load, replies arrive in
+	 * batches and too late for spinning to help.
 	 */
 	private static final int MAX_CALLS_FOR_SPINNING = Runtime.getRuntime().availableProcessors();
 
@@ -210,8 +211,8 @@ public final class CallTable {
 
 	private void sweep() {
 		long now = this.context.scheduler().nanoTime();
-		// A call that got its correlation id since the previous sweep may not be in the
-		// table yet, so the watermark must not pass the highest id of that sweep
+		// A call may have a correlation id but not be in the table yet, so advance
+		// settledBelow at most to the counter value of the previous sweep
 		long[] oldest = { this.correlationAtLastSweep };
 		this.correlationAtLastSweep = this.correlations.get();
 		this.pending.forEach((correlation, call) -> {

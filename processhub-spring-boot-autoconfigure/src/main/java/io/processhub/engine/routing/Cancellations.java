@@ -17,9 +17,9 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Notifies interested handlers when their call is cancelled or times out. Calls are
- * identified by correlation id alone, because each node starts its ids at a different
- * random value.
+ * Notifies the handlers that watch their call when it is cancelled or times out. The
+ * correlation id alone identifies a call across nodes, because each node starts its ids
+ * at a different random value.
  */
 final class Cancellations {
 

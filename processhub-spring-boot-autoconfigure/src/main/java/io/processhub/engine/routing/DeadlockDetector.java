@@ -35,12 +35,13 @@ import io.processhub.wire.WireWriter;
 public final class DeadlockDetector {
 
 	/**
-	 * A wait is checked after this time, and after twice, four times, … this time.
+	 * How long a process is blocked before the first probe is sent. Further probes follow
+	 * after 2, 4, 8, … times this interval.
 	 */
 	private static final Duration INTERVAL = Duration.ofMillis(100);
 
 	/**
-	 * The largest number of processes in the path of a probe.
+	 * The maximum number of blocked processes that a probe visits in one round.
 	 */
 	private static final int MAX_HOPS = 32;
 
@@ -148,7 +149,7 @@ public final class DeadlockDetector {
 	}
 
 	/**
-	 * The state that a probe carries from wait to wait.
+	 * The state that a probe carries from one blocked process to the next.
 	 *
 	 * @param token identifies the wait where the probe began
 	 * @param path a hash of the waits visited in this round

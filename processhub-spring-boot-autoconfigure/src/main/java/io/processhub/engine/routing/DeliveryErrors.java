@@ -127,8 +127,9 @@ public final class DeliveryErrors {
 	}
 
 	private ProcessHubException rejection(RoutedMessage message, String text) {
-		// A MailboxFullException guarantees that no instance has handled the call, which
-		// is not certain for a redelivered call
+		// Do not use MailboxFullException for a redelivered call. That exception
+		// guarantees that no instance has handled the call, but the first delivery may
+		// have been handled
 		return message.isRetried() ? new ProcessUnavailableException(this.context.hubId(), message.processId(), text)
 				: new MailboxFullException(this.context.hubId(), message.processId(), text);
 	}

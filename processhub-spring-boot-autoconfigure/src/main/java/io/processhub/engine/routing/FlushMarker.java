@@ -19,9 +19,10 @@ import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 
 /**
- * A marker that follows the earlier messages from a node to a process along the same
- * route. Its sender is notified when the marker reaches the node of the process or cannot
- * be forwarded any further.
+ * A marker that a node sends behind its earlier messages to a process, along the same
+ * route, to find out when they have all arrived. The sender is notified when the marker
+ * reaches the node of the process or cannot be forwarded any further. See
+ * {@link RouteFlushes}.
  */
 final class FlushMarker extends ForwardableMessage {
 

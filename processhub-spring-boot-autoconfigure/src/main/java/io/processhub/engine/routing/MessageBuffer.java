@@ -43,8 +43,9 @@ import io.processhub.registry.RegistryChange;
 import io.processhub.time.Backoff;
 
 /**
- * Queues messages for processes that cannot be reached now, in order for each process. A
- * queue is retried when the record of its process changes, and at regular intervals.
+ * Buffers messages for processes that cannot be reached now, in one FIFO queue for each
+ * process. Delivery is retried when the record of the process changes, and after a
+ * backoff.
  */
 final class MessageBuffer {
 
@@ -53,8 +54,8 @@ final class MessageBuffer {
 	private static final long PURGE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/**
-	 * How long messages wait for the outcome of a start before they are delivered to a
-	 * process that is already in the registry.
+	 * How long queued messages wait for the start of their process to complete. After
+	 * that time, they are delivered as soon as the process is in the registry.
 	 */
 	private static final Duration START_TIMEOUT = Duration.ofMillis(500);
 
@@ -262,9 +263,10 @@ final class MessageBuffer {
 
 	/**
 	 * Return whether a queue must not be drained yet, because it is held back or its
-	 * process is starting. After a short timeout, a registered process gets its messages
-	 * even though the start has not completed: an unresponsive node can delay the other
-	 * processes of the same start batch for much longer.
+	 * process is starting. After {@link #START_TIMEOUT}, a process that is in the
+	 * registry gets its messages even if the start has not completed. The reason is that
+	 * processes start in batches, and one unresponsive node can delay the completion of
+	 * the whole batch for much longer.
 	 */
 	private boolean mustWait(String id, Queue queue) {
 		if (queue.held || !queue.creating) {
@@ -333,9 +335,9 @@ final class MessageBuffer {
 	}
 
 	/**
-	 * Fail the waiting messages once it is confirmed that their process does not exist.
-	 * Later messages need a confirmation of their own, because the process may have been
-	 * started in between.
+	 * Check whether a process really does not exist, and if so, fail the messages that
+	 * are queued for it now. Messages that are queued later need a new check, because the
+	 * process may have been started in between.
 	 */
 	private void failIfAbsent(String id, String process) {
 		Queue queue = this.queues.get(id);
@@ -352,7 +354,7 @@ final class MessageBuffer {
 	}
 
 	/**
-	 * Retry the queue of a process when the search for it in the store has ended. Until
+	 * Retry the queue of a process when the given search for the process has ended. Until
 	 * then, retries skip the directory lookup.
 	 */
 	private void retryAfter(String id, CompletionStage<?> search) {
@@ -459,8 +461,8 @@ final class MessageBuffer {
 		}
 
 		/**
-		 * Return the first spec that a live message carries for starting the process, if
-		 * any.
+		 * Return the spec for starting the process from the first message that carries
+		 * one and is not obsolete, or {@code null} if there is no such message.
 		 */
 		synchronized @Nullable ProcessSpec creation() {
 			return this.messages.stream()
@@ -476,8 +478,9 @@ final class MessageBuffer {
 		}
 
 		/**
-		 * Return the messages that a new check covers, or {@code null} if a check is in
-		 * flight.
+		 * Begin a check of whether the process exists.
+		 * @return the queued messages that fail if it does not exist, or {@code null} if
+		 * a check is already in flight
 		 */
 		synchronized @Nullable Set<RoutedMessage> beginAbsenceCheck() {
 			if (this.checkingAbsence) {

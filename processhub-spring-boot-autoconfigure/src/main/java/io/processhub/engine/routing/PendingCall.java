@@ -58,7 +58,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	private int size;
 
 	/**
-	 * The bytes of the memory budget that the serialized call holds until it completes.
+	 * The number of bytes that this call has reserved in the memory budget for its
+	 * serialized message. They are released when the call completes.
 	 */
 	private volatile long reserved;
 
@@ -100,8 +101,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	private volatile boolean watched;
 
 	/**
-	 * Whether the call is a redelivery, so that a lost member may already have handled
-	 * it.
+	 * Whether the call is being redelivered, in which case the member that it was first
+	 * sent to may already have handled it.
 	 */
 	private volatile boolean repeated;
 
@@ -368,8 +369,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	}
 
 	/**
-	 * Set the size of the memory reservation. The reservation is released if the call has
-	 * already completed.
+	 * Change the memory reservation of this call to the given number of bytes, or release
+	 * it if the call has already completed.
 	 */
 	private void retain(long bytes) {
 		if (this.reserved != 0 || bytes > MemoryBudget.ALLOWANCE) {
@@ -501,7 +502,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	}
 
 	/**
-	 * Check that an answer is of the type that the caller expects.
+	 * Check that a reply is of the type that the caller expects.
 	 */
 	@Nullable Object check(@Nullable Object reply) {
 		Class<?> type = this.replyType;
@@ -546,8 +547,9 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	}
 
 	/**
-	 * Return whether the call starts its process again if the process has ended by the
-	 * time the call arrives.
+	 * Return whether this call starts its process again if the process has ended by the
+	 * time the call arrives. This is the case if the call carries a spec, or if the
+	 * process is started on demand.
 	 */
 	private boolean isCreating() {
 		return this.creation != null || (this.demand && this.router.isOnDemand(this.processId));

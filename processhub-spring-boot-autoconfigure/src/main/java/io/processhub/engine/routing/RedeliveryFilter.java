@@ -11,11 +11,12 @@ import java.util.Map;
 /**
  * Detects a call that reaches this node twice because a node on its route was lost.
  * <p>
- * A caller redelivers a call when the last node known to have it leaves the cluster. If
- * that node has forwarded the call and its notice has not reached the caller, both copies
- * arrive at the node of the process, in either order. The second copy is dropped, because
- * the reply to the first goes directly to the caller. Only forwarded and redelivered
- * calls are recorded, so a call on the direct route costs nothing.
+ * A caller redelivers a call when the last node known to have it leaves the cluster. That
+ * node may already have forwarded the call without the caller having been notified. In
+ * that case, the original and the redelivered call both arrive at the node of the
+ * process, in either order. The later one is dropped, because the reply to the earlier
+ * one goes directly to the caller. Only forwarded and redelivered calls are recorded, so
+ * there is no overhead for other calls.
  */
 final class RedeliveryFilter {
 
@@ -25,8 +26,9 @@ final class RedeliveryFilter {
 	static final int CAPACITY = 10_000;
 
 	/**
-	 * The accepted calls, each with the member id that this node had at its arrival. An
-	 * entry of a former member id does not count, because such a call is discarded.
+	 * The accepted calls, each with the member id that this node had when the call
+	 * arrived. An entry with a former member id is ignored, because calls that arrived
+	 * under that id are discarded without a reply.
 	 */
 	private final Map<Call, String> accepted = new LinkedHashMap<>() {
 

@@ -59,8 +59,9 @@ public final class RemoteMessageSender {
 	private final RedeliveryFilter redeliveries = new RedeliveryFilter();
 
 	/**
-	 * Incremented whenever a member has left or this node has got a new member id, so
-	 * that queued calls can skip the membership check while nothing has changed.
+	 * Incremented whenever a member leaves or this node gets a new member id. A queued
+	 * call checks {@link #isDisconnectedFrom} only if this value has changed since the
+	 * call arrived.
 	 */
 	private volatile int membershipGeneration;
 

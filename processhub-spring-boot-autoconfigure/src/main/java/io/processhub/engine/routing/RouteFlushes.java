@@ -32,7 +32,8 @@ import io.processhub.registry.Registry;
 public final class RouteFlushes {
 
 	/**
-	 * How long after a move earlier messages may still be in flight.
+	 * How long after a move a flush is still needed, because earlier messages may be in
+	 * flight through the old node.
 	 */
 	private static final Duration ROUTE_RETENTION = Duration.ofSeconds(5);
 
@@ -169,7 +170,8 @@ public final class RouteFlushes {
 	}
 
 	/**
-	 * A flush of the route through the previous node of a process.
+	 * One pending flush, which waits for the messages that are in flight through the
+	 * previous node of a process.
 	 */
 	private static final class Flush {
 

@@ -23,10 +23,10 @@ import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Lets the clients and references of a hub be sent between nodes by describing them as
- * the addresses of their processes. A description is a list of the process id, the
+ * Allows process proxies and references to be sent between nodes, by converting them to
+ * and from a serializable description. A description is a list of the process id, the
  * replica number, the spec, the timeout and the name of the mode. For a proxy, the list
- * also has the interface.
+ * also contains the proxied interface.
  *
  * @param hub the hub id
  * @param sender supplies the message sender of this node, which is created later than the

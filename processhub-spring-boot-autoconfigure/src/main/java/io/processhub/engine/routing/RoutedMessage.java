@@ -94,7 +94,8 @@ public interface RoutedMessage extends Envelope {
 	int hops();
 
 	/**
-	 * Prepare the message for being queued, after which a different thread sends it.
+	 * Called before the message is queued. A queued message is later sent by a different
+	 * thread.
 	 */
 	default void beforeQueueing() {
 	}

@@ -66,15 +66,17 @@ public final class Router {
 	private final MessageBuffer waiting;
 
 	/**
-	 * The messages that wait for a flush, so that they do not overtake earlier messages
-	 * that are in flight through the previous node of their process.
+	 * The messages that wait for a flush (see {@link RouteFlushes}), so that they do not
+	 * overtake earlier messages that are in flight through the previous node of their
+	 * process.
 	 */
 	private final MessageBuffer awaitingFlush;
 
 	private final RouteFlushes sequence;
 
 	/**
-	 * The memory that the serialized in-flight calls of this node hold, by process id.
+	 * The memory that is reserved for the serialized in-flight calls of this node, by
+	 * process id.
 	 */
 	private final KeyedQueues serializedCalls;
 
@@ -246,8 +248,9 @@ public final class Router {
 			return Attempt.DONE;
 		}
 		if (here) {
-			// If the process has just moved away, this queues the message behind those
-			// that its suspended instance still buffers
+			// Deliver locally even if the process has just moved away and its instance is
+			// only suspended here, so that the message stays behind those that are still
+			// in the mailbox
 			return deliver(routed, record, mayRunHere);
 		}
 		if (record.state() == ProcessState.FAILED) {
@@ -257,8 +260,8 @@ public final class Router {
 		Cluster cluster = this.nodes.cluster();
 		String member = cluster.member(record.node());
 		if (member == null || !this.remoteSender.isMember(member)) {
-			// The node has left, so wait for the failover. Membership is checked too,
-			// because the cluster view is updated later than the member list
+			// The node has left, so wait for the failover. The member list is checked in
+			// addition to the cluster view, because the view is updated later
 			return Attempt.WAIT;
 		}
 		if (cluster.isForeign(record.node())) {
@@ -282,8 +285,9 @@ public final class Router {
 		routed.sendTo(member);
 		ProcessRecord after = this.registry.get(record.id());
 		if (after != record) {
-			// The record changed while the message was being sent. The message may have
-			// gone to the previous node behind a flush marker, so another flush is needed
+			// Register another flush, because the record changed during the send. The
+			// message may have gone to the previous node after the flush marker, so that
+			// later messages could overtake it
 			this.sequence.moving(record, after);
 		}
 		return Attempt.DONE;
@@ -441,8 +445,8 @@ public final class Router {
 			return;
 		}
 		if (routed.isCall() && routed.origin().equals(this.remoteSender.local())) {
-			// The call was forwarded back to the node of its caller, so record its
-			// location without waiting for the forwarding notice
+			// The call was forwarded back to the node of its caller. Record now that this
+			// member holds the call, without waiting for the PASSED_ON notification
 			callMoved(routed.correlation(), routed.origin());
 		}
 		if (routed.isCall() && replying != null) {

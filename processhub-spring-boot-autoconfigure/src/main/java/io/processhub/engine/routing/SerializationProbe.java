@@ -25,10 +25,10 @@ import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Warns about values that work in a local call but would fail between nodes. The first
- * value of each class is serialized and read back, as are samples of the calls of each
- * method. A value is always serialized by the thread that owns it: a message by the
- * caller, and a reply before its process handles the next message.
+ * Warns about values that work in a local call but would fail between nodes. The probe
+ * serializes and deserializes the first value of each class, and the values of a sample
+ * of the calls of each method. A value is always serialized by the thread that owns it: a
+ * message by the caller, and a reply by the process before it handles its next message.
  */
 final class SerializationProbe {
 

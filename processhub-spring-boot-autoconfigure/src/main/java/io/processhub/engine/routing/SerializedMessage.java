@@ -87,7 +87,8 @@ final class SerializedMessage extends ForwardableMessage {
 		SerializedMessage message = new SerializedMessage(remoteSender, processId, replica, payload, trace, correlation,
 				origin.isEmpty() ? sender : origin, remoteSender.deadline(timeout), hops);
 		message.forwarded = !origin.isEmpty();
-		// A caller that waits for longer than a frame can express has no known deadline
+		// Use 0 (unknown) for a one-way message, and for a timeout that was clamped to
+		// the maximum that a frame can carry
 		message.timeout = (message.isCall() && Frame.isExact(timeout)) ? timeout.toNanos() : 0;
 		if (reader.remaining() > 0 && reader.readBoolean()) {
 			message.markRetried();
@@ -198,7 +199,7 @@ final class SerializedMessage extends ForwardableMessage {
 
 	/**
 	 * Record the arrival of this message from another node.
-	 * @return {@code false} if it is the second copy of a call
+	 * @return {@code false} if it is a duplicate of a call that has already arrived
 	 */
 	boolean accept() {
 		return !mayArriveTwice() || this.remoteSender.redeliveries().accept(this.origin, this.correlation, this.local);
@@ -307,7 +308,8 @@ final class SerializedMessage extends ForwardableMessage {
 		return new PreparedReply(null, () -> {
 			ended();
 			if (failure instanceof ProcessNotFoundException) {
-				// The caller may start the process and send the same call again
+				// Remove the call from the redelivery filter, because the caller may
+				// start the process and send the same call again
 				release();
 			}
 			this.remoteSender.reply(this.origin, writer);

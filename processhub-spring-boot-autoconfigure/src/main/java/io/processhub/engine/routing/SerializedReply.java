@@ -21,8 +21,8 @@ final class SerializedReply {
 	private byte @Nullable [] bytes;
 
 	/**
-	 * The thread that received the reply, while it is handing the reply over. This can be
-	 * the thread that is making the call.
+	 * The thread that received the reply, or {@code null} once it has handed the reply
+	 * over to the call's future. The receiving thread can be the caller's own thread.
 	 */
 	private @Nullable Thread receivingThread = Thread.currentThread();
 

@@ -51,7 +51,8 @@ final class BufferedSubscription implements Flow.Subscription {
 	private @Nullable Supplier<@Nullable Throwable> end;
 
 	/**
-	 * Whether a thread is signalling, or {@code onSubscribe} has not returned yet.
+	 * Whether a thread is calling the subscriber. Initially {@code true}, so that nothing
+	 * is delivered until {@code onSubscribe} has returned.
 	 */
 	private boolean signalling = true;
 

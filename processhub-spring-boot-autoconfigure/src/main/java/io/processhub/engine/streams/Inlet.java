@@ -21,10 +21,11 @@ import io.processhub.supervisor.MethodCall;
 import io.processhub.time.Backoff;
 
 /**
- * The subscriber's end of a subscription. It calls the streaming method, requests as many
- * items as fit into its window, and calls the method again whenever the stream is
- * interrupted. Each call gets a new subscription number, so that late messages of an
- * earlier call are ignored.
+ * The subscriber's end of a subscription. It calls the streaming method, and calls it
+ * again whenever the stream is interrupted. It requests as many items as fit into its
+ * <em>window</em>, the maximum number of items that may be in flight or queued on this
+ * node. Each call gets a new subscription number, so that late messages of an earlier
+ * call are ignored.
  */
 final class Inlet implements BufferedSubscription.Source {
 
@@ -39,7 +40,8 @@ final class Inlet implements BufferedSubscription.Source {
 	private final BufferedSubscription delivery;
 
 	/**
-	 * The serialized invocation, which preserves the arguments of the first call.
+	 * The serialized invocation, which is cached so that a repeated call has the same
+	 * arguments as the first.
 	 */
 	private volatile @Nullable MethodCall method;
 
@@ -170,9 +172,10 @@ final class Inlet implements BufferedSubscription.Source {
 	}
 
 	/**
-	 * Grant credit to the node of the process for the free part of the window.
-	 * @param heartbeat whether to send the credit even if it has barely changed, and to
-	 * request the number of items sent so far
+	 * Grant credit to the node of the process, which allows it to send as many further
+	 * items as fit into the window.
+	 * @param heartbeat whether this is a heartbeat, which is sent even if the credit has
+	 * barely changed, and asks for the number of items sent so far
 	 */
 	void demand(boolean heartbeat) {
 		String member;
@@ -300,7 +303,8 @@ final class Inlet implements BufferedSubscription.Source {
 	}
 
 	/**
-	 * Fail the stream after the items already received, unless it has ended.
+	 * Fail the stream once the items already received have been delivered, unless the
+	 * stream has already ended.
 	 */
 	void fail(Throwable error) {
 		close();

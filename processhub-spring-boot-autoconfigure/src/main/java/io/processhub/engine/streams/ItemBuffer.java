@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class ItemBuffer {
 
 	/**
-	 * How many items may be held beyond the capacity, because a slow save should not fail
-	 * a subscriber that keeps up.
+	 * How many items may be held in addition to the capacity, so that a slow save of the
+	 * state does not fail the stream of a subscriber that keeps up.
 	 */
 	private static final int MAX_UNSAVED = 10_000;
 
@@ -35,7 +35,8 @@ final class ItemBuffer {
 	private final Deque<Object> ready = new ArrayDeque<>();
 
 	/**
-	 * The total number of items that have been held, including the end marker.
+	 * The number of items that have been added to the held queue so far, including the
+	 * end marker.
 	 */
 	private long heldTotal;
 
@@ -44,18 +45,19 @@ final class ItemBuffer {
 	private long dropped;
 
 	/**
-	 * How many items may be ready beyond the capacity, because a save has released them
-	 * all at once.
+	 * How many ready items are allowed in addition to the capacity, because a completed
+	 * save has released many held items at once.
 	 */
 	private int burst;
 
 	/**
-	 * Whether the end marker has been added, be it held, ready or already removed.
+	 * Whether the end marker has been added to this buffer, even if it is still held.
 	 */
 	private boolean ended;
 
 	/**
-	 * Whether the end marker is ready or has already been removed.
+	 * Whether the end marker has been added to the ready queue, which then accepts no
+	 * more items.
 	 */
 	private boolean sealed;
 
@@ -84,8 +86,8 @@ final class ItemBuffer {
 		boolean full = this.held.size() - (this.latest ? 0 : MAX_UNSAVED) >= this.capacity
 				&& !(item instanceof StreamEnd);
 		if (full && this.latest && this.heldTotal > this.marked) {
-			// Drop the newest held item. If the oldest were dropped and saves were slow,
-			// no item would survive until its release
+			// Drop the newest held item instead of the oldest. Otherwise, with slow
+			// saves, every item would be dropped before it could be released
 			this.held.removeLast();
 			this.heldTotal--;
 			this.dropped++;
@@ -117,7 +119,8 @@ final class ItemBuffer {
 	}
 
 	/**
-	 * Return a mark with which {@link #release} releases the items that are held now.
+	 * Return a mark for the current end of the held queue. Passing it to {@link #release}
+	 * releases the items up to that position.
 	 */
 	long mark() {
 		this.marked = this.heldTotal;

@@ -26,9 +26,9 @@ import io.processhub.supervisor.StreamSource;
 
 /**
  * The process's end of a subscription. It subscribes to the publisher that the streaming
- * method has returned, and sends items within the credit that the subscriber has granted.
- * The thread that emits an item serializes it into a buffer, so that later modifications
- * of the item are not visible to the subscriber.
+ * method has returned (the source), and sends only as many items as the subscriber has
+ * granted credit for. The thread that emits an item serializes it into a buffer, so that
+ * later modifications of the item are not visible to the subscriber.
  */
 final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
@@ -70,16 +70,16 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	private final ItemBuffer buffer;
 
 	/**
-	 * The total number of items that the subscriber has granted, or -1 before its first
-	 * grant.
+	 * The total number of items that the subscriber has granted credit for, or -1 before
+	 * its first grant.
 	 */
 	private long limit = -1;
 
 	private long sent;
 
 	/**
-	 * The number of sent items for which no replacement has been requested from the
-	 * source yet.
+	 * The number of items sent since more were last requested from the source. The next
+	 * request asks for that many.
 	 */
 	private int unrequested;
 
@@ -140,7 +140,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	/**
-	 * Return the bytes of an item, or the end of the stream if it cannot be serialized.
+	 * Return the serialized item, or a {@link StreamEnd} with the failure if the item
+	 * cannot be serialized.
 	 */
 	private Object serialize(Object item) {
 		try {
@@ -162,8 +163,9 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	private void sourceEnds(StreamEnd end) {
-		// Ignore the end that a background loop signals while it is being stopped,
-		// because the loop cannot know whether the process continues on another node
+		// Ignore the end of the stream if a background process signals it while being
+		// stopped, because the process may continue on another node, and the stream with
+		// it
 		if (!this.instance.isLoopEnding()) {
 			add(end);
 		}
@@ -255,7 +257,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	// Messages from the subscriber
 
 	/**
-	 * Update the total number of items that the subscriber has granted.
+	 * Update the total number of items that the subscriber has granted credit for.
 	 * @param heartbeat whether the subscriber requests the number of items sent so far
 	 */
 	void demand(long limit, boolean heartbeat) {
@@ -283,8 +285,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	/**
-	 * End the subscription. The source is cancelled by the instance, between two of its
-	 * messages.
+	 * End the subscription. The source is cancelled by a task in the mailbox of the
+	 * instance, so that this happens between two messages.
 	 */
 	void close() {
 		synchronized (this) {
@@ -295,8 +297,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		}
 		countDropped();
 		this.outlets.remove(this.key, this);
-		// The stream stays registered until this task runs, so that the instance still
-		// cancels it if the instance ends first
+		// Unregister the stream only inside the task, so that the instance still cancels
+		// the source if it ends before the task has run
 		this.instance.execute(() -> {
 			cancel();
 			this.instance.remove(this);
@@ -311,7 +313,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		this.outlets.dropped(dropped);
 	}
 
-	// Sending
+	// Sending items to the subscriber
 
 	private void flushSoon() {
 		synchronized (this) {

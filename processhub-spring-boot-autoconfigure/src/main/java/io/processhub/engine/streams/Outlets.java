@@ -71,8 +71,9 @@ public final class Outlets {
 	}
 
 	/**
-	 * Handle a credit grant. If the subscription is unknown here and the subscriber
-	 * expects a response, the response makes it resubscribe.
+	 * Handle a credit grant from a subscriber. If the grant is a heartbeat for a
+	 * subscription that is unknown here, send a response that makes the subscriber
+	 * resubscribe.
 	 */
 	public void demanded(String member, Frame frame) {
 		long limit = frame.body().readLong();

@@ -72,7 +72,8 @@ public final class StreamCalls {
 
 	private CompletionStage<StreamOpenReply> ifPassivated(StreamRequest request, StreamCall call, Throwable missing) {
 		return this.sleeping.find(List.of(request.processId()))
-			// Another caller may have activated the process just now
+			// If the process is not passivated, check the directory again, because
+			// another caller may have activated it just now
 			.thenCompose((passivatedSpecs) -> passivatedSpecs.isEmpty() ? isActive(request)
 					: CompletableFuture.completedStage(true))
 			.thenComposeAsync((there) -> there ? first(request, call) : CompletableFuture.failedStage(missing),

@@ -71,7 +71,10 @@ record StreamEnd(Kind kind, byte[] failure) {
 		/** There are no more items. */
 		COMPLETE,
 
-		/** The instance is gone, and the stream is to be reopened on its successor. */
+		/**
+		 * The instance is gone, and the subscriber must reopen the stream on the next
+		 * instance of the process.
+		 */
 		BROKEN,
 
 		/** The subscriber was too slow. */
