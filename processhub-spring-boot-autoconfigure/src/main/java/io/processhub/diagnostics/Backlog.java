@@ -23,7 +23,7 @@ import io.processhub.MessageInfo;
 public record Backlog(List<Group> groups, boolean complete, @Nullable String failure) {
 
 	/**
-	 * The backlog before the first reply of the store.
+	 * The placeholder that is used until the store has replied for the first time.
 	 */
 	public static final Backlog UNKNOWN = new Backlog(List.of(), false, null);
 
@@ -47,17 +47,17 @@ public record Backlog(List<Group> groups, boolean complete, @Nullable String fai
 		RETRYING,
 
 		/**
-		 * The message is due, but its process does not run.
+		 * The message is due, but cannot be delivered because its process is not running.
 		 */
 		STUCK,
 
 		/**
-		 * The last attempt has failed.
+		 * All attempts have failed, so the message is a dead letter.
 		 */
 		DEAD;
 
 		/**
-		 * Return the name for JSON and for tags.
+		 * Return the lower-case name, which is used in JSON and in metric tags.
 		 */
 		public String label() {
 			return name().toLowerCase(Locale.ROOT);
@@ -66,18 +66,20 @@ public record Backlog(List<Group> groups, boolean complete, @Nullable String fai
 	}
 
 	/**
-	 * What the messages of a group have in common.
+	 * The attributes by which messages are grouped.
 	 *
-	 * @param status their status
-	 * @param message their class, or their interface and method
-	 * @param exception the class of the exception of their last attempt, which is empty
-	 * unless they are retrying or dead
+	 * @param status the status of the messages
+	 * @param message the name of the message class, or of the invoked interface and
+	 * method
+	 * @param exception the class of the exception from the last attempt; empty unless the
+	 * messages are retrying or dead
 	 */
 	public record Key(Status status, String message, String exception) {
 
 		/**
-		 * Return the key of a message.
-		 * @return the key, or {@code null} if the message is only scheduled for later
+		 * Return the key of the group to which a message belongs.
+		 * @return the key, or {@code null} if the message is scheduled for later and has
+		 * not been attempted yet
 		 */
 		public static @Nullable Key of(MessageInfo message) {
 			String error = Objects.requireNonNullElse(message.error(), "");
@@ -91,8 +93,9 @@ public record Backlog(List<Group> groups, boolean complete, @Nullable String fai
 		}
 
 		/**
-		 * Return the key of a group that can be retried.
-		 * @throws IllegalArgumentException if the arguments do not describe such a group
+		 * Create the key of a group from the parameters of a retry request.
+		 * @throws IllegalArgumentException if a parameter is missing, or the status is
+		 * neither dead nor retrying
 		 */
 		public static Key toRetry(@Nullable String status, @Nullable String message, @Nullable String exception) {
 			if (message == null || message.isEmpty() || exception == null
@@ -106,11 +109,11 @@ public record Backlog(List<Group> groups, boolean complete, @Nullable String fai
 	}
 
 	/**
-	 * Similar messages.
+	 * A group of messages with the same key.
 	 *
-	 * @param key what they have in common
-	 * @param count their number
-	 * @param oldest the one that was sent first
+	 * @param key the attributes that the messages have in common
+	 * @param count the number of messages
+	 * @param oldest the message that was sent first
 	 */
 	public record Group(Key key, long count, MessageInfo oldest) {
 

@@ -13,13 +13,13 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Counts the messages of one method in an interval: by the duration of the handler, with
- * four buckets for each power of two, and by their failures. Thread-safe.
+ * Counts the handler durations and the failures of one method during one time interval.
+ * Durations are counted in logarithmic buckets, four for each power of two. Thread-safe.
  */
 public final class Histogram {
 
 	/**
-	 * Enough buckets for durations from a microsecond to more than an hour.
+	 * The number of duration buckets, which cover one microsecond to more than an hour.
 	 */
 	private static final int BUCKETS = 128;
 
@@ -65,8 +65,9 @@ public final class Histogram {
 	}
 
 	/**
-	 * Return a percentile of the durations, which is the middle of its bucket.
-	 * @param fraction the fraction of the handlers that took no longer
+	 * Return a percentile of the handler durations, approximated by the middle of the
+	 * bucket that contains it.
+	 * @param fraction the percentile as a fraction, such as 0.99
 	 * @return the duration, which is zero if no handler has ended
 	 */
 	public Duration percentile(double fraction) {
@@ -90,7 +91,8 @@ public final class Histogram {
 		for (int remaining = reader.readCount(); remaining > 0; remaining--) {
 			int index = reader.readByte();
 			int count = reader.readInt();
-			// A later version may count further failures
+			// Ignore unknown indexes, because a later release may count more kinds of
+			// failures
 			if (index < SIZE) {
 				histogram.counts.set(index, Math.max(0, count));
 			}
@@ -99,7 +101,8 @@ public final class Histogram {
 	}
 
 	/**
-	 * The ways in which a message can fail. The order is part of the protocol.
+	 * The ways in which a message can fail. The ordinals are sent to other nodes, so the
+	 * order must not change.
 	 */
 	public enum Failure {
 

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @Nullable Backlog backlog) {
 
 	/**
-	 * Return the methods of all nodes, by type and name.
+	 * Return the statistics of each method, summed over all nodes and sorted by process
+	 * type and method name.
 	 */
 	List<Method> methods() {
 		Map<List<String>, Method> methods = new HashMap<>();
@@ -42,7 +43,7 @@ public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @
 	}
 
 	/**
-	 * Pass the name and the report of each node that has replied.
+	 * Call an action with the name and the report of each node that has replied.
 	 */
 	void forEachReport(BiConsumer<String, NodeReport> action) {
 		for (Node node : this.nodes) {
@@ -53,18 +54,18 @@ public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @
 	}
 
 	/**
-	 * A node of the hub.
+	 * The entry of one node in the report.
 	 *
-	 * @param name its name
-	 * @param status whether it has replied
-	 * @param report its reply, or {@code null} if there is none
+	 * @param name the name of the node
+	 * @param status whether the node has replied
+	 * @param report the load report of the node, or {@code null} if it has not replied
 	 */
 	public record Node(String name, Status status, @Nullable NodeReport report) {
 
 	}
 
 	/**
-	 * The result of asking a node.
+	 * The outcome of requesting the load report of a node.
 	 */
 	public enum Status {
 
@@ -93,7 +94,7 @@ public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @
 	/**
 	 * The statistics of one method, summed over all nodes.
 	 *
-	 * @param history its recent messages
+	 * @param history the histograms of the last five minutes
 	 * @param rate the messages per second that were handled in the last minute
 	 */
 	record Method(MethodHistory history, double rate) {

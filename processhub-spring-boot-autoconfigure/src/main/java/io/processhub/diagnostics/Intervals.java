@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import io.processhub.time.HubScheduler;
 
 /**
- * Divides time into the intervals of {@link MethodStatistics}. They are aligned with the
- * wall clock, so that those of different nodes can be added.
+ * Divides time into the ten-second intervals in which {@link MethodStatistics} counts
+ * messages. The intervals are aligned with the wall clock, so that the counts of
+ * different nodes can be added up.
  */
 final class Intervals {
 
@@ -21,7 +22,8 @@ final class Intervals {
 	static final int COUNT = 30;
 
 	/**
-	 * The number of intervals in the last minute, including the incomplete one.
+	 * The number of intervals that make up "the last minute": six complete intervals and
+	 * the current one.
 	 */
 	static final int LAST_MINUTE = 7;
 
@@ -52,7 +54,8 @@ final class Intervals {
 	}
 
 	/**
-	 * Return the time that the intervals of the last minute cover.
+	 * Return the actual length of "the last minute", which is between 60 and 70 seconds,
+	 * or less shortly after the start.
 	 */
 	Duration window() {
 		long now = this.scheduler.nanoTime();

@@ -20,14 +20,15 @@ import io.processhub.time.HubScheduler;
 public final class MessageStatistics {
 
 	/**
-	 * The method under which dropped one-way messages are counted. Their real method is
-	 * not known without deserializing them.
+	 * The placeholder method name under which dropped one-way messages are counted,
+	 * because their real method is not known without deserializing them.
 	 */
 	public static final String DROPPED = "(send)";
 
 	/**
-	 * Limits the heap usage and the number of meters if an application generates message
-	 * classes at run time.
+	 * The maximum number of methods that are tracked separately. Further methods are
+	 * counted as "other". This limits the heap usage and the number of meters if an
+	 * application generates message classes at run time.
 	 */
 	public static final int MAX_METHODS = 1000;
 
@@ -40,7 +41,7 @@ public final class MessageStatistics {
 	/**
 	 * Create a new {@code MessageStatistics}.
 	 * @param scheduler the source of time
-	 * @param listener receives each method when it first occurs
+	 * @param listener receives the statistics of each method when they are first created
 	 */
 	public MessageStatistics(HubScheduler scheduler, Consumer<MethodFigures> listener) {
 		this.intervals = new Intervals(scheduler);
@@ -63,7 +64,8 @@ public final class MessageStatistics {
 	}
 
 	/**
-	 * Return the methods that have had messages in the last five minutes.
+	 * Return the history of each method that has received messages in the last five
+	 * minutes.
 	 */
 	public List<MethodHistory> histories() {
 		return this.methods.values().stream().map(MethodStatistics::history).filter((each) -> !each.isEmpty()).toList();

@@ -13,16 +13,17 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The recent messages of one method.
+ * The message statistics of one method over the last five minutes.
  *
  * @param type the process type
- * @param method the method, or the class of the messages
- * @param intervals the histograms, of which the last one is still incomplete
+ * @param method the name of the method, or of the message class
+ * @param intervals one histogram per time interval, oldest first; the last interval is
+ * still in progress
  */
 public record MethodHistory(String type, String method, List<Histogram> intervals) {
 
 	/**
-	 * Return the sum of the intervals of the last minute.
+	 * Return a histogram that sums up the intervals of the last minute.
 	 */
 	public Histogram lastMinute() {
 		Histogram sum = new Histogram();

@@ -17,8 +17,9 @@ import io.processhub.diagnostics.Histogram.Failure;
 import io.processhub.observation.MethodFigures;
 
 /**
- * The messages of one method on this node, in total and over the last five minutes. The
- * intervals rotate when a message is recorded, so there is no timer. Thread-safe.
+ * Counts the messages of one method on this node, in total and over the last five
+ * minutes. A ring buffer holds one histogram per time interval. An expired histogram is
+ * replaced when a message is recorded, so no timer is needed. Thread-safe.
  */
 public final class MethodStatistics implements MethodFigures {
 
@@ -38,7 +39,8 @@ public final class MethodStatistics implements MethodFigures {
 	private long retiredHandled;
 
 	/**
-	 * A moving average, for which a lost update does not matter.
+	 * The moving average of the handler duration in microseconds. Not synchronized,
+	 * because a lost update does not matter.
 	 */
 	private int recentMicros;
 
@@ -50,7 +52,7 @@ public final class MethodStatistics implements MethodFigures {
 
 	/**
 	 * Record that a handler has ended.
-	 * @param now the monotonic clock
+	 * @param now the current time on the monotonic clock
 	 * @param nanos the duration of the handler
 	 */
 	public void handled(long now, long nanos) {
@@ -65,7 +67,7 @@ public final class MethodStatistics implements MethodFigures {
 
 	/**
 	 * Record a failure.
-	 * @param now the monotonic clock
+	 * @param now the current time on the monotonic clock
 	 * @param failure the kind of the failure
 	 */
 	public void failed(long now, Failure failure) {
@@ -73,7 +75,7 @@ public final class MethodStatistics implements MethodFigures {
 	}
 
 	/**
-	 * Return the average duration of the last few handlers, in nanoseconds.
+	 * Return the moving average of the recent handler durations, in nanoseconds.
 	 */
 	public long recentNanos() {
 		return 1000L * this.recentMicros;

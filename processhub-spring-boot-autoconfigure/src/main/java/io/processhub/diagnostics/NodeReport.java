@@ -14,14 +14,16 @@ import io.processhub.wire.WireWriter;
 /**
  * The load of one node. A later version may append further fields to its wire format.
  *
- * @param window the time that the last minute of the methods covers
- * @param workerThreads the size of the thread pool, or 0 if it has no limit
+ * @param window the actual length of the period that {@link MethodHistory#lastMinute()}
+ * covers
+ * @param workerThreads the size of the worker thread pool, or 0 if it has no limit
  * @param memoryUsed the bytes in the queues of all hubs of the node
  * @param memoryLimit the limit for those bytes
  * @param storeLag how long requests have been waiting for the store
  * @param stateProblems the number of processes whose state cannot be handed over
- * @param processes what the processes are doing
- * @param methods the methods that have had messages in the last five minutes
+ * @param processes the running handlers and the mailboxes
+ * @param methods the histories of the methods that have received messages in the last
+ * five minutes
  */
 public record NodeReport(Duration window, int workerThreads, long memoryUsed, long memoryLimit, Duration storeLag,
 		int stateProblems, ProcessLoad processes, List<MethodHistory> methods) {

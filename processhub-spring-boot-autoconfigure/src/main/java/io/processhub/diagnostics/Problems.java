@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.diagnostics.Histogram.Failure;
 
 /**
- * Analyzes a report to find the problems of a hub and their locations.
+ * Analyzes a report to find the problems of a hub, and the process type, method or node
+ * that each problem concerns.
  */
 final class Problems {
 
 	/**
-	 * The share of failed calls from which a method counts as broken.
+	 * The number of failures, as a fraction of the handled messages, from which timeouts
+	 * and rejections are critical and handler exceptions are reported.
 	 */
 	private static final double FAILING = 0.05;
 
@@ -44,7 +46,8 @@ final class Problems {
 	}
 
 	/**
-	 * Return the problems, one for each subject and the critical ones first.
+	 * Return the problems, critical ones first. All findings about the same
+	 * {@link Subject} are combined into one problem.
 	 */
 	static List<Problem> of(HubReport report, List<HubReport.Method> methods) {
 		Problems problems = new Problems();
@@ -104,8 +107,8 @@ final class Problems {
 	private void checkProcesses(String node, NodeReport report) {
 		for (ProcessLoad.Handler handler : report.processes().handlers()) {
 			Subject subject = new Subject(handler.type(), handler.method(), null);
-			// If the method already has a problem, a shorter duration is reported too,
-			// because it may be the cause
+			// Lower the threshold to one second if the method already has a problem,
+			// because a slow handler may be its cause
 			if (handler.duration().compareTo(SLOW_HANDLER) >= 0
 					|| (this.found.containsKey(subject) && handler.duration().toSeconds() >= 1)) {
 				observe(subject, Symptom.SLOW_HANDLERS, node, handler.count(), handler.duration().toSeconds());
@@ -134,7 +137,7 @@ final class Problems {
 	}
 
 	/**
-	 * Describe a symptom in one sentence, however many nodes show it.
+	 * Add one sentence that describes a symptom for all nodes that show it.
 	 */
 	private void describe(Map.Entry<Subject, Symptom> key, Extent extent) {
 		String where = (extent.nodes.size() > 2) ? extent.nodes.size() + " nodes" : String.join(" and ", extent.nodes);
@@ -216,7 +219,8 @@ final class Problems {
 	}
 
 	/**
-	 * The place of a problem: a type, one of its methods, a node or the whole hub.
+	 * The part of the hub that a problem concerns: a process type, one of its methods, a
+	 * node or the whole hub.
 	 *
 	 * @param type the process type, if any
 	 * @param method the method, if any
@@ -233,11 +237,12 @@ final class Problems {
 	}
 
 	/**
-	 * Everything that is wrong in one place.
+	 * All findings about one subject.
 	 *
-	 * @param subject the place
-	 * @param critical whether callers or data are affected, rather than at risk
-	 * @param text one or more sentences
+	 * @param subject the part of the hub that the findings concern
+	 * @param critical whether callers or data are already affected, rather than only at
+	 * risk
+	 * @param text the description, in one or more sentences
 	 */
 	record Problem(Subject subject, boolean critical, String text) {
 

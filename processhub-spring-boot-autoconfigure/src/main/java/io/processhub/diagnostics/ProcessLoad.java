@@ -23,7 +23,7 @@ import io.processhub.wire.WireWriter;
 public record ProcessLoad(List<Type> types, List<Mailbox> mailboxes, List<Handler> handlers) {
 
 	/**
-	 * The number of mailboxes and of handlers that a report lists.
+	 * The maximum number of mailboxes, and of handlers, that a report lists.
 	 */
 	public static final int LISTED = 10;
 
@@ -70,14 +70,15 @@ public record ProcessLoad(List<Type> types, List<Mailbox> mailboxes, List<Handle
 	}
 
 	/**
-	 * The processes of one type.
+	 * The load of all processes of one type.
 	 *
 	 * @param name the name of the type
-	 * @param busyThreads the number of threads that work for them
+	 * @param busyThreads the number of threads that are currently running these processes
 	 * @param waitingMessages the number of messages in their mailboxes
 	 * @param deepestMailbox the largest number of messages in one mailbox
-	 * @param longestHandler the age of the oldest running handler
-	 * @param maxConcurrency the limit of the type, or 0 if it has none
+	 * @param longestHandler how long the oldest slow handler has been running, or zero if
+	 * no handler is slow
+	 * @param maxConcurrency the concurrency limit of the type, or 0 if it has none
 	 * @param waitingForPermit the number of processes that wait because of that limit
 	 */
 	public record Type(String name, int busyThreads, int waitingMessages, int deepestMailbox, Duration longestHandler,
@@ -103,10 +104,11 @@ public record ProcessLoad(List<Type> types, List<Mailbox> mailboxes, List<Handle
 	 * @param process the process id
 	 * @param type the process type
 	 * @param method the method
-	 * @param duration how long it has been running
+	 * @param duration how long the handler has been running
 	 * @param count the number of slow handlers of this method, including this one
-	 * @param thread the name of its thread, or {@code null} if it has returned a future
-	 * @param stack the frames of that thread, the innermost first
+	 * @param thread the name of the handler's thread, or {@code null} if the handler has
+	 * returned a future that is still pending
+	 * @param stack the stack frames of that thread, the innermost first
 	 */
 	public record Handler(String process, String type, String method, Duration duration, int count,
 			@Nullable String thread, List<String> stack) {

@@ -21,8 +21,8 @@ import io.processhub.MessageInfo;
 import io.processhub.diagnostics.Histogram.Failure;
 
 /**
- * Converts a report to the maps and lists of its JSON, which the Actuator endpoint and
- * the dashboard share. The names are part of the public API.
+ * Converts a report to the nested maps and lists that the Actuator endpoint and the
+ * dashboard render as JSON. The JSON property names are part of the public API.
  */
 public final class ReportJson {
 
@@ -132,7 +132,8 @@ public final class ReportJson {
 	}
 
 	/**
-	 * Create an object from names and values, without the values that are {@code null}.
+	 * Create a JSON object from alternating names and values, omitting the entries whose
+	 * value is {@code null}.
 	 */
 	private static Map<String, Object> object(@Nullable Object... members) {
 		Map<String, Object> json = new LinkedHashMap<>();

@@ -4,8 +4,9 @@
  */
 
 /**
- * The figures for an operator: recent calls of each method, deep mailboxes and slow
- * handlers of each node, and the problems that follow from them.
+ * Diagnostics for operators: the recent call statistics of each method, the deepest
+ * mailboxes and slowest handlers of each node, and the problems that are derived from
+ * these figures.
  * <p>
  * Only {@link io.processhub.diagnostics.MethodStatistics} is updated for each message.
  * All other figures are collected on request.

@@ -27,9 +27,9 @@ import io.processhub.time.Backoff;
 
 /**
  * Starts the processes that are listed in the configuration of the hub (cluster
- * singletons). No caller would repeat a failed start, so a process that fails while
- * starting is restarted as after a crash, and a process that no node could accept is
- * retried until it runs.
+ * singletons). These processes have no caller that could retry a failed start, so the hub
+ * retries it: a process that fails while starting is restarted as after a crash, and a
+ * start that no node could accept is repeated until the process runs.
  */
 final class ConfiguredProcesses {
 
@@ -42,9 +42,10 @@ final class ConfiguredProcesses {
 	private final BooleanSupplier up;
 
 	/**
-	 * The processes that could not be started, each with the last removal of its id that
-	 * was known at that time. A later removal shows that the process has run and been
-	 * stopped in the meantime, so it must not be started again.
+	 * The processes that could not be started. Each value is the incarnation of the
+	 * process id that had last been removed at that time, or 0. If the registry later
+	 * reports a different one, the process has been started and stopped in the meantime,
+	 * so its start must not be retried.
 	 */
 	private final Map<ProcessSpec, Long> missing = new ConcurrentHashMap<>();
 
@@ -83,7 +84,8 @@ final class ConfiguredProcesses {
 			return CompletableFuture.completedStage(null);
 		}
 		if (!this.hub.nodes.cluster().quorum()) {
-			// The start is retried as soon as the quorum is restored
+			// Only mark the processes as missing. Their start is retried as soon as the
+			// quorum is restored
 			processes.forEach(this::markMissing);
 			return CompletableFuture.completedStage(null);
 		}

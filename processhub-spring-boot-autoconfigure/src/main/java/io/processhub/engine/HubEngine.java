@@ -236,8 +236,8 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Wrap the result of an operation in the kind of future that is returned to
-	 * application code.
+	 * Wrap the result of an operation in a {@code CallFuture}, the future type that is
+	 * returned to application code.
 	 */
 	private static <T> CompletableFuture<T> result(HubParts hub, CompletionStage<? extends T> task) {
 		return new CallFuture<T>(hub.calls).follow(task);
@@ -383,10 +383,10 @@ public final class HubEngine {
 
 	/**
 	 * Send a durable message for a caller that blocks on the result.
-	 * @param type the interface if the message is a method invocation, otherwise
+	 * @param type the process interface if the message is a method invocation, otherwise
 	 * {@code null}
-	 * @return completes when the message has been committed, or immediately if the
-	 * message will be committed later together with the caller's own changes
+	 * @return completes when the message has been committed to the store, or immediately
+	 * if the message will be committed later together with the caller's own changes
 	 */
 	public CompletableFuture<Void> send(String id, @Nullable Class<?> type, Object message, SendOptions options) {
 		return hubWithQuorum().messages().sender().send(id, type, message, options);
@@ -582,8 +582,8 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Flush pending process events to the directory and reconcile immediately, instead of
-	 * waiting for the next scheduled round.
+	 * Send the pending reports about local processes to the directory, and then run a
+	 * reconciliation round immediately instead of waiting for the next one.
 	 * @return completes when the round has ended, or immediately if the hub is not up
 	 */
 	public CompletionStage<Void> settle() {

@@ -34,8 +34,8 @@ import io.processhub.wire.WireWriter;
 /**
  * Dispatches each message from another node to its handler. Invalid messages are logged
  * and dropped, and a message is fully parsed and validated before any of it takes effect.
- * If a message still causes an incorrect registry change, the next digest comparison
- * corrects it.
+ * If a message still causes an incorrect registry change, the periodic comparison of the
+ * registry with the directory corrects it.
  */
 final class MessageDispatcher implements MessageReceiver {
 
@@ -96,9 +96,9 @@ final class MessageDispatcher implements MessageReceiver {
 
 	/**
 	 * Execute a request that was deferred because this node's view might have been stale.
-	 * The request is dropped if its sender has left or this node has rejoined as a new
-	 * member in the meantime, because the sender then considers this node lost and has
-	 * turned to another node.
+	 * The request is dropped if, in the meantime, its sender has left or this node has
+	 * rejoined as a new member. In both cases, the sender considers this node lost and no
+	 * longer expects it to execute the request.
 	 */
 	private void executeDeferred(String member, String local, Frame frame) {
 		if (!this.hub.remoteSender.isDisconnectedFrom(member, local)) {

@@ -71,8 +71,9 @@ final class NodeSession {
 	private volatile boolean taking;
 
 	/**
-	 * The count of processes migrated away from this node at the time it began to leave,
-	 * or -1 if it has not begun to leave.
+	 * The total number of processes that had migrated away from this node when it began
+	 * to step aside or leave, or -1 before then. Used to log how many processes the
+	 * shutdown has migrated.
 	 */
 	private volatile long movedBefore = -1;
 
@@ -175,7 +176,8 @@ final class NodeSession {
 	}
 
 	private void purgeTombstones() {
-		// Only one node needs to purge the tombstones, so the owner of slot 0 does it
+		// Only one node needs to purge the tombstones in the store, so leave it to the
+		// owner of directory slot 0
 		if (this.hub.ports.directory().ownedSlots().contains(0)) {
 			this.hub.stored.purgeTombstones(this.hub.settings.durability().keepRemoved());
 		}
@@ -201,9 +203,9 @@ final class NodeSession {
 	}
 
 	/**
-	 * Run a step that needs the directory. If the step fails while this node is
-	 * recovering, for example because it is joining another side of a network partition,
-	 * retry the step after the recovery.
+	 * Run a startup step that needs the directory. If the step fails while this node is
+	 * recovering, for example from a network partition, retry the step after the
+	 * recovery.
 	 */
 	private CompletionStage<?> retryAfterRecovery(Supplier<CompletionStage<?>> step) {
 		return step.get().handle((done, failure) -> {
@@ -279,8 +281,8 @@ final class NodeSession {
 	}
 
 	/**
-	 * Notify the hooks that the hub is stopping on this node, unless they have already
-	 * been notified, and then run a step.
+	 * Notify the hooks that the hub is stopping on this node, and then run the given
+	 * step. The hooks are notified only on the first call.
 	 */
 	private <T> CompletionStage<T> afterShutdownHooks(Supplier<CompletionStage<T>> step) {
 		if (this.movedBefore >= 0) {
@@ -342,8 +344,9 @@ final class NodeSession {
 	}
 
 	/**
-	 * Send the pending reports to the directory. The wait is limited, because an
-	 * unresponsive directory would otherwise block the shutdown of the application.
+	 * Send the pending reports about local processes to the directory. The wait has a
+	 * timeout, because an unresponsive directory would otherwise block the shutdown of
+	 * the application.
 	 */
 	private CompletionStage<Void> flush(Duration timeout) {
 		return TimeLimit.withTimeout(this.hub.context, this.hub.reports.flush(), timeout, () -> null);

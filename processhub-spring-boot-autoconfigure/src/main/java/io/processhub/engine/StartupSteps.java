@@ -36,7 +36,8 @@ final class StartupSteps {
 
 	/**
 	 * Wait for a step without which the hub cannot run.
-	 * @return completes with the step, or fails at the timeout
+	 * @return completes with {@code true} when the step has completed, or fails at the
+	 * timeout
 	 */
 	CompletionStage<Boolean> require(String awaited, CompletionStage<?> step) {
 		return await(awaited, step.thenApply((result) -> true), Duration.ZERO, () -> {
@@ -48,7 +49,8 @@ final class StartupSteps {
 
 	/**
 	 * Wait for a step that is allowed to finish after the hub has started.
-	 * @return completes with the step, or with {@code false} at the timeout
+	 * @return completes with {@code true} when the step has completed, or with
+	 * {@code false} at the timeout
 	 */
 	CompletionStage<Boolean> attempt(String awaited, CompletionStage<?> step) {
 		return await(awaited, step.thenApply((result) -> true), Duration.ZERO, () -> {

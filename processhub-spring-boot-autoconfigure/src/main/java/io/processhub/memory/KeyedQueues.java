@@ -9,8 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts the bytes of queues that exist only while they hold messages, such as the calls
- * in flight to each process. Thread-safe.
+ * Charges a set of short-lived queues, such as the calls in flight to each process, to
+ * the {@link MemoryBudget}. Only the size of each queue is kept, under a key, and the
+ * entry is removed when the queue is empty. Thread-safe.
  */
 public final class KeyedQueues {
 
@@ -23,11 +24,11 @@ public final class KeyedQueues {
 	}
 
 	/**
-	 * Add a message to a queue if the budget admits it.
+	 * Add the size of a message to a queue if the budget has room for it.
 	 * @param key identifies the queue
 	 * @param bytes the size of the message
-	 * @param call whether the message has a caller
-	 * @return whether the message was added
+	 * @param call whether the message is a call, rather than a one-way message
+	 * @return whether the size was added
 	 */
 	public synchronized boolean tryAdd(String key, long bytes, boolean call) {
 		long before = this.held.getOrDefault(key, 0L);
@@ -39,9 +40,9 @@ public final class KeyedQueues {
 	}
 
 	/**
-	 * Change the size of a queue regardless of the budget.
+	 * Change the size of a queue without checking whether the budget has room.
 	 * @param key identifies the queue
-	 * @param bytes the number of bytes that are added, or removed if it is negative
+	 * @param bytes the number of bytes to add, or a negative number to remove bytes
 	 */
 	public synchronized void change(String key, long bytes) {
 		long before = this.held.getOrDefault(key, 0L);

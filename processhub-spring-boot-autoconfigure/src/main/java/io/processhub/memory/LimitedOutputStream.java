@@ -62,7 +62,9 @@ public class LimitedOutputStream extends ByteArrayOutputStream {
 	}
 
 	/**
-	 * Throw the exception again, because a serializer may have wrapped or ignored it.
+	 * Throw a {@link SizeLimitException} if any write has exceeded the limit. Call this
+	 * after serializing, because the serializer may have wrapped or swallowed the
+	 * original exception.
 	 * @throws SizeLimitException if a write has exceeded the limit
 	 */
 	public final void checkLimit() {

@@ -10,9 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.util.Assert;
 
 /**
- * The memory that all queues of a node share. Each queue counts its own bytes, asks
- * before it grows, and reports every change. Thread-safe. Concurrent requests are not
- * ordered, so the limit can be exceeded by one message for each thread.
+ * The memory limit that all queues of a node share. Each queue tracks its own size, asks
+ * the budget before it accepts a message, and reports every size change. This class is
+ * thread-safe, but checking and reporting are not atomic, so the limit can be exceeded by
+ * one message per thread.
  * <p>
  * The first {@link #ALLOWANCE} bytes of a queue are not counted. A small message for an
  * idle process is therefore never refused, and does not touch the shared counter.
@@ -25,12 +26,12 @@ public final class MemoryBudget {
 	public static final int ALLOWANCE = 2048;
 
 	/**
-	 * The approximate size of the objects that surround a queued message.
+	 * The approximate size in bytes of the internal objects that wrap a queued message.
 	 */
 	public static final int MESSAGE_OVERHEAD = 256;
 
 	/**
-	 * The size from which the temporary copies of a message count.
+	 * The size in bytes above which a message or the backlog of a queue counts as large.
 	 */
 	private static final int LARGE = 1 << 20;
 
@@ -73,8 +74,9 @@ public final class MemoryBudget {
 	}
 
 	/**
-	 * Return whether a queue may accept a call. It may hold as much as remains free, so
-	 * one slow process takes half of the budget, two take a third each, and so on.
+	 * Return whether a queue may accept a call. A queue may hold at most as many bytes as
+	 * remain free in the budget, so one slow process can take half of the budget, two can
+	 * take a third each, and so on.
 	 * @param held the bytes in the queue
 	 * @param bytes the size of the call
 	 * @return whether there is room
@@ -84,8 +86,9 @@ public final class MemoryBudget {
 	}
 
 	/**
-	 * Return whether a queue may accept a message without a caller. A refusal loses such
-	 * a message, so it may use all of the budget except a reserve for other processes.
+	 * Return whether a queue may accept a one-way message. A rejected one-way message is
+	 * lost, so the queue may use the whole budget except for a reserve of up to one
+	 * sixteenth, which is left for other processes.
 	 * @param held the bytes in the queue
 	 * @param bytes the size of the message
 	 * @return whether there is room
@@ -95,8 +98,10 @@ public final class MemoryBudget {
 	}
 
 	/**
-	 * Return whether the queue for another node may accept a message. Many processes
-	 * share that queue, so it refuses only large messages, and only if it has a backlog.
+	 * Return whether the outgoing queue to another node may accept a message. Many
+	 * processes share that queue, so a message is rejected only if it is larger than
+	 * {@link #ALLOWANCE}, the queue already holds more than 1 MiB, and the budget has no
+	 * room.
 	 * @param held the bytes in the queue
 	 * @param bytes the size of the message
 	 * @return whether there is room
@@ -110,7 +115,9 @@ public final class MemoryBudget {
 			return true;
 		}
 		long current = used();
-		// A message that exceeds a small budget could otherwise never be sent
+		// Also admit a message of any size if the queue is almost empty and at most a
+		// quarter of the budget is used. Otherwise a message that is larger than the
+		// budget could never be sent
 		return bytes + reserve <= this.limit - current || (held <= ALLOWANCE && current <= this.limit / 4);
 	}
 

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the heap that a value takes, without serializing it. The estimate covers
- * arrays, strings, the containers of the JDK, and the fields of other classes except
- * transient ones. A shared object is included once for each reference to it.
+ * Estimates the heap size of a value without serializing it. The estimate covers arrays,
+ * strings, the containers of the JDK, and the non-transient fields of other classes. A
+ * shared object is counted once for each reference to it.
  */
 public final class ObjectSize {
 
@@ -34,12 +34,13 @@ public final class ObjectSize {
 	private static final int MAX_DEPTH = 32;
 
 	/**
-	 * The number of objects that a quick estimate visits.
+	 * The maximum number of objects that {@link #estimate} visits.
 	 */
 	private static final int MAX_SAMPLED = 256;
 
 	/**
-	 * The number of elements of a container from which a quick estimate extrapolates.
+	 * The number of elements that {@link #estimate} samples to extrapolate the size of a
+	 * container.
 	 */
 	private static final int SAMPLE = 16;
 
@@ -65,9 +66,10 @@ public final class ObjectSize {
 	}
 
 	/**
-	 * Estimate a size from samples, in a time that does not depend on the value.
+	 * Estimate the size of a value by sampling, so that the time taken is bounded however
+	 * large the value is.
 	 * @param value the value
-	 * @param ceiling the largest result
+	 * @param ceiling the upper limit of the result
 	 * @return the size in bytes
 	 */
 	public static long estimate(@Nullable Object value, long ceiling) {
@@ -75,7 +77,7 @@ public final class ObjectSize {
 	}
 
 	/**
-	 * Estimate a size from all parts of a value.
+	 * Estimate the size of a value by visiting all its parts rather than a sample.
 	 * @param value the value
 	 * @param ceiling the size at which the measurement ends
 	 * @return the size in bytes
@@ -98,7 +100,8 @@ public final class ObjectSize {
 			return Math.min(this.ceiling, HEADER + content(value, depth + 1));
 		}
 		catch (RuntimeException | IllegalAccessException ex) {
-			// Another thread may be changing a container
+			// Count only the object header if the content cannot be read, for example
+			// because another thread is modifying a collection
 			return HEADER;
 		}
 	}
@@ -147,12 +150,13 @@ public final class ObjectSize {
 	}
 
 	/**
-	 * The layout of a class.
+	 * The memory layout of a class.
 	 *
-	 * @param elementSize the size of an element if it is an array of primitives
-	 * @param fieldsSize the size of the fields
+	 * @param elementSize the size of an element if the class is an array of primitives
+	 * @param fieldsSize the total size of the fields
 	 * @param references the readable fields that refer to other objects
-	 * @param ofJdk whether it is, or extends, a concrete class of the JDK
+	 * @param ofJdk whether the class is, or extends, a concrete class of the JDK other
+	 * than {@code Object}
 	 */
 	private record Shape(int elementSize, int fieldsSize, Field[] references, boolean ofJdk) {
 
@@ -162,8 +166,8 @@ public final class ObjectSize {
 			}
 			List<Field> fields = new ArrayList<>();
 			Class<?> owner = type;
-			// The fields of a proxy or a lambda lead to the infrastructure of the
-			// application
+			// Skip the fields of proxies and lambdas, because they refer to the
+			// application's infrastructure rather than to data
 			boolean data = !type.isSynthetic() && !type.getName().contains("$HibernateProxy")
 					&& !type.getName().contains("$$");
 			for (; owner.getClassLoader() != null; owner = owner.getSuperclass()) {

@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raises the size limit of the codecs for one serialization. The limit is bound to the
- * thread because it has to pass through codec interfaces that applications implement.
+ * Raises the size limit of the codecs for one serialization. The limit is passed in a
+ * thread-local because the codec interfaces, which applications implement, have no
+ * parameter for it.
  */
 public final class SizeLimit {
 

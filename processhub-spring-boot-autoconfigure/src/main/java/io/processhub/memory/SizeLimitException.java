@@ -25,9 +25,9 @@ public final class SizeLimitException extends IllegalStateException {
 	}
 
 	/**
-	 * Return whether a size limit is the reason for a failure.
+	 * Return whether a failure was caused by exceeding a size limit.
 	 * @param failure the failure
-	 * @return whether it is this exception or has it as a cause
+	 * @return whether the failure or one of its causes is a {@code SizeLimitException}
 	 */
 	public static boolean isCauseOf(@Nullable Throwable failure) {
 		Throwable cause = failure;

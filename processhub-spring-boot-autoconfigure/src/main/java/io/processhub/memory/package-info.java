@@ -4,7 +4,7 @@
  */
 
 /**
- * Limits the heap that queued messages and serialized values take.
+ * Limits the heap usage of queued messages and serialized values.
  */
 @NullMarked
 package io.processhub.memory;

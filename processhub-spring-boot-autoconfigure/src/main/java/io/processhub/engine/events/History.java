@@ -87,8 +87,9 @@ public final class History {
 		}
 		add(lost ? Kind.NODE_LOST : Kind.NODE_LEFT, node.id(), null, null);
 		if (lost) {
-			// Other nodes may have noticed the loss earlier and already published their
-			// takeovers, which were then misclassified as rebalancing
+			// Reclassify recent moves from the lost node as takeovers. Other nodes may
+			// have noticed the loss earlier, and their takeovers were then recorded here
+			// as rebalancing
 			long now = this.context.now();
 			Iterator<Event> latest = this.events.descendingIterator();
 			while (latest.hasNext()) {
@@ -149,7 +150,8 @@ public final class History {
 			return Kind.REBALANCED;
 		}
 		DepartedNode gone = this.gone.get(from);
-		// Check the view too, because a lost node may have rejoined
+		// Count the move as an orderly handover if the source node has shut down
+		// properly, or is in the view, even if it was lost earlier and has rejoined
 		boolean inOrder = isAmong(view.nodes(), from) || (gone != null && !gone.lost);
 		return inOrder ? Kind.HANDED_OVER : Kind.TAKEN_OVER;
 	}

@@ -72,12 +72,14 @@ public final class HookEvents {
 	private HubView view;
 
 	/**
-	 * The nodes that were reported to be leaving.
+	 * The nodes for which {@code PRE_CLUSTER_LEAVE} has been published, and that have
+	 * neither departed nor begun to accept processes again.
 	 */
 	private final Set<HubNode> leaving = new HashSet<>();
 
 	/**
-	 * The present nodes that have accepted processes at some time.
+	 * The present nodes that accept processes or have accepted them before. Such a node
+	 * is not recorded as newly joined when it accepts processes again.
 	 */
 	private final Set<HubNode> known = new HashSet<>();
 
@@ -108,7 +110,8 @@ public final class HookEvents {
 		HubView before = this.view;
 		HubView now = after.view();
 		if (now.version() <= before.version()) {
-			// The view is unchanged, or another thread has already reported a newer one
+			// Publish nothing, because the view is unchanged or another thread has
+			// already published a newer one
 			return;
 		}
 		this.view = now;
@@ -147,7 +150,8 @@ public final class HookEvents {
 
 	/**
 	 * Record joining and leaving nodes in the history and the log. Called only while this
-	 * node is up, so the nodes that were already present when it joined are not recorded.
+	 * node accepts processes, so the nodes that were already present when it joined are
+	 * not recorded.
 	 */
 	private void recordMembership(HubView before, HubView now, List<HubNode> joined, List<HubNode> left,
 			List<HubNode> gone) {

@@ -33,7 +33,7 @@ public final class MembershipLog {
 	private static final Log logger = LogFactory.getLog(MembershipLog.class);
 
 	/**
-	 * How long no further change must have occurred before the line is logged.
+	 * How long the hub must be free of further changes before the summary line is logged.
 	 */
 	private static final Duration QUIET_PERIOD = Duration.ofSeconds(1);
 
@@ -227,8 +227,8 @@ public final class MembershipLog {
 		add(moves, this.takenOver, "taken over");
 		add(moves, this.movedHere, "moved here");
 		add(moves, this.movedAway, "moved away");
-		// The takeover may have begun before the previous line was logged, if its
-		// processes were slow to start
+		// Measure from the start of the takeover if that is earlier. If its processes
+		// were slow to start, it may have begun before the previous line was logged
 		long from = (this.takenOver > 0) ? Math.min(this.first, this.steps.begin(this.first)) : this.first;
 		String processes = moves.isEmpty() ? "no process moved" : "processes: %s, in %d ms%s"
 			.formatted(String.join(", ", moves), (this.lastMove - from) / 1_000_000, this.steps.text(from));

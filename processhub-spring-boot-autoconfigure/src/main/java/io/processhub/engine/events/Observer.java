@@ -25,8 +25,8 @@ import io.processhub.registry.Registry;
 import io.processhub.supervisor.handler.MessageNames;
 
 /**
- * Creates the observations of messages, migrations and other operations. No context
- * objects are created while observations are inactive.
+ * Creates the Micrometer observations of messages, migrations and other operations. While
+ * observations are disabled, no observation contexts are allocated.
  */
 public final class Observer {
 

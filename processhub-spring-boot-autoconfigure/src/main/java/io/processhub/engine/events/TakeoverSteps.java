@@ -55,7 +55,8 @@ final class TakeoverSteps {
 	}
 
 	/**
-	 * The steps that each batch of processes goes through.
+	 * The steps of a takeover. This node requests a batch of processes from the
+	 * directory, the directory assigns them, and then they are running.
 	 */
 	enum Step {
 

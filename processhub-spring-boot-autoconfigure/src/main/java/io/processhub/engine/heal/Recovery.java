@@ -38,18 +38,19 @@ import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.Backoff;
 
 /**
- * Recovers this node after a pause, or after it has joined another side of a network
- * partition. While its view may be stale, the node neither takes over nor migrates
- * processes. After a pause, it does not handle messages either.
+ * Recovers this node after a JVM pause (a stall), or after a network partition has healed
+ * and this node has joined the other side (a merge). While its view may be stale, the
+ * node neither takes over nor migrates processes. After a pause, it does not handle
+ * messages either.
  */
 public final class Recovery {
 
 	private static final Log logger = LogFactory.getLog(Recovery.class);
 
 	/**
-	 * The delays after a merge at which the registry is compared with the directory
-	 * again. Several checks are needed because the cluster library merges the slots of
-	 * the smaller side one at a time.
+	 * The delays at which the registry is compared with the directory again after a
+	 * network partition has healed. Several checks are needed because the cluster library
+	 * merges the directory slots of the smaller side one at a time.
 	 */
 	private static final List<Duration> RESYNC_DELAYS = List.of(Duration.ofMillis(500), Duration.ofSeconds(2),
 			Duration.ofSeconds(5));
@@ -59,9 +60,9 @@ public final class Recovery {
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(100));
 
 	/**
-	 * How long a paused node that finds most other nodes gone waits to rejoin them before
-	 * it continues on its own. It is more likely that they have removed this node than
-	 * that they have all crashed.
+	 * How long this node waits to rejoin the other nodes if most of them are gone after a
+	 * JVM pause, before it continues without them. It waits because they have more likely
+	 * removed this node from the cluster than all crashed.
 	 */
 	private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
 
@@ -94,12 +95,13 @@ public final class Recovery {
 	private long stalledSince;
 
 	/**
-	 * The nodes that were present before the pause.
+	 * The nodes that were present before this node stalled.
 	 */
 	private List<HubNode> nodesBefore = List.of();
 
 	/**
-	 * The nodes from before the pause that have been absent at some time since.
+	 * The nodes that were present before this node stalled and have since been seen
+	 * absent. If one of them returns, its side of the partition has merged with this one.
 	 */
 	private final Set<HubNode> missing = new HashSet<>();
 
@@ -148,8 +150,9 @@ public final class Recovery {
 	}
 
 	/**
-	 * Wait until this node's view is current. A start or stop before then would operate
-	 * on a directory that does not contain the processes of this node yet.
+	 * Wait until this node's view is current. Starts and stops must wait for this,
+	 * because during a recovery the directory may not contain the processes of this node
+	 * yet.
 	 * @return completes when the view is current, which may be immediately, or fails at
 	 * the timeout
 	 */
@@ -165,8 +168,8 @@ public final class Recovery {
 	}
 
 	/**
-	 * Start a recovery if the member id of this node has changed, which happens when it
-	 * joins another side of a network partition.
+	 * Start a recovery if the member id of this node has changed, which happens when a
+	 * network partition heals and this node joins the other side.
 	 */
 	public void membersChanged() {
 		synchronized (this) {
@@ -183,9 +186,9 @@ public final class Recovery {
 	}
 
 	/**
-	 * Remember the present nodes, unless this node has been paused. The cluster library
-	 * may notice a pause before the hub does and remove the other members, so the view
-	 * after a pause is not a reliable baseline.
+	 * Remember the present nodes, so that the recovery from a JVM pause can check which
+	 * of them are left. Does nothing once a pause has been detected, because the cluster
+	 * library may already have removed the other members as a result of the pause.
 	 */
 	public void clusterChanged(Cluster after) {
 		if (!this.supervisor.isStalled()) {
@@ -254,14 +257,14 @@ public final class Recovery {
 		if (!this.stalled) {
 			return true;
 		}
-		// Check the membership too, because the view may still contain nodes that had
-		// already left when the announcement was sent
+		// Count a node as present only if its member is still in the cluster, because the
+		// view may still contain nodes that have already left
 		Cluster cluster = this.nodes.cluster();
 		Set<String> members = new HashSet<>(this.membership.members());
 		Predicate<HubNode> isPresent = (node) -> cluster.isHere(node) || members.contains(cluster.member(node.id()));
 		Set<HubNode> remaining = this.nodesBefore.stream().filter(isPresent).collect(Collectors.toSet());
-		// If a missing node has returned, its side of the partition has merged into this
-		// one
+		// Resume if a node that was absent has returned, because its side of the
+		// partition has then merged with this one
 		boolean joined = remaining.stream().anyMatch(this.missing::contains);
 		this.nodesBefore.stream().filter((node) -> !remaining.contains(node)).forEach(this.missing::add);
 		long waited = this.context.now() - this.stalledSince;
@@ -270,9 +273,9 @@ public final class Recovery {
 	}
 
 	/**
-	 * Return whether the present nodes form a quorum, so that no other side can be
-	 * working. They need not be the nodes from before the pause, which may have
-	 * restarted.
+	 * Return whether the present nodes form a quorum, in which case no other side of a
+	 * network partition can be working. Any present node counts, because the nodes from
+	 * before the pause may have been restarted with new ids.
 	 */
 	private boolean isQuorum(Cluster cluster, Predicate<HubNode> isPresent) {
 		Set<String> present = cluster.view()
@@ -307,8 +310,9 @@ public final class Recovery {
 	}
 
 	/**
-	 * Return whether a process was reassigned, to this node or another, without this node
-	 * noticing. An assignment that continues under a new epoch does not count.
+	 * Return whether a process has got a new assignment, to this node or another, that
+	 * its local instance does not know of. An assignment that merely continues under a
+	 * new epoch does not count.
 	 */
 	private boolean isOutdated(String id, Assignment assignment) {
 		ProcessRecord record = this.registry.get(ReplicaId.of(id, assignment.replica()));

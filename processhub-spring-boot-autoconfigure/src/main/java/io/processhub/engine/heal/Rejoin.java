@@ -36,9 +36,10 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Synchronizes this node with the side of a network partition that it has joined.
- * Replaces the registry with the directory of that side, and adds the records and
- * removals that only this node's former side knows to that directory.
+ * Synchronizes this node with the other side after a network partition has healed (a
+ * merge). Replaces the registry with the directory of the side that this node has joined.
+ * Records and removals that only this node's former side knows are added to that
+ * directory.
  */
 public final class Rejoin {
 
@@ -59,8 +60,8 @@ public final class Rejoin {
 	private final Membership membership;
 
 	/**
-	 * The records that this node knew before the merge and that are missing from the
-	 * directory of the new side.
+	 * The records that this node knew before the partition healed and that are missing
+	 * from the directory of the side that it has joined.
 	 */
 	private final Map<String, ProcessRecord> missingRecords = new ConcurrentHashMap<>();
 
@@ -110,8 +111,9 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Also apply the removals of earlier incarnations to the directory, because the other
-	 * side may know a process only in such an incarnation.
+	 * Send the tombstones of earlier incarnations to the directory as well. A process id
+	 * may have been started and removed several times during the partition, and the other
+	 * side may still know one of the earlier incarnations.
 	 */
 	private CompletionStage<Void> addEarlierTombstones(Collection<Integer> slots) {
 		List<SlotOperation> removed = slots.stream()
@@ -163,8 +165,9 @@ public final class Rejoin {
 		Map<String, HubNode> nodes = this.nodes.cluster().nodesById();
 		long left = this.nodesAtMerge.stream().filter(nodes::containsKey).count();
 		if (2 * left <= this.nodesAtMerge.size()) {
-			// This node appears to be in a minority again. The nodes that seem to be gone
-			// may have newer records, so restore nothing
+			// Restore nothing if half or more of the nodes have gone since the merge.
+			// This node may be in a minority again, and the absent nodes may have newer
+			// records
 			this.missingRecords.clear();
 			return;
 		}
@@ -180,9 +183,10 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return whether a process is assigned to this node but is not running, because there
-	 * was no quorum. Such a process was not added with the running ones, so its record is
-	 * added like that of an orphan.
+	 * Return whether a process is assigned to this node but is not running, for example
+	 * because there was no quorum. {@link #reloadAfterMerge()} adds only running
+	 * processes to the directory, so the record of such a process must be restored
+	 * separately.
 	 */
 	private boolean isIdle(ProcessRecord record) {
 		return record.node().equals(this.context.node().id()) && !this.supervisor.contains(record.process())
@@ -199,8 +203,9 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return the processes of a slot that run here and that the directory either lacks or
-	 * assigns to this node under a different epoch.
+	 * Return the records of the processes in a slot that run on this node and must be
+	 * written to the directory, because it lacks them or assigns them to this node under
+	 * a different epoch.
 	 */
 	private List<ProcessRecord> running(int slot, List<ProcessRecord> records) {
 		String local = this.context.node().id();

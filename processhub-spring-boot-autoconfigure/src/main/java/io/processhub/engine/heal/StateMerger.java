@@ -40,15 +40,15 @@ public final class StateMerger {
 	private static final Log logger = LogFactory.getLog(StateMerger.class);
 
 	/**
-	 * How long to retry the delivery of the state. The process may be migrating, because
-	 * the partition has only just healed.
+	 * How long to keep trying to deliver the state to the surviving instance. That
+	 * instance may be migrating, because the partition has only just healed.
 	 */
 	private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
 	/**
-	 * The maximum number of deliveries in flight.
+	 * The maximum number of state offers that are in flight at the same time.
 	 */
 	private static final int MAX_IN_FLIGHT = 64;
 
@@ -88,15 +88,16 @@ public final class StateMerger {
 	}
 
 	/**
-	 * Return whether no delivery is in flight.
+	 * Return whether no state offer is in flight.
 	 */
 	public synchronized boolean isIdle() {
 		return this.inFlight == 0;
 	}
 
 	/**
-	 * Review the unmerged state of all stopped instances. Does nothing unless this node
-	 * may act.
+	 * Call {@link #review(String)} for all stopped instances whose state has not been
+	 * merged yet. Does nothing while this node has no quorum or a stale view, or the hub
+	 * is not running.
 	 */
 	public void review() {
 		this.supervisor.states().unmergedStates().forEach(this::review);
@@ -118,11 +119,12 @@ public final class StateMerger {
 		ProcessRecord record = this.registry.get(instance);
 		ProcessRecord assigned = (record != null) ? record : this.rejoin.missingRecord(instance);
 		if (assigned != null && InstanceCheck.isContinued(left.assignment(), assigned)) {
-			// The assignment is still valid, so the process resumes here with this state
-			// as soon as it is started
+			// Keep the state, because the assignment is still valid and the process
+			// resumes here with this state as soon as it is started
 			return;
 		}
-		// Replicated state never diverges, so merging it would apply its changes twice
+		// Do not offer replicated state. It never diverges, so merging it would apply its
+		// changes twice
 		if (this.supervisor.states().removeUnmergedState(id, left) && record != null && left.mergeable()
 				&& !this.replicated.isReplicated(record.spec().type())) {
 			offer(new Offer(id, left));

@@ -13,9 +13,9 @@ import io.processhub.strategy.NodeLoad;
 
 /**
  * Calculates how many processes a node migrates to each other node when the hub is
- * rebalanced. The surpluses of overloaded nodes are matched with the deficits of the
- * others in node order, so every node can calculate its own part independently and all
- * end up with their share.
+ * rebalanced. The surpluses of overloaded nodes fill the deficits of the other nodes in a
+ * fixed node order. Every node can therefore calculate its own transfers without
+ * coordination, and all nodes end up with their share.
  */
 final class LoadTransfer {
 

@@ -110,8 +110,9 @@ public final class Loads {
 	}
 
 	/**
-	 * Return the cluster snapshot to use for placing the processes of a lost node. With
-	 * it, all nodes that have the same view choose the same node for each process.
+	 * Return the cluster snapshot to use for placing the processes of a lost node. Its
+	 * placement is deterministic, so all nodes that have the same view choose the same
+	 * node for each process.
 	 */
 	public Cluster takeover() {
 		Cluster cluster = this.nodes.cluster();
@@ -151,7 +152,7 @@ public final class Loads {
 	 * Return how many processes this node must migrate to each other node to get down to
 	 * its share.
 	 * @return the counts by node, oldest node first, or {@code null} if the strategy is
-	 * not load-aware and chooses a node for each process
+	 * not load-aware, in which case the target is determined for each process separately
 	 */
 	public @Nullable Map<HubNode, Integer> surplus() {
 		if (this.strategy == null) {
@@ -247,8 +248,8 @@ public final class Loads {
 		for (HubNode node : cluster.view().targets()) {
 			List<LoadSample> samples = this.history.of(node.id());
 			NodeLoad known = before.get(node.id());
-			// A new leader keeps the capacity that its predecessor published until it has
-			// samples of its own
+			// Calculate the capacity from the samples. If there are none yet, as on a new
+			// leader, keep the capacity that was last published
 			if (!samples.isEmpty()) {
 				double capacity = LoadMessages.round(this.strategy.capacity(samples));
 				logger.debug("Hub '%s' gives %s a capacity of %s after %d reports".formatted(this.context.hubId(), node,

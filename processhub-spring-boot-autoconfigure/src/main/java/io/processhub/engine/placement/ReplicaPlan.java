@@ -25,10 +25,11 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 
 /**
- * The steps that give a process one instance on each node where it belongs. Instances are
- * interchangeable, so none is migrated only because of its replica number. All nodes with
- * the same view calculate the same plan, and each executes its own part. The node of the
- * first instance executes {@code replaced}, {@code dropped} and {@code added}.
+ * The steps that give a process one instance on each node where it belongs. The <em>first
+ * instance</em> is the one with replica number 0. Instances are interchangeable, so none
+ * is migrated only because of its replica number. All nodes with the same view calculate
+ * the same plan, and each executes its own part. The node of the first instance executes
+ * {@code replaced}, {@code dropped} and {@code added}.
  *
  * @param successor the id of the node that takes over the first instance because its node
  * is gone, preferably a node that already has a replica. If this is set, nothing else is
@@ -82,7 +83,8 @@ public record ReplicaPlan(@Nullable String successor, Map<String, HubNode> moves
 
 	/**
 	 * Return the record that is valid when two instances of a process are recorded on the
-	 * same node. The first instance wins, and otherwise the one with the higher epoch.
+	 * same node. This is the record with replica number 0 if there is one, and otherwise
+	 * the record with the higher epoch.
 	 */
 	public static ProcessRecord effectiveRecord(ProcessRecord one, ProcessRecord other) {
 		if (one.replicaNumber() == 0 || other.replicaNumber() == 0) {

@@ -141,9 +141,10 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return the given target unless it has failed to read the state of the instance. If
-	 * it has, return an alternative if this node is leaving, and otherwise {@code null}
-	 * so that the instance stays.
+	 * Return the node to which an instance can migrate. This is the given target, unless
+	 * that node has failed to read the state of the instance. In that case, return an
+	 * alternative node if this node is leaving, and otherwise {@code null} so that the
+	 * instance stays.
 	 */
 	private @Nullable HubNode targetThatCanRead(Cluster cluster, ProcessRecord here, @Nullable HubNode target) {
 		if (target == null || !this.unreadable.isRefusedBy(target, here.process())) {
@@ -155,8 +156,9 @@ public final class Replicas {
 
 	/**
 	 * Return whether this node has pending work for one of its instances. This is the
-	 * case if the instance must migrate or stop, if it is the first instance and its
-	 * replicas are incomplete, or if it must replace a failed first instance.
+	 * case if the instance must migrate or stop, if it is the first instance (replica 0)
+	 * and other replicas must be added, replaced or dropped, or if it is another replica
+	 * and the first instance has permanently failed.
 	 * @param here the record of the instance
 	 */
 	public boolean isUnsettled(Cluster cluster, ProcessRecord here) {
@@ -188,8 +190,8 @@ public final class Replicas {
 
 	/**
 	 * Return whether an instance may migrate to a node. If a process has several
-	 * instances, only one of them is eligible at a time, so that two instances never
-	 * migrate to the same node.
+	 * instances, only one of them (chosen by the hash of the process id) may migrate, so
+	 * that two instances never migrate to the same node.
 	 * @param here the record of the instance on this node
 	 */
 	public boolean mayMoveTo(Cluster cluster, ProcessRecord here, HubNode node) {
@@ -206,8 +208,8 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether migrating an instance to a node would not reduce the number of zones
-	 * that its process covers.
+	 * Return whether a process would still cover at least as many zones after the given
+	 * instance has migrated to the given node.
 	 */
 	private boolean keepsZones(Cluster cluster, ProcessRecord here, HubNode node) {
 		Topology topology = cluster.topology();

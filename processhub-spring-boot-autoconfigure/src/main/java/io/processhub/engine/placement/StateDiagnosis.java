@@ -15,7 +15,8 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * Finds the processes of this node whose state cannot be handed over.
+ * Finds the processes of this node whose state cannot be handed over to another node,
+ * because it cannot be serialized or read.
  */
 public final class StateDiagnosis {
 
@@ -55,8 +56,8 @@ public final class StateDiagnosis {
 	}
 
 	/**
-	 * Return the running processes whose state another current node has failed to
-	 * restore.
+	 * Return the processes that run here and whose state one of the other present nodes
+	 * has failed to read.
 	 * @return a modifiable map of the reasons by process id
 	 */
 	public Map<String, String> unreadableElsewhere() {

@@ -120,15 +120,17 @@ public final class UnreadableStates {
 	}
 
 	/**
-	 * Clear all recorded rejections, so that every node is tried again.
+	 * Forget which nodes have failed to read the state of a process, so that migrations
+	 * to these nodes are attempted again.
 	 */
 	public void clearRefusals() {
 		this.reasons.clear();
 	}
 
 	/**
-	 * Return the best alternative node for an instance. Only the first instance may go to
-	 * a node that already has a replica of the process.
+	 * Return another node for an instance whose preferred node cannot read its state.
+	 * Only the first instance (replica 0) may go to a node that already has a replica of
+	 * the process.
 	 * @param here the record of the instance
 	 * @return the first other node in placement order that has not rejected the state, or
 	 * {@code null} if there is none

@@ -54,9 +54,11 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	};
 
 	/**
-	 * Serialize the fields of an exception that Java serialization cannot handle.
-	 * @param all whether to serialize all values other than strings and boxed primitives
-	 * separately, as a fallback after the codec has rejected the exception
+	 * Use the codec to serialize those fields of an exception that Java serialization
+	 * cannot handle.
+	 * @param all whether to use the codec for every field value other than strings and
+	 * boxed primitives. This is the fallback after the first attempt to serialize the
+	 * exception has failed
 	 */
 	static ExceptionFields of(Throwable thrown, PayloadCodec codec, boolean all) {
 		Map<String, byte[]> serialized = new HashMap<>();
@@ -122,8 +124,9 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	}
 
 	/**
-	 * In a copy of the exception, clear the fields that are sent separately, and reset
-	 * the other fields to their original values, which copying may have changed.
+	 * Prepare a copy of an exception for sending. The fields that are sent separately are
+	 * set to {@code null}. The other fields are set to the values of the original
+	 * exception, because copying may have changed them.
 	 */
 	void prepare(Throwable thrown, Object copy) {
 		for (Field field : fields(thrown.getClass())) {

@@ -29,9 +29,9 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The codes with which nodes report failures to each other. A failure of the hub is sent
- * as a code and a message, not as a serialized exception. Only an exception thrown by a
- * handler can be appended in serialized form.
+ * The codes with which nodes report failures to each other. An exception of the hub
+ * itself is sent as a code and a message rather than in serialized form. Only an
+ * exception thrown by a handler is also serialized, and appended to the code and message.
  */
 public enum FailureCode {
 
@@ -108,8 +108,8 @@ public enum FailureCode {
 			writer.writeByte(HANDLER.ordinal()).writeString(text).writeString(call.getExceptionType());
 			return;
 		}
-		// An older node ignores the process id and assumes that the failure concerns the
-		// process that it called
+		// Append the id of the process that the failure concerns. An older node ignores
+		// the id and assumes that the failure concerns the process that it called
 		writer.writeByte(kind.ordinal()).writeString(text).writeOptionalString(failure.getProcessId());
 		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == SERIALIZATION)
 				? ValueRefusedException.find(failure) : null;

@@ -13,8 +13,9 @@ import io.processhub.wire.WireException;
 public enum MessageKind {
 
 	/**
-	 * Announces the sending node; the reply announces the receiver. This is the first
-	 * kind in every version of the message format, and its leading fields never change.
+	 * Carries the announcement of the sender; the reply has that of the receiver. This
+	 * kind keeps ordinal 0 and its leading fields in every version of the message format,
+	 * so that incompatible nodes can still recognize each other.
 	 */
 	ANNOUNCE,
 
@@ -42,7 +43,10 @@ public enum MessageKind {
 	/** Carries directory changes for the receiver's registry. */
 	CHANGES,
 
-	/** Carries digests of directory slots, for anti-entropy. */
+	/**
+	 * Carries digests of directory slots, with which the receiver checks whether its
+	 * registry is up to date (anti-entropy).
+	 */
 	DIGESTS,
 
 	/** Carries changes or digests that the receiver forwards to other nodes. */
@@ -60,7 +64,10 @@ public enum MessageKind {
 	/** The reply of a process to a call. */
 	REPLY,
 
-	/** Reports a load sample of the sender to the leader. */
+	/**
+	 * Reports a load sample of the sender to the leader, which is the node that collects
+	 * the loads.
+	 */
 	LOAD,
 
 	/** Carries the loads of all nodes from the leader to the other nodes. */
@@ -92,8 +99,8 @@ public enum MessageKind {
 	FLUSHED,
 
 	/**
-	 * A deadlock probe, which asks what a process is waiting for, on behalf of another
-	 * process that is waiting for it.
+	 * A deadlock probe. It is sent on behalf of a waiting process, and asks whether the
+	 * awaited process is itself waiting for another one.
 	 */
 	WAITS,
 
@@ -133,16 +140,29 @@ public enum MessageKind {
 	/** Cancels the subscription to a stream. */
 	UNSUBSCRIBE,
 
-	/** Commands to registers of replicated state; the reply has the result of each. */
+	/**
+	 * Carries commands for registers, each of which holds the replicated state of one
+	 * process; the reply has the result of each command.
+	 */
 	REGISTER_COMMANDS,
 
-	/** Digests of registers; the reply has the holder sets of the slots that differ. */
+	/**
+	 * Carries digests of the sender's registers of replicated state, one per slot. For
+	 * the slots that differ on the receiver, the reply lists which nodes hold each
+	 * register.
+	 */
 	REGISTER_SYNC,
 
-	/** Query the store; the reply is whether that has succeeded. */
+	/**
+	 * Requests that the receiver test its connection to the store; the reply is whether
+	 * the test has succeeded.
+	 */
 	PROBE_STORE,
 
-	/** Look up processes in the registry; the reply has the ids that were found. */
+	/**
+	 * Requests that the receiver look up processes in its registry; the reply has the ids
+	 * that were found.
+	 */
 	FIND,
 
 	/** Requests the load report of the receiver. */

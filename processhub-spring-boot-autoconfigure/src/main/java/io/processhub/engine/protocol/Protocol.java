@@ -7,9 +7,10 @@ package io.processhub.engine.protocol;
 
 /**
  * The versions of the protocol between nodes. Each node announces the newest version that
- * it supports, and the hub uses the highest version that all its nodes support. A new
- * feature must therefore not be used before {@code Cluster.protocol()} has reached its
- * version. The message format is versioned separately, see {@link Frame}.
+ * it supports, and the hub uses the highest version that all its nodes support. Code must
+ * therefore not use a feature until {@code Cluster.protocol()} has reached the version
+ * that introduced the feature. The message format is versioned separately, see
+ * {@link Frame}.
  */
 public final class Protocol {
 
@@ -25,35 +26,37 @@ public final class Protocol {
 	public static final int NEWEST = 8;
 
 	/**
-	 * The version from which nodes replicate the state of {@code CLUSTER} processes.
+	 * The first protocol version in which nodes replicate the state of {@code CLUSTER}
+	 * processes.
 	 */
 	public static final int REPLICATED_STATE = 5;
 
 	/**
-	 * The version from which a node that cannot reach the store hands its stored
-	 * processes over to other nodes.
+	 * The first protocol version in which a node that cannot reach the store hands its
+	 * stored processes over to other nodes.
 	 */
 	public static final int STORE_FAILOVER = 5;
 
 	/**
-	 * The version from which a node asks the other nodes before it reports that a process
-	 * does not exist.
+	 * The first protocol version in which a node asks the other nodes before it reports
+	 * that a process does not exist.
 	 */
 	public static final int ABSENCE_CHECK = 5;
 
 	/**
-	 * The version from which nodes can read the value formats that preserve the class,
-	 * content and ordering of every value.
+	 * The first protocol version in which nodes can read the serialization formats that
+	 * preserve the class, content and ordering of every value.
 	 */
 	public static final int EXACT_VALUES = 6;
 
 	/**
-	 * The version from which a node reports its load to another on request.
+	 * The first protocol version in which a node sends its load report on request.
 	 */
 	public static final int LOAD_REPORTS = 7;
 
 	/**
-	 * The version from which a node can receive an oversized snapshot in parts.
+	 * The first protocol version in which a node can receive an oversized state snapshot
+	 * in parts.
 	 */
 	public static final int STATE_PARTS = 8;
 

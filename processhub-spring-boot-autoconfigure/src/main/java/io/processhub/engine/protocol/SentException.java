@@ -47,11 +47,12 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	 */
 	public static @Nullable SentException of(Throwable thrown, PayloadCodec codec, String node) {
 		try {
-			// The JVM computes the message of a NullPointerException lazily and does not
-			// store it in a serialized field
+			// Copy a NullPointerException with an explicit message, because the JVM
+			// computes the message lazily and serialization would lose it
 			Throwable known = (thrown.getClass() == NullPointerException.class)
 					? new NullPointerException(thrown.getMessage()) : thrown;
-			// The receiver decides whether it accepts the class
+			// Allow the exception's class in the codec here, and leave it to the receiver
+			// to decide whether it accepts the class
 			PayloadCodec accepting = codec.withExceptions(List.of(known.getClass()));
 			ExceptionFields fields = ExceptionFields.of(known, codec, false);
 			byte[] exception;
@@ -130,7 +131,9 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 			thrown.initCause(new SentCause(cause));
 		}
 		catch (IllegalStateException ex) {
-			// The cause cannot be set if the class keeps it in a field of its own
+			// Attach the cause as a suppressed exception, because this exception does not
+			// allow its cause to be set, for example if it keeps the cause in its own
+			// field
 			thrown.addSuppressed(new SentCause(cause));
 		}
 	}
@@ -176,8 +179,8 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 				return new ArrayList<>();
 			}
 			if (!(value instanceof Throwable) && !ExceptionFields.isSerializable(value)) {
-				// For example, the serialization proxy of a collection that is sent
-				// separately
+				// Drop a value that cannot be serialized, for example the serialization
+				// proxy of a collection that is sent separately
 				return null;
 			}
 			if (!(value instanceof Throwable) || value == this.thrown) {

@@ -18,8 +18,9 @@ import io.processhub.time.Backoff;
 
 /**
  * Restarts local processes from their last checkpoint after they have crashed and lost
- * their state. Only the directory has the checkpoint, and it returns the checkpoint with
- * a new assignment, so this node claims the process as in a takeover.
+ * their state. The checkpoint is kept in the directory, which returns it together with a
+ * new assignment. This node therefore claims the process again, as it would in a
+ * takeover.
  */
 public final class CheckpointRestarter {
 

@@ -108,17 +108,19 @@ public final class InstanceReview {
 			boolean failed = record.state() == ProcessState.FAILED && here != null;
 			boolean behind = InstanceCheck.of(here, record, this.context.node().id()).isBehind();
 			if (failed || (behind && !this.busy.contains(process))) {
-				// The request to run the process was lost, or was retried after the
-				// process had permanently failed, or the assignment continues under a new
-				// epoch after a network partition
+				// Let a sweep start, stop or update the instance. The request to run it
+				// may have been lost, or retried after the process had permanently
+				// failed, or its assignment may have got a new epoch after a network
+				// partition
 				this.trigger.sweep();
 			}
 			return;
 		}
 		ProcessRecord elsewhere = change.record();
 		if (here != null && ReplicaId.isAdditionalReplica(change.id()) && this.registry.get(process) != null) {
-			// The replica may have been promoted to the first instance by a change that
-			// has not arrived here yet
+			// Let a sweep check the directory instead of stopping the replica now. It may
+			// have been promoted to the first instance by a change that has not arrived
+			// here yet
 			this.trigger.sweep();
 			return;
 		}
@@ -131,8 +133,8 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Look up the instances that do not match the registry in the directory, and correct
-	 * them.
+	 * Find the local instances that do not match the registry, read their records from
+	 * the directory, and start or stop instances accordingly.
 	 */
 	CompletionStage<Void> review() {
 		String local = this.context.node().id();
@@ -142,8 +144,8 @@ public final class InstanceReview {
 		}
 		this.registry.onNode(local).forEach((record) -> collectIfMismatched(record.process(), record, mismatched));
 		mismatched.keySet().removeIf(this::postponeIfBusy);
-		// Read the assignments again, because an operation may still have been in
-		// progress at the first read
+		// Read the assignments again now that the busy processes are excluded, because an
+		// operation may have been in progress at the first read and finished since
 		mismatched.replaceAll((process, here) -> this.supervisor.assignment(process));
 		if (mismatched.isEmpty()) {
 			return CompletableFuture.completedStage(null);
@@ -157,9 +159,9 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Postpone the review of a process that is busy. The operation in progress may leave
-	 * the process without an instance, for example a start that finds it already
-	 * assigned.
+	 * Postpone the review of a process if it is busy. The review must not simply be
+	 * skipped, because the operation in progress may leave the process without an
+	 * instance, as does a start that finds the process already assigned.
 	 * @return whether the process is busy
 	 */
 	private boolean postponeIfBusy(String process) {
@@ -200,9 +202,9 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Return whether, according to the registry, an instance continues with its in-memory
-	 * state. In all other cases the process may need its last checkpoint, because an
-	 * earlier instance may have run under the same assignment.
+	 * Return whether, according to the registry, a local instance keeps running with its
+	 * in-memory state. In all other cases, the directory is also asked for the last
+	 * checkpoint, because an earlier instance may have run under the same assignment.
 	 */
 	private boolean isContinued(String process, @Nullable Assignment here) {
 		String local = this.context.node().id();

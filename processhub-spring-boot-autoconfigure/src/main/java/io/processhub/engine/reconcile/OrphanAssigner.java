@@ -62,10 +62,12 @@ public final class OrphanAssigner {
 		List<ProcessRecord> unplaceable = new ArrayList<>();
 		for (SlotReply reply : replies.values()) {
 			for (ProcessRecord orphan : reply.records()) {
-				// A node that this node has never seen may still be present and not have
-				// announced itself yet
+				// Treat the orphan's node as gone only if it was seen to depart or all
+				// members are known. Otherwise it may be present and not have announced
+				// itself yet
 				boolean gone = cluster.complete() || this.nodes.isDeparted(orphan.node());
-				// Additional replicas are replaced by the node of the first instance
+				// Find a new node only for the first instance (replica 0), because the
+				// node of that instance replaces the other replicas
 				String target = (gone && orphan.replicaNumber() == 0) ? this.replicas.successor(cluster, orphan) : null;
 				if (target != null) {
 					byTarget.computeIfAbsent(target, (node) -> new ArrayList<>()).add(orphan);
@@ -104,8 +106,8 @@ public final class OrphanAssigner {
 	}
 
 	/**
-	 * Return whether this node knows a different assignment of the same epoch: then one
-	 * of the two is corrupt.
+	 * Return whether the registry assigns the process to a different node under the same
+	 * epoch. If so, either the registry's record or the given one is corrupt.
 	 */
 	private boolean contradicts(ProcessRecord record) {
 		ProcessRecord known = this.registry.get(record.id());

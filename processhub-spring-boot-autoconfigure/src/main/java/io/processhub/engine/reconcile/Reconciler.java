@@ -29,8 +29,9 @@ import io.processhub.engine.view.Nodes;
 
 /**
  * Reconciles the processes on this node with the directory and the strategies, in
- * repeated rounds of takeovers, migrations and replication. Events merely cause a round
- * to start earlier.
+ * repeated rounds of takeovers, migrations and replication. Each round works from the
+ * current state, so an event such as a view change only causes the next round to start
+ * earlier.
  */
 public final class Reconciler {
 
@@ -67,7 +68,7 @@ public final class Reconciler {
 	private final Pins pins;
 
 	/**
-	 * The number of changes of the view since the last comparison of digests.
+	 * The number of view changes since {@link #syncAndSweep()} last ran.
 	 */
 	private final AtomicInteger changes = new AtomicInteger();
 
@@ -153,8 +154,9 @@ public final class Reconciler {
 	}
 
 	/**
-	 * Schedule a digest comparison and a sweep for orphans. All view changes until then
-	 * are coalesced into one run.
+	 * Schedule a comparison of the registries with the directory, and a sweep for
+	 * processes whose node is gone. All view changes until then are coalesced into one
+	 * run.
 	 */
 	private void scheduleSyncAndSweep() {
 		if (this.changes.getAndIncrement() == 0) {
@@ -167,7 +169,8 @@ public final class Reconciler {
 		this.synchronizer.publishDigests();
 		this.trigger.sweep();
 		if (again) {
-			// The last view change may have been too recent for this run to cover it
+			// Schedule another run, because the last of several view changes may have
+			// been too recent for this run to cover it
 			scheduleSyncAndSweep();
 		}
 	}

@@ -33,10 +33,10 @@ import io.processhub.supervisor.ProcessSupervisor;
 
 /**
  * Hands the stored processes of this node over to other nodes when this node cannot reach
- * the store. A migration would wait for their last saves, so they fail over instead: the
- * next instance starts from the row in the store, or from the copy that was written to
- * the directory during the outage. Calls whose replies are still buffered here are
- * retried on the new node and deduplicated.
+ * the store. A regular migration would wait for a final save to the store, so the
+ * processes fail over instead: the next instance starts from the row in the store, or
+ * from the state that was written to the directory during the outage. Calls whose replies
+ * are still buffered here are retried on the new node and deduplicated.
  */
 public final class StoreFailover {
 
@@ -65,9 +65,9 @@ public final class StoreFailover {
 	}
 
 	/**
-	 * Hand over the processes whose types this node has announced that it cannot run.
-	 * Busy processes are included, because a start or a migration may be waiting for the
-	 * store.
+	 * Hand over the processes of the types that this node has announced it cannot run
+	 * without the store. Busy processes are included, because a start or a migration may
+	 * be waiting for the store.
 	 */
 	public void handOver() {
 		Cluster cluster = this.loads.batch();
@@ -106,8 +106,9 @@ public final class StoreFailover {
 	}
 
 	/**
-	 * Stop the local instances of the processes that were reassigned. The registry change
-	 * alone stops only the instances that are not busy.
+	 * Stop the local instances of the processes that were reassigned. This must be done
+	 * explicitly, because {@link InstanceReview} reacts to the registry change only for
+	 * instances that are not busy.
 	 */
 	private void stopReassigned(List<ProcessRecord> records) {
 		Map<String, Long> epochs = new HashMap<>();

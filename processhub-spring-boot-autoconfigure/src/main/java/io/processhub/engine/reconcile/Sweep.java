@@ -98,7 +98,8 @@ public final class Sweep {
 		Set<Integer> slots = this.trigger.takeRequestedSlots();
 		slots.addAll(this.synchronizer.responsibleSlots(cluster));
 		return this.directory.ask(slots, new SlotCommand.ReadOrphans(nodes)).thenAccept((replies) -> {
-			// Do not wait for the result, because the store may be slow or unavailable
+			// Restore lost directory records from the store in the background, because
+			// the store may be slow or unavailable
 			this.lost.restoreLost(replies).thenAccept((restored) -> {
 				if (restored) {
 					this.trigger.sweep();

@@ -130,8 +130,9 @@ public final class Takeover {
 	 * directory did not respond
 	 */
 	CompletionStage<Void> takeOver(Collection<ProcessRecord> records) {
-		// Claim the processes whose slots have an owner separately, so that they do not
-		// wait until the directory has replaced the departed member
+		// Claim the processes in two batches. Directory slots that the departed member
+		// owned are blocked until they have a new owner, and must not delay the processes
+		// in other slots
 		Map<String, ProcessRecord> ready = new LinkedHashMap<>();
 		Map<String, ProcessRecord> others = new LinkedHashMap<>();
 		Cluster cluster = this.nodes.cluster();
@@ -140,8 +141,10 @@ public final class Takeover {
 			ProcessRecord known = this.registry.get(record.id());
 			if (known != null && known.incarnation() == record.incarnation() && known.epoch() > record.epoch()
 					&& cluster.member(known.node()) != null) {
-				// The slot may have lost the assignment together with its owner. A
-				// claim would replace the running instance with an older state
+				// Do not claim the process, because the registry has a newer assignment
+				// to a present node. The directory may have lost that assignment, so
+				// restore it instead: a claim would replace the running instance with an
+				// older state
 				reassigned.add(known);
 			}
 			else if (record.state() != ProcessState.FAILED && this.context.types().get(record.spec().type()) != null
@@ -221,7 +224,8 @@ public final class Takeover {
 						taken.size() - failures.size(), (this.context.now() - from) / 1_000_000));
 			}
 			Map<String, Throwable> others = new LinkedHashMap<>(failures);
-			// Processes with unreadable state are logged by the code that redirects them
+			// Leave processes with unreadable state out of the warning, because
+			// ProcessRedirector handles and logs them
 			others.keySet().removeAll(UnreadableStateException.filter(failures).keySet());
 			if (!others.isEmpty()) {
 				Map.Entry<String, Throwable> first = others.entrySet().iterator().next();
@@ -232,8 +236,8 @@ public final class Takeover {
 	}
 
 	/**
-	 * Record the downtime of the processes, measured from the departure of their nodes.
-	 * Nothing is recorded if those nodes are still present.
+	 * Record how long the processes were down, measured from the departure of their
+	 * previous nodes. Nothing is recorded if those nodes are still present.
 	 */
 	private void recordDowntime(int running, Collection<ProcessRecord> orphans) {
 		if (running == 0) {

@@ -13,9 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.processhub.directory.ReplicaId;
 
 /**
- * Tracks the ids of the processes that this node is currently starting, migrating, taking
- * over or reporting to the directory. Marks are counted, so an id stays busy until its
- * last mark is removed.
+ * Tracks the ids of the processes that are busy, which means that this node is currently
+ * starting them, migrating them, taking them over or reporting them to the directory.
+ * Several operations can mark the same id, which stays busy until all of them have
+ * unmarked it.
  */
 public final class BusyIds {
 

@@ -136,8 +136,8 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 
 	/**
 	 * Return whether a token was created by {@link #activationToken()}.
-	 * @param token the token of a start request, which is also the incarnation of the
-	 * processes that it started
+	 * @param token the token of a start request, or the incarnation of a process, which
+	 * equals the token of the request that started the process
 	 */
 	public static boolean isActivationToken(long token) {
 		return token != 0 && (token & 1) == 0;

@@ -20,8 +20,8 @@ public interface NodeReadiness {
 	boolean isRunning();
 
 	/**
-	 * Return whether this node's view may be stale, because the node was paused or has
-	 * joined another side of a network partition and has not caught up yet.
+	 * Return whether this node's view may be stale, because the node has not caught up
+	 * yet after a JVM pause or after a network partition has healed.
 	 */
 	boolean isRecovering();
 

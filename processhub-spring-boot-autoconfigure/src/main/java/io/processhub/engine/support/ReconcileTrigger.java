@@ -17,7 +17,9 @@ import java.util.function.Supplier;
 import io.processhub.time.Backoff;
 
 /**
- * Triggers reconciliation rounds and sweeps ahead of their regular schedule.
+ * Triggers the two background tasks of reconciliation on demand: rounds, which take over,
+ * migrate and replicate processes, and sweeps, which look for missing and stray
+ * instances.
  */
 public final class ReconcileTrigger {
 
@@ -48,14 +50,15 @@ public final class ReconcileTrigger {
 	}
 
 	/**
-	 * Schedule a round after a short delay, to retry work that cannot be done now.
+	 * Schedule a reconciliation round after a short delay, to retry work that cannot be
+	 * done now.
 	 */
 	public void reconcileLater() {
 		this.context.scheduler().schedule(this.context.delay(BACKOFF), this::reconcileNow);
 	}
 
 	/**
-	 * Return whether a round is in progress.
+	 * Return whether a reconciliation round is in progress.
 	 */
 	public boolean isReconciling() {
 		return this.rounds.isRunning();
@@ -71,8 +74,8 @@ public final class ReconcileTrigger {
 	}
 
 	/**
-	 * Start a sweep that also covers the given slots, even if another node is responsible
-	 * for them.
+	 * Start a sweep that also covers the given directory slots, even if another node is
+	 * responsible for sweeping them.
 	 */
 	public void sweep(Collection<Integer> slots) {
 		this.requestedSlots.addAll(slots);
@@ -80,7 +83,8 @@ public final class ReconcileTrigger {
 	}
 
 	/**
-	 * Remove and return the additional slots that were requested since the last call.
+	 * Remove and return the slots that were passed to {@link #sweep(Collection)} since
+	 * the last call of this method.
 	 * @return a set that the caller may modify
 	 */
 	public Set<Integer> takeRequestedSlots() {

@@ -32,7 +32,8 @@ public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 	public static Announcement readFrom(WireReader reader) {
 		NodeRecord record = NodeRecord.readFrom(reader);
 		Quorum.Snapshot history = Quorum.Snapshot.readFrom(reader);
-		// An announcement from a node of the first release ends here
+		// The first release sends no protocol version. Assume version 0 in that case,
+		// which marks the node as incompatible
 		int protocol = (reader.remaining() > 0) ? reader.readInt() : 0;
 		return new Announcement((protocol < Protocol.OLDEST) ? record.foreign()
 				: record.withProtocol(protocol, reader.readBoolean(), NodeTraits.readFrom(reader)), history);

@@ -30,7 +30,8 @@ final class AnnouncementRoundRobin {
 	 * announcements.
 	 * @param members all members, in the same order on every node
 	 * @param local this member
-	 * @param missed the members that must be included in any case
+	 * @param missed the members that did not reply to an earlier announcement, which are
+	 * always included
 	 */
 	synchronized Collection<String> next(List<String> members, String local, Collection<String> missed) {
 		List<String> others = new ArrayList<>(members.size());

@@ -34,11 +34,12 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param quorum whether this node has a quorum and may work
  * @param members the cluster member of each node, by node id
  * @param foreign the nodes that use an incompatible protocol, by node id
- * @param complete whether it is known for every member of the cluster if it runs the hub
+ * @param complete whether every member of the cluster is known either to run the hub or
+ * not to run it
  * @param silent the number of nodes that are still members but whose heartbeats are
  * overdue, so that they do not count towards the quorum
- * @param types the process types that each target can run, by node id; empty if all nodes
- * can run the same types as this node has
+ * @param types the process types that each target can run, by node id; empty if every
+ * node can run exactly the types that are declared on this node
  * @param protocol the highest protocol version that all nodes support
  * @param sharedSettings the settings that are known to be the same on all nodes
  * @param topology the zones and labels of the nodes
@@ -96,8 +97,8 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 				.limit(this.replicas)
 				.toList();
 		}
-		// Ranking all nodes is slow in a large cluster and a few are usually enough, so
-		// widen the search step by step
+		// Start with a few candidates, and request more only if they cover too few zones,
+		// because ranking all nodes is slow in a large cluster
 		for (int wanted = candidateCount(spec);; wanted *= 4) {
 			List<HubNode> targets = this.topology.spread(kept, candidates(spec, wanted), this.replicas);
 			if (wanted >= all || this.topology.countZones(targets) >= Math.min(this.replicas, this.topology.zones())) {
@@ -155,8 +156,8 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return whether the given labels are not empty and no node that accepts processes
-	 * has all of them.
+	 * Return whether no node that accepts processes has all the given labels. Always
+	 * {@code false} for an empty list.
 	 */
 	public boolean lacks(List<String> labels) {
 		return !labels.isEmpty()
@@ -219,8 +220,8 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return the members whose nodes, in a later snapshot, are gone or run on a different
-	 * member.
+	 * Return the members of this snapshot that no longer host their node in a later
+	 * snapshot, because the node has departed or now runs on a different member.
 	 */
 	public Set<String> membersLeft(Cluster later) {
 		Set<String> left = new HashSet<>();
@@ -281,8 +282,8 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 
 	/**
 	 * Return whether this node persists a process type in the store while another node
-	 * that has the type is not known to do so. In that case, the directory needs copies
-	 * of the stored state.
+	 * that has the type is not known to do so. In that case, the state must also be
+	 * copied to the directory, where the other node can read it.
 	 */
 	public boolean isPartlyStored(ProcessType type) {
 		return type.isStored() && !stores(type.name());

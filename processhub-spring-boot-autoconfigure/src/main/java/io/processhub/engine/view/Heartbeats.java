@@ -16,9 +16,9 @@ import io.processhub.engine.protocol.Requests;
 
 /**
  * Detects members from which nothing has been received for longer than the cluster's
- * heartbeat timeout. The cluster library may remove such members much later, because a
- * node that is isolated together with others first asks each of them to accept it as the
- * new master.
+ * heartbeat timeout. The cluster library may take much longer to remove such members,
+ * because a node that has lost contact with several members first asks each of them to
+ * accept it as the new master.
  * <p>
  * Silence is measured in heartbeats sent by this node rather than in elapsed time, so a
  * node that was paused does not wrongly suspect the others. This class is thread-safe.
@@ -55,8 +55,8 @@ public final class Heartbeats {
 	private int count;
 
 	public Heartbeats(Membership membership, Requests requests) {
-		// Add one, because the first heartbeat may be sent immediately after a message
-		// from the member has arrived
+		// Add one so that a full timeout always passes: the first heartbeat that is
+		// counted may be sent immediately after the member's last message has arrived
 		this.limit = (int) (membership.heartbeatTimeout().toNanos() / membership.heartbeatInterval().toNanos()) + 1;
 		this.requests = requests;
 	}

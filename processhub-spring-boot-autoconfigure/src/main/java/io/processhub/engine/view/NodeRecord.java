@@ -21,8 +21,8 @@ import io.processhub.wire.WireWriter;
  * @param status the status of the node
  * @param version increases with each change of the status or the traits, and from one run
  * of the hub to the next on the same member
- * @param types the names of the process types that the node has and whose required labels
- * it has
+ * @param types the names of the process types that the node can run: they are declared
+ * there, and the node has the labels that they require
  * @param sharedSettings the settings that should be the same on all nodes
  * @param protocol the newest protocol version that the node supports
  * @param drained whether a user has drained the node, so that it accepts no processes but

@@ -350,15 +350,15 @@ public final class Nodes {
 
 	/**
 	 * Forget which nodes have departed and exchange announcements with all members again.
-	 * Called after this node has joined another side of a network partition, which has
-	 * different nodes.
+	 * Called when a network partition has healed and this node has joined the other side,
+	 * where different nodes are present.
 	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> resetAfterMerge() {
 		synchronized (this) {
 			this.departed.clear();
-			// Keep the counts of the members that are assumed not to run the hub, because
-			// the merge does not change that
+			// Reset the counts of unanswered announcements, except for the members that
+			// are assumed not to run the hub, because the merge does not change that
 			this.silent.values().removeIf((silence) -> silence < MAX_UNANSWERED);
 			this.quorum.clearLost();
 		}
@@ -417,8 +417,9 @@ public final class Nodes {
 	public boolean beat() {
 		Cluster current = this.cluster;
 		this.withdrawal.beat(current);
-		// While withdrawn, send to all members, so that nodes find each other again even
-		// if all of them have withdrawn
+		// While this node is withdrawn (see Withdrawal), send heartbeats to all members
+		// rather than only to the known nodes, so that the nodes find each other again
+		// even if all of them have withdrawn
 		boolean found = this.heartbeats.beat(this.withdrawal.isActive()
 				? this.membership.members()
 					.stream()
@@ -463,8 +464,8 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return whether this node has withdrawn so that other nodes take over its processes.
-	 * A withdrawn node must not reply to announcements.
+	 * Return whether this node has withdrawn from the hub after losing its quorum (see
+	 * {@code Withdrawal}). A withdrawn node must not reply to announcements.
 	 */
 	public boolean isWithdrawn() {
 		return this.withdrawal.isActive();
@@ -525,9 +526,9 @@ public final class Nodes {
 			after = calculateCluster(members, before);
 			needed = this.steppedAside && after.view().targets().isEmpty();
 			if (needed) {
-				// No other node accepts processes, so accept them again. This is
-				// permanent, because otherwise two stopping nodes would step aside for
-				// each other forever
+				// No other node accepts processes, so this node accepts them again. It
+				// does not step aside again later, because two stopping nodes would
+				// otherwise hand their processes back and forth forever
 				this.steppedAside = false;
 				this.drained = false;
 				this.self = this.self.with(Status.UP);
@@ -578,8 +579,8 @@ public final class Nodes {
 			.map(Map.Entry::getValue)
 			.toList();
 		Cluster cluster = this.views.calculate(this.self, current, unknown.isEmpty(), before);
-		// A stopped node no longer counts itself and does no work, so it keeps its last
-		// quorum result
+		// Keep the previous result if this node has stopped, because it does no more work
+		// and would no longer count itself towards the quorum
 		boolean quorum = (this.self.status() == Status.DOWN) ? before.quorum() : this.quorum.hasQuorum(cluster.view(),
 				cluster.foreign().values(), silent,
 				before.quorum() ? unknown.stream().filter((member) -> isExpected(member.id())).toList() : List.of());

@@ -28,9 +28,10 @@ import io.processhub.wire.WireWriter;
  * cluster and the nodes that it has lost. Nodes exchange this history with every
  * announcement.
  * <p>
- * Lost nodes are tracked by name, because a restarted node keeps its name. Nodes that
- * share a name occupy numbered places: the present nodes take the first places, and the
- * lost nodes take the following ones.
+ * Lost nodes are tracked by name, because a restarted node keeps its name. Several nodes
+ * can share a name, so each node is identified by a <em>place</em>, which is its name
+ * plus a number. The present nodes with a name take the lowest numbers, and the lost
+ * nodes take the following ones.
  * <p>
  * This class is not thread-safe, except for {@link #heard}, which may be called at any
  * time.
@@ -40,8 +41,8 @@ final class Quorum {
 	private static final int MAX_LOST = 1000;
 
 	/**
-	 * Separates the node name from the number in the key of a place. The key of the first
-	 * place is just the name.
+	 * Separates the node name from the number in a place (see the class comment). For
+	 * number 1, the place is just the name.
 	 */
 	private static final char PLACE = '\n';
 
@@ -54,7 +55,7 @@ final class Quorum {
 	private final DuplicateNameDetector duplicateNames = new DuplicateNameDetector();
 
 	/**
-	 * The time at which each node was lost, keyed by its place.
+	 * The time at which each node was lost, keyed by its place (name and number).
 	 */
 	private final Map<String, Long> lost = new LinkedHashMap<>() {
 		@Override
@@ -96,10 +97,10 @@ final class Quorum {
 	}
 
 	/**
-	 * Return whether a hypothetical side that has lost the given number of nodes would
-	 * have a quorum.
-	 * @param largest the largest cluster size that the side knows; the current value is
-	 * used instead if a reset has made it smaller
+	 * Return whether a hypothetical side of a network partition would have a quorum after
+	 * losing the given number of nodes.
+	 * @param largest the largest cluster size that the side knows. If this node's value
+	 * is smaller, as after a quorum reset, that value is used instead
 	 */
 	boolean hasQuorum(HubView side, int lost, int largest) {
 		return this.strategy.hasQuorum(side, new ClusterHistory(Math.min(largest, this.largest), lost));
@@ -177,17 +178,17 @@ final class Quorum {
 	}
 
 	/**
-	 * Forget the nodes that were lost longer ago than the strategy remembers. Must not be
-	 * called while there is no quorum, because the passing of time alone must not restore
-	 * it.
+	 * Forget the lost nodes once the strategy's {@code memory()} period has passed. Must
+	 * not be called while there is no quorum, because the passing of time alone must not
+	 * restore the quorum.
 	 */
 	void expireLost(long now) {
 		this.lost.values().removeIf((time) -> now - time > this.memory.toNanos());
 	}
 
 	/**
-	 * Forget all lost nodes, because this node has joined another side of a network
-	 * partition and adopts the history of that side.
+	 * Forget all lost nodes. Called when a network partition has healed and this node
+	 * adopts the history of the side that it has joined.
 	 */
 	void clearLost() {
 		this.lost.clear();
@@ -247,7 +248,8 @@ final class Quorum {
 	 *
 	 * @param resets how many times the quorum has been reset
 	 * @param largest the largest number of nodes since the last reset
-	 * @param lost how many milliseconds ago each node was lost, keyed by its place
+	 * @param lost how many milliseconds ago each node was lost, keyed by its place (name
+	 * and number)
 	 */
 	record Snapshot(int resets, int largest, Map<String, Long> lost) {
 

@@ -14,9 +14,9 @@ import io.processhub.engine.protocol.Protocol;
 /**
  * The process types whose state the nodes of a view replicate among themselves.
  *
- * @param isUsed whether the nodes keep registers of replicated state. This becomes true
- * when any node replicates a type, and false when a node is too old to take part or
- * processes have several instances
+ * @param isUsed whether state replication is in use. This becomes true when any node
+ * replicates a type, and false when a node is too old to take part or processes have
+ * several instances
  * @param offered the types that at least one node replicates
  * @param excluded the types that at least one node has but does not replicate
  */
@@ -39,17 +39,17 @@ public record ReplicatedTypes(boolean isUsed, Set<String> offered, Set<String> e
 	}
 
 	/**
-	 * Return whether the registers of a type stay valid.
-	 * @return {@code false} if a node could run a process of the type without updating
-	 * its register
+	 * Return whether the replicated state of a process type can be relied on.
+	 * @return {@code false} if replication is not in use, or if a node could run a
+	 * process of the type without updating its replicated state
 	 */
 	public boolean allows(String type) {
 		return isUsed() && !this.excluded.contains(type);
 	}
 
 	/**
-	 * Return whether at least one node has a type, and all nodes that have it replicate
-	 * it.
+	 * Return whether at least one node has the given process type, and all nodes that
+	 * have the type replicate its state.
 	 */
 	public boolean isReplicated(String type) {
 		return this.offered.contains(type) && !this.excluded.contains(type);

@@ -35,7 +35,8 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 	 * Calculate the current cluster snapshot. Its quorum flag is always {@code false},
 	 * and is set by the caller.
 	 * @param records the present nodes by member, including this node
-	 * @param complete whether it is known for every member if it runs the hub
+	 * @param complete whether every member is known either to run the hub or not to run
+	 * it
 	 * @param before the previous snapshot, whose view is reused if no node has changed
 	 */
 	Cluster calculate(NodeRecord self, Map<String, NodeRecord> records, boolean complete, Cluster before) {
@@ -58,8 +59,8 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			}
 			nodes.add(record.node());
 			traits.put(record.node().id(), record.traits());
-			// Include nodes that are not targets, because a leaving node may have
-			// processes that the other nodes cannot run
+			// Compare the types of all nodes, not only of the targets, because a leaving
+			// node may have processes that the other nodes cannot run
 			kinds.add(record.types());
 			protocol = Math.min(protocol, record.protocol());
 			common = common.common(record.sharedSettings(), record.types());
@@ -69,16 +70,16 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			}
 		}
 		if (targets.isEmpty()) {
-			// Fall back to nodes with different placement settings. They may migrate the
-			// processes again, but that is better than having no target
+			// Use the nodes with different placement settings as targets. They may
+			// migrate the processes again, but that is better than having no target
 			records.values().stream().filter((record) -> record.status() == Status.UP).forEach((record) -> {
 				targets.add(record.node());
 				types.put(record.node().id(), record.types());
 			});
 		}
 		if (protocol < Protocol.STORE_FAILOVER) {
-			// Ignore store reachability, because older nodes would migrate the processes
-			// back
+			// Treat all nodes as able to reach the store. Older nodes do not know about
+			// store failover and would migrate the processes back to the affected node
 			traits.replaceAll((node, each) -> each.withTypesWithoutStore(List.of()));
 		}
 		HubView last = before.view();

@@ -18,14 +18,14 @@ import io.processhub.cluster.Membership;
 
 /**
  * Forces a failover when this node has lost its quorum but remains a member of the
- * cluster. Such a node has stopped its processes, and the other nodes only take over from
- * a node whose member is gone.
+ * cluster. Such a node has stopped its processes, but the other nodes do not take them
+ * over as long as its member is in the cluster.
  * <p>
- * The node therefore rejoins as a new member, and stays withdrawn until it has received
- * messages from enough nodes for a quorum, or from all. A withdrawn node has no quorum
- * and neither announces itself nor replies to announcements, so that a node which can
- * send but not receive is not given processes again. A node withdraws at most once per
- * loss of its quorum.
+ * The node therefore leaves the cluster and rejoins as a new member. It is then
+ * <em>withdrawn</em> until it has received messages from enough nodes for a quorum, or
+ * from all nodes. A withdrawn node has no quorum and neither announces itself nor replies
+ * to announcements, so that a node which can send but not receive is not given processes
+ * again. A node withdraws at most once per loss of its quorum.
  */
 final class Withdrawal {
 
