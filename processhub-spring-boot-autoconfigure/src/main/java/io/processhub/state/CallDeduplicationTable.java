@@ -161,8 +161,8 @@ public final class CallDeduplicationTable {
 			.readAll((from) -> Map.entry(from.readLong(), RecordedReply.readFrom(from)));
 		reader.readAll(WireReader::readLong).forEach((id) -> calls.highestEvictedIds.put(caller(id), id));
 		if (reader.remaining() > 0) {
-			// Calls without a reply are older than the others, so they are inserted first
-			// and evicted first
+			// Insert the settled calls (whose replies were dropped, because the caller
+			// will not retry them) first, so that they are evicted first
 			reader.readAll(CallDeduplicationTable::readIds)
 				.forEach((ids) -> ids.forEach((id) -> calls.replies.put(id, RecordedReply.SETTLED)));
 		}
@@ -191,7 +191,8 @@ public final class CallDeduplicationTable {
 				"its node was lost, and it is not known whether it was handled before");
 
 		/**
-		 * Replaces a dropped reply. The text is empty because there are many of these.
+		 * The placeholder for a reply that was dropped because the caller will not retry
+		 * the call. Its text is empty to keep snapshots small.
 		 */
 		private static final RecordedReply SETTLED = new RecordedReply(null, null, "");
 

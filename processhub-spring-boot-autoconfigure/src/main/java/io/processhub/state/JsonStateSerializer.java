@@ -75,8 +75,10 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Verify that state which is about to be saved can be read back, unless the codec is
-	 * exact. After a crash it would be too late to detect that it cannot.
+	 * Verify that state which is about to be saved can be read back, because after a
+	 * crash it would be too late to detect that it cannot. Does nothing if the codec is
+	 * {@linkplain StoreCodec#isExact() exact}, because such a codec checks each value
+	 * when it writes it.
 	 * @param thoroughly whether to verify as well that no part of the state is lost
 	 */
 	public void check(byte[] state, boolean thoroughly) {
@@ -97,8 +99,8 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Return whether a state no longer reflects any change of a transaction that was
-	 * rolled back.
+	 * Return whether every change that a rolled-back transaction made to the state has
+	 * since been undone or overwritten.
 	 * @param before the state before the transaction
 	 * @param changed the state at the rollback
 	 * @param now the current state
@@ -133,7 +135,8 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Read a start argument, which is JSON if the node that wrote it stores the type.
+	 * Deserialize a start argument. It is JSON if the node that wrote it keeps processes
+	 * of this type in the store, and binary otherwise.
 	 * @param json the JSON serializer of the type, or {@code null} if it has none
 	 * @param bytes the serialized argument
 	 * @param binary reads an argument that is not JSON

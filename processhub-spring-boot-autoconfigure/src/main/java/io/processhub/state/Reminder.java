@@ -45,8 +45,8 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofSeconds(1), Duration.ofHours(1));
 
 	/**
-	 * How long after its scheduled time a failing reminder without a next occurrence is
-	 * retried.
+	 * How long a failing reminder is retried if it has no next occurrence, counted from
+	 * its scheduled time.
 	 */
 	private static final long RETRY_LIMIT = Duration.ofDays(1).toMillis();
 
@@ -81,9 +81,10 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return this reminder adjusted for an existing one of the same name, for reminders
-	 * that each new instance sets when it starts. The due time of the existing reminder
-	 * is kept if it has the same schedule, or if it is overdue and has not fired yet.
+	 * Merge this reminder with an existing one of the same name. A starting instance may
+	 * set its reminders again, which must not postpone them. The due time of the existing
+	 * reminder is therefore kept if it has the same schedule, or if it is overdue and has
+	 * not fired yet.
 	 * @param current the existing reminder
 	 */
 	public Reminder mergeWithExisting(Reminder current, long now) {
@@ -145,7 +146,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return whether the reminder is later than it is allowed to be.
+	 * Return whether the reminder is overdue by more than {@code maxLateness}.
 	 */
 	public boolean isToBeSkipped(long now) {
 		return this.maxLateness >= 0 && now - this.planned > this.maxLateness;
@@ -163,8 +164,8 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Write the fields that the original format lacks. They follow after all reminders of
-	 * the process.
+	 * Write the fields that were added after the first version of the format. They are
+	 * written after the basic fields of all reminders of the process.
 	 */
 	void writeExtension(WireWriter writer) {
 		writer.writeLong(this.delay).writeLong(this.planned).writeInt(this.failures);

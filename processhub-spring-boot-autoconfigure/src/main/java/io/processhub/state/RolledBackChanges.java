@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a state still reflects changes that should have been rolled back.
+ * Detects whether a state still contains changes that a rolled-back transaction has made.
  * States are compared as JSON, that is, as maps, lists, strings and numbers. A value that
- * may have been computed from a rolled-back one counts as reflecting it.
+ * may have been computed from a rolled-back value counts as such a change too.
  */
 final class RolledBackChanges {
 

@@ -13,14 +13,16 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.wire.WireReader;
 
 /**
- * Everything that the next instance of a process needs, as of one moment.
+ * Everything that the next instance of a process needs to continue, captured at one point
+ * in time.
  *
  * @param state the state, or {@code null} if the process has none
  * @param handledCalls the serialized {@link CallDeduplicationTable} with the calls that
  * the state reflects, or {@code null} if the table is empty
  * @param reminders the reminders
- * @param messages the durable messages that were sent or handled on the way to the state.
- * They are committed with the snapshot, but are not part of its bytes
+ * @param messages the uncommitted durable messages that the process has sent or handled
+ * to reach this state. They are committed with the snapshot, but are not part of its
+ * bytes
  * @see SnapshotFormat
  */
 public record Snapshot(@Nullable EncodedState state, byte @Nullable [] handledCalls, Reminders reminders,

@@ -44,12 +44,14 @@ public final class SnapshotFormat {
 	private static final byte UNSTORED = ' ';
 
 	/**
-	 * The shortest value of the book, with neither handled calls nor reminders.
+	 * The shortest valid book (see the class comment): an empty deduplication table and
+	 * no reminders.
 	 */
 	private static final byte[] EMPTY_BOOK = { 0, 0 };
 
 	/**
-	 * An empty deduplication table that reminders can follow.
+	 * An empty deduplication table including its optional last section, which is required
+	 * when reminders are written after the table.
 	 */
 	private static final byte[] EMPTY_TABLE = { 0, 0, 0 };
 
@@ -67,8 +69,8 @@ public final class SnapshotFormat {
 	}
 
 	/**
-	 * Write a snapshot with the flag that the store has this snapshot or a later one.
-	 * {@link #read} ignores the flag.
+	 * Write a snapshot with a flag that says that the store already contains this
+	 * snapshot or a later one. {@link #read} ignores the flag.
 	 */
 	public static byte[] writeAsStored(Snapshot snapshot) {
 		return writeWithBook(Objects.requireNonNullElse(writeBook(snapshot), EMPTY_BOOK), writeState(snapshot.state()))
@@ -126,8 +128,9 @@ public final class SnapshotFormat {
 	}
 
 	/**
-	 * Convert the columns of the store to the bytes of a snapshot without parsing the
-	 * book, so that a damaged row fails only when its own process starts.
+	 * Convert the columns of the store to the bytes of a snapshot. The deduplication
+	 * table and the reminders are not parsed, so that a damaged row fails only when its
+	 * own process starts.
 	 */
 	public static byte @Nullable [] write(StoredState columns) {
 		byte[] value = columns.state();
@@ -139,7 +142,8 @@ public final class SnapshotFormat {
 	/**
 	 * Write an outage copy: a snapshot that the directory keeps because the store is
 	 * unavailable.
-	 * @param epoch the epoch that the process was taken under
+	 * @param epoch the epoch under which this node took ownership of the process in the
+	 * store
 	 * @param revision the revision that the snapshot is to have in the store
 	 */
 	public static byte[] writeOutageCopy(Snapshot snapshot, long epoch, long revision) {

@@ -24,7 +24,7 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 
 	/**
 	 * Encode a state: as JSON if the type is stored or has {@code @ProcessState} fields,
-	 * and like a message otherwise.
+	 * and otherwise with the binary codec that is used for messages.
 	 * @throws RuntimeException if the state cannot be serialized or is too large
 	 */
 	public EncodedState encode(Object state) {
@@ -64,7 +64,8 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 	}
 
 	/**
-	 * Return whether {@link #verify} checks anything, which an exact codec does not need.
+	 * Return whether {@link #verify} checks anything. It does not if the state is not
+	 * JSON, or if the JSON codec already checks each value when it writes it.
 	 */
 	public boolean isVerifying() {
 		JsonStateSerializer json = jsonForWriting();

@@ -5,13 +5,14 @@
 
 /**
  * The values that are persisted for a process, and their serialized forms. This package
- * knows neither the supervisor nor the engine.
+ * depends on neither the supervisor nor the engine.
  * <p>
- * A {@link io.processhub.state.Snapshot} is everything that the next instance needs.
- * {@link io.processhub.state.StateSerializer} converts between the application's objects
- * and an {@link io.processhub.state.EncodedState}.
+ * A {@link io.processhub.state.Snapshot} is everything that the next instance of a
+ * process needs to continue. {@link io.processhub.state.StateSerializer} converts between
+ * the application's objects and an {@link io.processhub.state.EncodedState}.
  * {@link io.processhub.state.SnapshotFormat} converts between snapshots and the bytes
- * that the directory, the registers and the store keep without interpreting them.
+ * that the directory, the replicated registers ({@code engine.replication}) and the store
+ * keep without interpreting them.
  */
 @NullMarked
 package io.processhub.state;

@@ -74,8 +74,8 @@ public interface MessageStore {
 	void remove(String hub, List<HandledMessage> messages);
 
 	/**
-	 * Record a failed attempt. Has no effect unless the message is waiting and has fewer
-	 * recorded attempts.
+	 * Record a failed attempt to handle a message. Has no effect unless the message is
+	 * waiting and has fewer recorded attempts than the given number.
 	 * @param hub the hub id
 	 * @param id the message id
 	 * @param attempts the total number of failed attempts

@@ -39,19 +39,21 @@ public record NamedValues(Class<?> owner, Map<String, Type> types, Map<String, S
 	}
 
 	/**
-	 * How a collection or a map is restored in the next instance of its process.
+	 * Whether a collection or a map is restored by filling the container that the field
+	 * of the new process instance already holds, rather than by assigning the field.
 	 */
 	public enum Filling {
 
 		/**
-		 * The elements of the value are added to the container that the instance has
-		 * created.
+		 * The deserialized elements must be added to the container that the new instance
+		 * has created, for example because the field is final.
 		 */
 		REQUIRED,
 
 		/**
-		 * The value normally replaces the container that the instance has created. Both
-		 * have the same class and comparator, so the container can be filled instead.
+		 * The deserialized container normally replaces the one that the new instance has
+		 * created. Both have the same class and comparator, so the existing container can
+		 * be filled instead.
 		 */
 		POSSIBLE
 

@@ -10,8 +10,8 @@ package io.processhub.store;
  *
  * @param id the process id
  * @param incarnation distinguishes the process from others with the same id
- * @param epoch the epoch that the entry must have, or 0 for any. A specific epoch means
- * that the process never ran, so its entry is deleted without leaving a tombstone
+ * @param epoch the epoch that the entry must have, or 0 for any. An epoch is given only
+ * for a process that never ran, whose entry is deleted without leaving a tombstone
  * @param below an entry whose epoch is lower than this value is removed regardless of its
  * incarnation, because the other side of a network partition may have stored another
  * process under the id

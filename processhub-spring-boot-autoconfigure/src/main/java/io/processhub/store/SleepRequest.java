@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * been saved.
  *
  * @param id the process id
- * @param epoch the epoch that the process was taken under
+ * @param epoch the epoch (fencing token) under which the node took ownership of the
+ * process
  * @param wakeAt when a reminder activates the process, or {@code null} if only a message
  * activates it
  * @since 0.1.0

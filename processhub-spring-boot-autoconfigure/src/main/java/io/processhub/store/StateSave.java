@@ -9,7 +9,8 @@ package io.processhub.store;
  * A request to save the state of a process.
  *
  * @param id the process id
- * @param epoch the epoch that the process was taken under
+ * @param epoch the epoch (fencing token) under which the node took ownership of the
+ * process
  * @param revision increases with each save in an epoch, and also with time. A save that
  * arrives late must not overwrite one with a higher revision
  * @param state the state
@@ -30,9 +31,11 @@ public record StateSave(String id, long epoch, long revision, StoredState state)
 	}
 
 	/**
-	 * Return this save as it is written when the process is taken with it. The revision
-	 * is negated if the save belongs to another epoch.
-	 * @param taken the epoch that the process is taken under
+	 * Return this save in the form in which it is written when it is the
+	 * {@linkplain TakeRequest#copy() backup copy} of a request to take ownership. If the
+	 * save was made under another epoch, its revision is negated, so that every save of
+	 * the new epoch has a higher revision.
+	 * @param taken the epoch under which ownership is taken
 	 * @return the save for that epoch
 	 */
 	public StateSave takenUnder(long taken) {

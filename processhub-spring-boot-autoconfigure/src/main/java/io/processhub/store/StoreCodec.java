@@ -46,9 +46,10 @@ public interface StoreCodec {
 	}
 
 	/**
-	 * Return whether {@link #write} refuses every value that {@link #read} would not
-	 * return with its class, content and ordering. Otherwise the engine reads values back
-	 * after it has written them, and compares some of them.
+	 * Return whether this codec is exact: {@link #write} throws an exception for every
+	 * value that {@link #read} would not restore with the same class, content and
+	 * ordering. If the codec is not exact, the engine reads values back after it has
+	 * written them, and compares some of them with the original.
 	 * @return whether written values need no further check
 	 */
 	default boolean isExact() {

@@ -17,9 +17,10 @@ public interface StoreTransaction {
 
 	/**
 	 * Called when the transaction has just begun, before the application has run a
-	 * statement in it. Not called for a transaction that is joined later. From this call
-	 * on, or otherwise from the first save, the commit must fail if the database rolls
-	 * the transaction back without the application noticing.
+	 * statement in it. Not called for a transaction that is joined later. If the database
+	 * rolls the transaction back without the application noticing, the implementation
+	 * must make the commit fail. That applies to rollbacks after this call or, if this
+	 * method is not called, after the first save.
 	 */
 	default void begin() {
 	}
@@ -44,8 +45,8 @@ public interface StoreTransaction {
 	}
 
 	/**
-	 * Return the outcome of the writes that follow in the transaction. Called in the
-	 * transaction, before the state is saved.
+	 * Return whether the writes that are made after this call will be committed. Called
+	 * inside the transaction, before the state is saved.
 	 * @return completes when the transaction has ended: with {@code true} only if the
 	 * database has committed, with {@code false} only if it certainly has not or has
 	 * rolled back to an earlier savepoint, and exceptionally if the outcome is unknown

@@ -10,7 +10,8 @@ package io.processhub.store;
  *
  * @param id the process id
  * @param incarnation distinguishes the process from others with the same id
- * @param epoch the epoch that the process was last taken under
+ * @param epoch the epoch (fencing token) under which a node last took ownership of the
+ * process
  * @param node the name of the node that the process last ran on
  * @param spec the spec of the process, as JSON
  * @since 0.1.0

@@ -13,21 +13,23 @@ package io.processhub.store;
 public enum TakeCause {
 
 	/**
-	 * The process has just been started. It replaces any other incarnation with the same
-	 * id.
+	 * The process has just been started. In the store, it replaces any other process
+	 * (another incarnation) with the same id.
 	 */
 	STARTED,
 
 	/**
 	 * A reminder has activated the passivated process, which may have migrated or failed
-	 * over since. The process must not run if it was removed while it was passivated. It
-	 * replaces another incarnation only if it has not been removed itself.
+	 * over since. The process must not run if it was removed while it was passivated. If
+	 * the store has another incarnation with the same id, the process replaces it unless
+	 * the process itself has been removed.
 	 */
 	WOKEN,
 
 	/**
-	 * The process has migrated or is failing over. It replaces another incarnation only
-	 * if it has not been removed itself.
+	 * The process has migrated or is failing over. If the store has another incarnation
+	 * with the same id, the process replaces it unless the process itself has been
+	 * removed.
 	 */
 	CONTINUED
 

@@ -25,8 +25,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the properties of JDK containers that have no accessor. The probes use only
- * public API and documented serialized forms, and never modify the container.
+ * Determines properties of JDK collections and maps for which there is no getter, such as
+ * whether a {@code LinkedHashMap} is in access order. Uses only public API and documented
+ * serialized forms, and never modifies the container.
  */
 public final class ContainerProbes {
 
@@ -82,7 +83,8 @@ public final class ContainerProbes {
 		if (field instanceof Collection || field instanceof Map) {
 			return field;
 		}
-		// The container has replaced itself with a serialization proxy
+		// The inner container is serialized as a proxy object and cannot be obtained, so
+		// build an equivalent one from the elements
 		if (wrapper instanceof Map<?, ?> map) {
 			return new LinkedHashMap<>(map);
 		}

@@ -18,8 +18,8 @@ import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /**
  * Unwraps the unmodifiable and the checked views of {@link Collections}. The codecs do
- * not preserve such a view, but they preserve the behavior of the underlying container
- * that is observable through it.
+ * not restore the view itself, but they preserve those behaviors of the underlying
+ * container that show through the view, such as its comparator.
  */
 public final class ContainerViews {
 

@@ -28,9 +28,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A behavior that the JDK adds to another collection or map. Both codecs keep such a
- * container as the name of its wrapper and the container inside it, so the names of the
- * constants are part of their formats.
+ * A behavior that the JDK adds to another collection or map, such as synchronization. The
+ * codec between nodes and the codec of the store serialize such a container as the name
+ * of the constant and the inner container, so the constants must not be renamed.
  */
 public enum ContainerWrapper {
 

@@ -8,8 +8,9 @@ package io.processhub.value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts clients and references of processes, which are bound to a node, to values that
- * a codec can send, and back. Thread-safe.
+ * Converts process clients and process references to serializable descriptions and back.
+ * Clients and references are bound to one node, so a codec cannot send them as they are.
+ * Thread-safe.
  */
 public interface ProcessHandles {
 

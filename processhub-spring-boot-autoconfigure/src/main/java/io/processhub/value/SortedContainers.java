@@ -57,7 +57,8 @@ public final class SortedContainers {
 	}
 
 	/**
-	 * Return the class that takes the place of a sorted view.
+	 * Return the class that a sorted view, such as the result of {@code subMap}, is
+	 * deserialized as.
 	 * @param type the class of a sorted set or map
 	 * @return a public class that implements the same interfaces of the JDK
 	 */

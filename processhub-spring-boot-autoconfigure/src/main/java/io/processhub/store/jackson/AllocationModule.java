@@ -68,7 +68,8 @@ final class AllocationModule extends SimpleModule {
 	}
 
 	/**
-	 * Return whether a class has constants that can only be compared by identity.
+	 * Return whether a class has constants of its own type but no {@code equals} method,
+	 * so that a deserialized copy would not be equal to any of the constants.
 	 */
 	private static boolean hasIdentity(Class<?> type) {
 		return !DataTypes.hasEquals(type) && Arrays.stream(type.getDeclaredFields())
@@ -121,7 +122,7 @@ final class AllocationModule extends SimpleModule {
 	}
 
 	/**
-	 * Replaces the instantiators that cannot work.
+	 * Replaces an instantiator that has no usable constructor with an {@link Allocator}.
 	 */
 	private static final class Instantiators extends ValueInstantiators.Base {
 

@@ -35,10 +35,10 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The Jackson modules of the application. They apply only to classes that the codec could
- * not create without them, so a module that is added for the web does not change how
- * other values are stored. A {@link TypeHints hint} marks each part that they have
- * written.
+ * The Jackson modules of the application. They are used only for classes that the codec
+ * could not deserialize without them, so a module that is added for a web API does not
+ * change how other values are stored. A {@link TypeHints type hint} marks each part of a
+ * value that was written with these modules.
  */
 final class ApplicationModules {
 
@@ -124,7 +124,8 @@ final class ApplicationModules {
 	}
 
 	/**
-	 * Return a module that passes the classes that need these modules on to them.
+	 * Return a module for the codec's own mapper, which delegates to the application's
+	 * modules when it writes a class that needs them.
 	 */
 	JacksonModule forwardingModule() {
 		return new SimpleModule(getClass().getName()).setSerializerModifier(new ValueSerializerModifier() {

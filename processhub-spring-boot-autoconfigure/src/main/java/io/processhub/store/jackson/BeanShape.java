@@ -49,8 +49,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The properties of a class as Jackson writes and reads them, and what its constructor
- * does to them.
+ * Describes a class that Jackson writes and reads property by property: which properties
+ * it has, which fields are not written, and whether its constructor restores the values
+ * unchanged.
  */
 final class BeanShape {
 
@@ -71,12 +72,14 @@ final class BeanShape {
 	private final List<Field> uninitialized;
 
 	/**
-	 * The fields that an annotation excludes regardless of their values.
+	 * The non-transient fields that are never written, because an annotation excludes
+	 * them.
 	 */
 	private final List<Field> leftOut;
 
 	/**
-	 * The ignored properties that are stored if their values can be kept.
+	 * The names of the properties that are marked as ignored, but are stored anyway if
+	 * their values survive a round trip (see {@link IgnoredParts}).
 	 */
 	private final Set<String> ignored;
 
@@ -294,11 +297,13 @@ final class BeanShape {
 	}
 
 	/**
-	 * A property that is written.
+	 * A property that Jackson writes.
 	 *
-	 * @param writer its writer
-	 * @param slot its slot, or {@code null} if annotations give it a form of its own
-	 * @param initial the container that a new instance has there, if any
+	 * @param writer Jackson's writer for the property
+	 * @param slot the slot for its declared type, or {@code null} if annotations
+	 * customize its JSON
+	 * @param initial the collection or map that a new instance holds in this property, if
+	 * any
 	 */
 	record Property(BeanPropertyWriter writer, @Nullable TypeSlot slot, @Nullable InitialContainer initial) {
 

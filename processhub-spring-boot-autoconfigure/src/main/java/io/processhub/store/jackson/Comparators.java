@@ -42,9 +42,9 @@ final class Comparators {
 	}
 
 	/**
-	 * Return whether another comparator agrees with the present order of a container.
-	 * This distinguishes most comparators of one class, such as those of
-	 * {@code Comparator.comparing}.
+	 * Return whether the elements of a container are already sorted according to the
+	 * given comparator. This distinguishes most comparators that share one class, such as
+	 * those that {@code Comparator.comparing} returns.
 	 */
 	@SuppressWarnings("unchecked")
 	static boolean agrees(@Nullable Comparator<?> order, Object container) {
@@ -59,7 +59,8 @@ final class Comparators {
 				.allMatch((sign) -> sign < 0 || (heap && sign == 0));
 		}
 		catch (RuntimeException ex) {
-			// The comparator needs other fields of its owner, so it cannot be checked
+			// Assume that the comparator agrees. It cannot be checked, because it needs
+			// other fields of the object that owns the container
 			return true;
 		}
 	}

@@ -32,13 +32,15 @@ import org.springframework.asm.Type;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds out whether a constructor only stores its arguments. Such a constructor restores
- * every instance, so the instances of its class need no check.
+ * Determines whether a constructor only assigns its arguments to fields. Deserializing
+ * through such a constructor cannot change a value, so the instances of its class need no
+ * round-trip check.
  */
 final class Constructors {
 
 	/**
-	 * Methods that return an argument that has passed through them before.
+	 * Methods that a constructor may apply to its arguments, because applying them again
+	 * during deserialization does not change the value.
 	 */
 	private static final Set<String> IDEMPOTENT = Set.of("java/util/Objects.requireNonNull", "java/util/List.copyOf",
 			"java/util/Set.copyOf", "java/util/Map.copyOf", "org/springframework/util/Assert.notNull");
@@ -47,7 +49,7 @@ final class Constructors {
 	}
 
 	/**
-	 * Call a constructor with {@code null} and zero.
+	 * Call a constructor with {@code null}, zero or {@code false} for each parameter.
 	 * @return the instance, or {@code null} if the constructor has failed
 	 */
 	static @Nullable Object callWithDefaults(AnnotatedWithParams creator) {
@@ -100,7 +102,9 @@ final class Constructors {
 	}
 
 	/**
-	 * Accepts a short list of instructions, and follows which parameter was loaded last.
+	 * Checks that the bytecode of a constructor has only a few permitted instructions.
+	 * Tracks which parameter was loaded last, to verify that each is assigned to its own
+	 * field.
 	 */
 	private static final class Analysis extends MethodVisitor {
 

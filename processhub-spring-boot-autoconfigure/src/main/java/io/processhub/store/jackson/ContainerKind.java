@@ -119,7 +119,8 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	}
 
 	/**
-	 * Return the class of a standard container, or {@code null} if the name is not one.
+	 * Return the class with the given name if it is a standard container, that is, a
+	 * collection or map that the codec can create itself. Otherwise return {@code null}.
 	 */
 	static @Nullable Class<?> standard(String name) {
 		return BY_NAME.get(name);
@@ -175,7 +176,7 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	}
 
 	/**
-	 * Return whether a container may be changed, as far as its class reveals.
+	 * Return whether a container class is mutable, judging by its name.
 	 */
 	static boolean isMutable(Class<?> type) {
 		return Stream.of("Immutable", "Unmodifiable", "Empty", "Singleton").noneMatch(type.getName()::contains);
@@ -208,7 +209,8 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	}
 
 	/**
-	 * Return the nearest kind that needs no class of the application.
+	 * Return this kind with a subclass of the application replaced by the JDK container
+	 * that it extends.
 	 */
 	ContainerKind withoutSubclass() {
 		return isSubclass(this.type) ? new ContainerKind(classify(jdkSuperclass(this.type)).type, this.comparator,

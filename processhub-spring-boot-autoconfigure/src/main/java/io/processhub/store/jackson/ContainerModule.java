@@ -57,14 +57,16 @@ final class ContainerModule extends SimpleModule {
 	}
 
 	/**
-	 * Mark a list or a map as the content of a container that must be filled.
+	 * Wrap a deserialized list or map in a {@link Content}, so that its elements are
+	 * added to the existing container of the field instead of replacing it.
 	 */
 	static Object asContent(Object elements) {
 		return (elements instanceof Map<?, ?> map) ? new Entries(map) : new Elements((Collection<?>) elements);
 	}
 
 	/**
-	 * The content of a container that only its owner can create.
+	 * Marks the deserialized elements of a container that the codec cannot create. They
+	 * must be added to the container that the owning object has created.
 	 */
 	sealed interface Content {
 
@@ -208,7 +210,8 @@ final class ContainerModule extends SimpleModule {
 				return false;
 			}
 			catch (RuntimeException ex) {
-				// The container is unmodifiable, or rejects these elements
+				// Let the caller replace the container, because it is unmodifiable or
+				// rejects these elements
 				return false;
 			}
 		}

@@ -28,9 +28,10 @@ import io.processhub.value.ContainerViews;
 import io.processhub.value.ContainerWrapper;
 
 /**
- * The plan for a collection or a map. It compares the {@link ContainerKind kind} of the
- * container with the kind that the declared type, or the initializer of the field, gives
- * it when it is read.
+ * The {@link Plan} for a collection or a map. It compares the {@link ContainerKind kind}
+ * of the container with the kind that deserialization would produce, which depends on the
+ * declared type or on the initializer of the field. If they differ, it records a type
+ * hint.
  */
 final class ContainerPlan extends Plan {
 
@@ -49,7 +50,8 @@ final class ContainerPlan extends Plan {
 	private final boolean mutable;
 
 	/**
-	 * Whether the class is a map or a set of a library, which may have rules of its own.
+	 * Whether the class is a map or a set from a third-party library, whose special
+	 * behavior would be lost if it were read back as a JDK container.
 	 */
 	private final boolean ofLibrary;
 
@@ -139,8 +141,9 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Record the hint that restores the kind of a container.
-	 * @return whether the elements will be added to the initial container
+	 * Record the type hint that is needed to restore the kind of a container, if any.
+	 * @return whether deserialization will add the elements to the container that the
+	 * field's initializer creates
 	 */
 	private boolean keepKind(ContainerKind kind, Object value, Position position, Inspection inspection,
 			@Nullable InitialContainer initial) {
@@ -172,7 +175,8 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Return whether the declared type reads a container as the same kind.
+	 * Return whether deserializing the declared type produces a container of the given
+	 * kind.
 	 */
 	private boolean readsAs(ContainerKind kind) {
 		ContainerKind read = this.readAs;
@@ -180,7 +184,8 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Return whether the declared type reads all elements of a container in their order.
+	 * Return whether deserializing the declared type preserves all elements of a
+	 * container and their order.
 	 */
 	private boolean readsElements(ContainerKind kind, Object value) {
 		ContainerKind read = this.readAs;
@@ -233,8 +238,8 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Describe an {@code EnumSet} or an {@code EnumMap} whose enum is neither declared
-	 * nor evident from its elements.
+	 * Return the type hint for an empty {@code EnumSet} or {@code EnumMap} whose declared
+	 * type does not name the enum, or {@code null} if a hint may not name that enum.
 	 */
 	private @Nullable String describeEmpty(String name, Object value) {
 		Class<?> type = ContainerProbes.enumTypeOf(value);

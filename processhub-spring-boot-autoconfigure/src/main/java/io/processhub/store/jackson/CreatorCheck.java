@@ -31,9 +31,10 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Checks that the constructor which Jackson calls would restore an instance. A
- * constructor that only assigns its arguments always does. Any other one is called with
- * the present arguments, provided that it cannot modify them.
+ * Checks that the constructor which Jackson calls would restore an instance unchanged. A
+ * constructor that only assigns its arguments always does. Any other constructor is
+ * tested by calling it with the current property values of the instance, provided that
+ * they are immutable or can be copied.
  */
 final class CreatorCheck {
 
@@ -100,7 +101,7 @@ final class CreatorCheck {
 	}
 
 	/**
-	 * Return whether an instance is certain to be restored.
+	 * Return whether the constructor is certain to restore the given instance unchanged.
 	 */
 	boolean restores(Object value) {
 		if (this.trusted || this.creator == null) {
@@ -139,7 +140,9 @@ final class CreatorCheck {
 	}
 
 	/**
-	 * Return a value that a constructor may modify, or {@code null} if there is none.
+	 * Return a value that is safe to pass to a constructor: the value itself if it is
+	 * immutable, a copy if it is a plain list, set or map of immutable elements, and
+	 * otherwise {@code null}.
 	 */
 	private static @Nullable Object isolate(Object value) {
 		if (isImmutable(value)) {

@@ -160,7 +160,8 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return the fields of a class that the JDK does not declare, made accessible.
+	 * Return the non-transient instance fields of a class, except those that it inherits
+	 * from JDK classes. The fields are made accessible.
 	 */
 	static List<Field> ownFields(Class<?> type) {
 		return fields(type)
@@ -203,8 +204,9 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return whether a declared class of the JDK admits no value that can be stored,
-	 * other than one of a class of the application.
+	 * Return whether a declared type is a JDK type, such as {@code Thread} or
+	 * {@code Supplier}, for which the JDK has no implementation that can be stored. An
+	 * implementation of the application may still be storable.
 	 */
 	static boolean isNeverData(Class<?> type) {
 		return NameableClasses.isJdk(type) && !type.isPrimitive() && !type.isArray() && !Scalars.anyIs(type)
@@ -237,7 +239,8 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return the declared type of the elements, or those of the keys and the values.
+	 * Return the declared element type of a collection, or the declared key and value
+	 * types of a map.
 	 */
 	static JavaType[] containerParameters(TypeFactory types, JavaType declared, boolean map) {
 		JavaType any = TypeFactory.unknownType();

@@ -18,7 +18,8 @@ import tools.jackson.databind.ObjectReader;
 import io.processhub.store.NamedValues;
 
 /**
- * Reads a whole value, or the parts of {@link NamedValues}, from a source of tokens.
+ * Deserializes a stored JSON document, either as a single value or as
+ * {@link NamedValues}.
  *
  * @param reader the reader for the values
  * @param tokens opens a new parser at the start of the document

@@ -13,8 +13,9 @@ import org.springframework.core.NestedExceptionUtils;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * A reason why a part of a value may change in a round trip, with the remedy to suggest
- * if it does.
+ * A reason why a part of a value may change in a round trip through JSON. A value with a
+ * doubt is read back and compared with the original. If they differ, the reason and the
+ * remedy become the message of the exception.
  *
  * @param reason a clause that follows "because"
  * @param remedy an imperative sentence

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Pairs the elements of an unordered container with those of its copy. An element can be
- * compatible with several candidates, so an earlier pair may have to be changed.
+ * Pairs each element of an unordered container with the matching element of the
+ * container's deserialized copy. An element can match several candidates, so an earlier
+ * pair may have to be reassigned (bipartite matching).
  *
  * @param <T> the type of the elements
  */
@@ -37,8 +38,9 @@ final class ElementMatcher<T> {
 	private @Nullable ValueRefusedException difference;
 
 	/**
-	 * Create a matcher for the elements of a copy.
-	 * @param comparison throws a refusal unless a candidate is a copy of an element
+	 * Create a matcher for the elements of a deserialized container.
+	 * @param comparison compares an element with a candidate, and throws a
+	 * {@link ValueRefusedException} if they differ
 	 * @param doubt the doubt about the container
 	 */
 	ElementMatcher(Collection<T> candidates, BiConsumer<T, T> comparison, Doubt doubt) {
@@ -48,8 +50,8 @@ final class ElementMatcher<T> {
 	}
 
 	/**
-	 * Find the counterpart of an element.
-	 * @return whether there is one
+	 * Pair an element of the original container with a matching candidate.
+	 * @return whether there is such a candidate
 	 * @throws ValueRefusedException if all candidates differ from the element
 	 */
 	boolean pair(T element) {
@@ -86,7 +88,8 @@ final class ElementMatcher<T> {
 			return true;
 		}
 		catch (ValueRefusedException ex) {
-			// Most candidates differ because they are copies of other elements
+			// Remember the first specific difference for the error message. Most
+			// candidates differ only because they are copies of other elements
 			if (this.difference == null || (isUnspecific(this.difference) && !isUnspecific(ex))) {
 				this.difference = ex;
 			}
@@ -99,7 +102,8 @@ final class ElementMatcher<T> {
 	}
 
 	/**
-	 * An element of the copy, with the element that it is paired with.
+	 * An element of the deserialized container, and the original element that it is
+	 * paired with.
 	 */
 	private static final class Candidate<T> {
 

@@ -37,7 +37,7 @@ final class EmptyBytesModule extends SimpleModule {
 	}
 
 	/**
-	 * Replaces the shared array.
+	 * Returns a new empty array in place of Jackson's shared one.
 	 */
 	private static final class EmptyBytesDeserializer extends DelegatingDeserializer {
 

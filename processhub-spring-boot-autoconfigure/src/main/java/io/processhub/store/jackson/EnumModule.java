@@ -33,10 +33,10 @@ import io.processhub.memory.LimitedOutputStream;
 import io.processhub.memory.SizeLimit;
 
 /**
- * Supports the two forms of enums that have labels, that is, their own
- * {@code toString()}. They are written by name, whereas earlier releases wrote the label.
- * A document records its form, because the label of one constant may be the name of
- * another.
+ * Supports the two JSON formats of enums that have labels, that is, that override
+ * {@code toString()}. Such an enum is written by name, whereas earlier releases wrote the
+ * label. Each stored document records which format it uses, because the label of one
+ * constant may be the name of another.
  */
 final class EnumModule extends SimpleModule {
 
@@ -112,7 +112,8 @@ final class EnumModule extends SimpleModule {
 		}
 
 		private static boolean hasLabels(JavaType type) {
-			// A label that equals the name today may be translated tomorrow
+			// Check for an overridden toString() instead of comparing labels with names,
+			// because a label that equals the name now may change later
 			return constants(type.getRawClass())
 				.anyMatch((constant) -> ClassUtils.getMethod(constant.getClass(), "toString")
 					.getDeclaringClass() != Enum.class);
@@ -121,7 +122,7 @@ final class EnumModule extends SimpleModule {
 	}
 
 	/**
-	 * Reports to the {@link Output}.
+	 * Records in the {@link Output} that an enum with labels has been written.
 	 */
 	private static final class ReportingSerializer extends DelegatingSerializer {
 
@@ -156,7 +157,8 @@ final class EnumModule extends SimpleModule {
 	}
 
 	/**
-	 * Reads a name that was written before the enum had labels.
+	 * Looks a constant up by name if no label matches, because the value may have been
+	 * written before the enum had labels.
 	 */
 	private static final class NameFallback extends DeserializationProblemHandler {
 

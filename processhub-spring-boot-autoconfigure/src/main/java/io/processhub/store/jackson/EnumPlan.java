@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
 /**
- * The plan for an enum. A constant needs a hint if the enum is not the declared type, or
- * if its JSON is read as another constant or not at all.
+ * The {@link Plan} for an enum. A constant needs a type hint if the enum is not the
+ * declared type, or if its JSON would be read back as another constant or could not be
+ * read at all.
  */
 final class EnumPlan extends Plan {
 

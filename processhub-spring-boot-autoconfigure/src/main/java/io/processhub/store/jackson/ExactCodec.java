@@ -31,8 +31,9 @@ import io.processhub.value.ValueRefusedException;
 
 /**
  * The default codec. A value is {@link Inspection inspected}, written by Jackson, and
- * stored together with the hints that its JSON needs. It is read back at once only if a
- * part is in {@link Doubt doubt}, or if a {@link Plan} is used for the first time.
+ * stored together with the {@link TypeHints type hints} that are needed to restore it.
+ * The value is read back and compared during the write only if the inspection has raised
+ * a {@link Doubt}, or if a {@link Plan} is used for the first time.
  */
 final class ExactCodec implements KeyModule.KeyCodec {
 
@@ -67,8 +68,9 @@ final class ExactCodec implements KeyModule.KeyCodec {
 	}
 
 	/**
-	 * Try the form of the earlier release, because a deserializer of the application may
-	 * expect the label of an enum or the text of a key.
+	 * Retry a refused value in the JSON format of release {@code 96ec812d}, because a
+	 * deserializer of the application may expect that format, in which enums and map keys
+	 * are written with {@code toString()}.
 	 */
 	private byte[] writeAsReleased(@Nullable Object value, Root root, Inspection failed,
 			ValueRefusedException refusal) {
@@ -94,7 +96,8 @@ final class ExactCodec implements KeyModule.KeyCodec {
 			throw Doubt.OLDER_NODES.refuse(root.typeAt(ex).getTypeName(), Position.ROOT.resolve(ex), ex);
 		}
 		catch (ValueRefusedException ex) {
-			// A value that cannot be kept in any form is refused for that reason
+			// Try the current format. If that refuses the value too, its exception is
+			// thrown, because upgrading the older nodes would not help
 			write(value, root.type(), false);
 			throw new ValueRefusedException(ex.getPath(), ex.getTypeName(), Doubt.OLDER_NODES.reason(),
 					Doubt.OLDER_NODES.remedy(), ex.getCause());
@@ -165,7 +168,8 @@ final class ExactCodec implements KeyModule.KeyCodec {
 			return read(document, type, (reader) -> reader.createParser(document.json()));
 		}
 		catch (StreamReadException ex) {
-			// The parser for bytes rejects a lone surrogate in the key of a map
+			// Retry with the parser for strings, because the parser for bytes rejects a
+			// lone Unicode surrogate in a map key
 			String text = new String(document.json(), StandardCharsets.UTF_8);
 			if (!text.contains("\\uD")) {
 				throw ex;
@@ -176,7 +180,8 @@ final class ExactCodec implements KeyModule.KeyCodec {
 
 	private @Nullable Object read(StoredDocument document, Type type, Function<ObjectReader, JsonParser> parsers) {
 		byte[] hints = document.hints();
-		// A wrapping codec reads named values as Object to compare their JSON
+		// Ignore the hints if named values are read as Object, which a codec that wraps
+		// this one does to compare the plain JSON
 		if (hints == null || (type == Object.class && document.named())) {
 			ObjectReader reader = document.firstRelease() ? this.mappers.first().reader()
 					: this.mappers.reader(false, document.enumNames());

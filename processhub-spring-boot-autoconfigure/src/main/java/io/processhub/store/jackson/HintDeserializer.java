@@ -32,8 +32,9 @@ import org.springframework.util.ClassUtils;
 import io.processhub.value.ContainerWrapper;
 
 /**
- * Reads a part as its {@link TypeHints hint} says, and any other part as its declared
- * type. A hint for a class that the declared type no longer admits is ignored.
+ * Deserializes a part of a value according to its {@link TypeHints type hint}, or as its
+ * declared type if it has no hint. A hint is ignored if its class is no longer assignable
+ * to the declared type.
  */
 final class HintDeserializer extends DelegatingDeserializer {
 
@@ -55,7 +56,8 @@ final class HintDeserializer extends DelegatingDeserializer {
 	}
 
 	/**
-	 * Return whether a container has the kind that a hint has asked for.
+	 * Return whether a container was created from a type hint, rather than from its
+	 * declared type.
 	 */
 	static boolean isHinted(Object container, DeserializationContext context) {
 		return context.getAttribute(HINTED_CONTAINERS) instanceof Set<?> hinted && hinted.contains(container);
@@ -75,7 +77,9 @@ final class HintDeserializer extends DelegatingDeserializer {
 
 	@Override
 	public @Nullable Object getNullValue(DeserializationContext context) {
-		// Jackson asks for this when a deserializer has returned null
+		// Jackson calls this method after a deserializer has returned null. Keep the null
+		// if the part has the NULL hint, instead of substituting an empty value such as
+		// Optional.empty()
 		boolean hinted = context.getAttribute(NULL_PART) instanceof JsonParser json
 				&& json.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT)
 				&& json.getEmbeddedObject() instanceof HintedParser.Part part && part.hint().equals(TypeHints.NULL);
@@ -104,7 +108,8 @@ final class HintDeserializer extends DelegatingDeserializer {
 		if (json.hasToken(JsonToken.VALUE_NULL)) {
 			return getNullValue(context);
 		}
-		// Buffered tokens would round twice, to a double and then to a float
+		// Parse a float from its text, because a buffered token would be rounded twice:
+		// to a double and then to a float
 		if (json.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
 				&& ClassUtils.resolvePrimitiveIfNecessary(handledType()) == Float.class) {
 			return Float.valueOf(json.getString());
@@ -129,7 +134,8 @@ final class HintDeserializer extends DelegatingDeserializer {
 
 	private @Nullable Object readContent(JsonParser json, DeserializationContext context) {
 		Object value = this.declared.isReferenceType() ? super.deserialize(json, context) : deserialize(json, context);
-		// This parser stays on its part, which must not apply to a later null
+		// Reset the attribute. The nested parser still points at its part, so
+		// getNullValue() would apply that part's hint to a later null
 		context.setAttribute(NULL_PART, null);
 		return value;
 	}
@@ -171,7 +177,8 @@ final class HintDeserializer extends DelegatingDeserializer {
 	}
 
 	/**
-	 * Return whether the class of a hint is irrelevant, and therefore need not exist.
+	 * Return whether the declared type alone determines the class of the value. The class
+	 * in a hint is then not loaded, so it need not exist any more.
 	 */
 	private boolean admitsOnlyItself() {
 		return (this.declared.isFinal() && !this.declared.isArrayType() && !this.declared.isPrimitive())
@@ -184,7 +191,8 @@ final class HintDeserializer extends DelegatingDeserializer {
 		JavaType[] parameters = DataTypes.containerParameters(types, this.declared, map);
 		JavaType plain = map ? types.constructMapType(LinkedHashMap.class, parameters[0], parameters[1])
 				: types.constructCollectionType(ArrayList.class, parameters[0]);
-		// The type of the content carries the deserializers that annotations ask for
+		// Reuse the declared content type, because it carries the deserializers that
+		// annotations have specified
 		return context.findContextualValueDeserializer(plain.withContentType(parameters[map ? 1 : 0]), null)
 			.deserialize(json, context);
 	}

@@ -55,7 +55,8 @@ final class HintModule extends SimpleModule {
 	}
 
 	/**
-	 * Supplies the deserializers that Jackson would create without applying modifiers.
+	 * Supplies the deserializers for JSON trees and reference types. Jackson does not
+	 * apply a {@link HintModifier} to its built-in deserializers for these types.
 	 */
 	private record Unmodified(Mappers mappers) implements Deserializers {
 

@@ -22,7 +22,8 @@ import tools.jackson.databind.util.TokenBuffer;
 final class HintedParser {
 
 	/**
-	 * Precedes a key that is a document. It is never stored, and data cannot imitate it.
+	 * The prefix of a property name that contains a map key as a JSON document. The
+	 * prefix is random and never stored, so no real key can begin with it.
 	 */
 	static final String KEY_MARK = UUID.randomUUID().toString();
 
@@ -37,7 +38,8 @@ final class HintedParser {
 	}
 
 	/**
-	 * Copy the current value with the JSON of each {@link Part} in its place.
+	 * Copy the current value without its hints: each embedded {@link Part} is replaced by
+	 * its plain JSON.
 	 */
 	static TokenBuffer withoutParts(JsonParser json) {
 		TokenBuffer tokens = TokenBuffer.forGeneration();
@@ -116,11 +118,12 @@ final class HintedParser {
 	}
 
 	/**
-	 * A part of a document.
+	 * A part of a JSON document together with its type hint.
 	 *
-	 * @param hint its hint
-	 * @param tokens its JSON
-	 * @param content whether it only marks the content of a reference, and has no hint
+	 * @param hint the type hint
+	 * @param tokens the JSON of the part
+	 * @param content whether the part has no hint, and only marks the content of a
+	 * reference such as an {@code Optional}
 	 */
 	record Part(String hint, TokenBuffer tokens, boolean content) {
 	}

@@ -18,15 +18,17 @@ import org.springframework.util.ReflectionUtils;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Decides, for one write, which values of ignored properties are stored. Earlier releases
- * left out an ignored property unless its declared type was certain to be data. Its value
- * is now stored if a trial shows that it can be kept, and is otherwise treated as
- * transient. Not thread-safe.
+ * Decides, for one write, which properties are stored although an annotation such as
+ * {@code @JsonIgnore} marks them as ignored. Earlier releases left out such a property
+ * unless its declared type was certain to be storable. Its value is now stored if a trial
+ * write shows that it survives a round trip, and is otherwise treated as transient. Not
+ * thread-safe.
  */
 final class IgnoredParts {
 
 	/**
-	 * Bounds the copies of a graph whose objects refer to each other many times.
+	 * The maximum JSON size of an ignored property, in bytes. An object is written once
+	 * for each reference to it, so a densely linked graph can become very large.
 	 */
 	private static final int MAX_SIZE = 1 << 20;
 
@@ -93,7 +95,7 @@ final class IgnoredParts {
 	}
 
 	/**
-	 * Writes a value as a document of its own.
+	 * Serializes a value as a separate JSON document, to test whether it can be stored.
 	 */
 	@FunctionalInterface
 	interface Trial {

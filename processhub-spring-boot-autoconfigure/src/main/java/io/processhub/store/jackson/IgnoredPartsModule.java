@@ -30,8 +30,9 @@ import tools.jackson.databind.ser.std.SimpleBeanPropertyFilter;
 import tools.jackson.databind.ser.std.SimpleFilterProvider;
 
 /**
- * Makes the ignored properties that earlier releases left out known to Jackson, and
- * writes those that {@link IgnoredParts} has approved.
+ * Makes Jackson see the properties that earlier releases left out because of an
+ * annotation such as {@code @JsonIgnore}, and writes each of them only if
+ * {@link IgnoredParts} has decided to store its value.
  */
 final class IgnoredPartsModule extends SimpleModule {
 
@@ -84,7 +85,8 @@ final class IgnoredPartsModule extends SimpleModule {
 	}
 
 	/**
-	 * Return the names of these properties, for a class whose serializer exists.
+	 * Return the names of the ignored properties of a class that earlier releases left
+	 * out. They are known only after Jackson has created the serializer of the class.
 	 */
 	Set<String> namesOf(Class<?> type) {
 		return this.names.getOrDefault(type, Set.of());
@@ -129,7 +131,8 @@ final class IgnoredPartsModule extends SimpleModule {
 			return !DataTypes.isNeverData(type.getRawClass());
 		}
 		try {
-			// A type that Jackson rejects would make the class of the property unreadable
+			// Check that Jackson supports the type. Otherwise, including the property
+			// would make its whole class unreadable
 			this.released._deserializationContext().findRootValueDeserializer(type);
 			this.released._serializationContext().findValueSerializer(type);
 			return true;

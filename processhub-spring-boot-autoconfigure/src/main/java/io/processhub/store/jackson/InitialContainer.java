@@ -6,13 +6,13 @@
 package io.processhub.store.jackson;
 
 /**
- * The collection or map that a new instance has in a field, and that is filled when the
- * field is read.
+ * Describes the collection or map that a newly constructed object already holds in a
+ * field. Deserialization can fill that container instead of replacing it.
  *
- * @param kind its kind
- * @param alwaysFilled whether it is filled even if no hint asks for that
- * @param ofProcess whether the field belongs to the process, which the codec does not
- * create
+ * @param kind the kind of the container
+ * @param alwaysFilled whether the container is filled even without a {@code FILL} hint
+ * @param ofProcess whether the field belongs to the process instance itself, which the
+ * codec does not create
  */
 record InitialContainer(ContainerKind kind, boolean alwaysFilled, boolean ofProcess) {
 }

@@ -21,15 +21,17 @@ import tools.jackson.core.JacksonException;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Inspects a value before it is serialized. For each part, the {@link Plan} of its class
- * checks whether deserializing the declared type would restore that part. The part then
- * needs nothing, gets a {@link TypeHints hint}, is refused, or is in {@link Doubt doubt}
- * because code of the application takes part in reading it.
+ * Inspects a value before it is serialized. For each part of the value (a property, an
+ * element or an entry), the {@link Plan} of its class checks whether deserializing the
+ * declared type would restore that part. The plan then accepts the part as it is, records
+ * a {@link TypeHints type hint}, refuses the value, or raises a {@link Doubt} because the
+ * result depends on code of the application.
  */
 final class Inspection {
 
 	/**
-	 * Jackson stops at 500 levels of JSON, and not every step is a level.
+	 * The maximum depth of a {@link Position}. It is above Jackson's limit of 500 levels
+	 * of JSON, because some steps, such as that into an {@code Optional}, add no level.
 	 */
 	private static final int MAX_DEPTH = 600;
 
@@ -44,12 +46,13 @@ final class Inspection {
 	private final IgnoredParts ignored;
 
 	/**
-	 * The objects with properties that contain the present part.
+	 * The objects whose properties are currently being visited, outermost first.
 	 */
 	private final List<Object> enclosing = new ArrayList<>();
 
 	/**
-	 * The number of those objects that enclose the value of a trial.
+	 * In the inspection of a trial write, the number of leading entries of
+	 * {@link #enclosing} that are outside the value being tried. Otherwise 0.
 	 */
 	private int outside;
 
@@ -70,8 +73,8 @@ final class Inspection {
 	}
 
 	/**
-	 * Create the inspection for a trial of a part, which must not refer to the objects
-	 * around it.
+	 * Create the inspection for the trial write of an ignored property (see
+	 * {@link IgnoredParts}). It refuses a value that refers back to an enclosing object.
 	 */
 	Inspection forTrial() {
 		Inspection trial = new Inspection(false, Warnings.NONE, this.ignored);
@@ -109,8 +112,9 @@ final class Inspection {
 	}
 
 	/**
-	 * Visit a part.
-	 * @param initial the container that the owner of the part creates for it, if any
+	 * Inspect a part of the value with the plan for its class.
+	 * @param initial the collection or map that a new instance of the part's owner
+	 * already holds in that field, if any
 	 */
 	void visit(TypeSlot slot, @Nullable Object value, Position position, @Nullable InitialContainer initial) {
 		if (slot.isExact()) {
@@ -133,7 +137,8 @@ final class Inspection {
 	}
 
 	/**
-	 * Note a mutable object, refuse it if it contains itself, and warn if it is shared.
+	 * Record a visit to a mutable object. Refuse the object if it contains itself, and
+	 * log a warning if it occurs more than once in the value.
 	 */
 	void enter(Object value, Position position) {
 		Position first = this.seen.put(value, position);
@@ -149,7 +154,7 @@ final class Inspection {
 	}
 
 	/**
-	 * Note an object that Jackson writes once and then refers to by its id.
+	 * Record a visit to an object that Jackson writes once and then refers to by its id.
 	 * @return whether this is its first occurrence
 	 */
 	boolean enterOnce(Object value, Position position) {
@@ -168,7 +173,8 @@ final class Inspection {
 	}
 
 	/**
-	 * Note a container whose elements are read, but which the process itself creates.
+	 * Record that a container will be restored by adding its elements to the container
+	 * that the process instance creates.
 	 */
 	void filled(Object container) {
 		this.filled = (this.filled != null) ? this.filled : Collections.newSetFromMap(new IdentityHashMap<>());
@@ -211,7 +217,9 @@ final class Inspection {
 	}
 
 	/**
-	 * Return the refusal for a failure of Jackson, from the doubt that is nearest to it.
+	 * Convert a Jackson failure to a {@link ValueRefusedException}. The reason is that of
+	 * the innermost doubt whose position contains the position of the failure, or
+	 * {@code otherwise} if there is no such doubt.
 	 */
 	ValueRefusedException explain(RuntimeException failure, Position part, String typeName, Doubt otherwise) {
 		Position position = (failure instanceof JacksonException jackson) ? part.resolve(jackson) : part;

@@ -96,7 +96,8 @@ public final class JacksonStoreCodec implements StoreCodec {
 	}
 
 	/**
-	 * The default codec as one hub uses it.
+	 * The default codec bound to one hub, which writes the older format while that hub
+	 * has nodes of an earlier release.
 	 */
 	private record HubCodec(ExactCodec codec, PeerVersions peers) implements StoreCodec {
 

@@ -23,8 +23,8 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ShortNode;
 
 /**
- * The plan for a tree of Jackson. A leaf needs a hint unless a parser would create the
- * same class of node from its JSON.
+ * The {@link Plan} for a {@link JsonNode} tree. A leaf needs a type hint unless parsing
+ * its JSON would create a node of the same class.
  */
 final class JsonNodePlan extends Plan {
 

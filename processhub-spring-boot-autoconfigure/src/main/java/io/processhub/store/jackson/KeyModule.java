@@ -30,7 +30,8 @@ import org.springframework.util.ObjectUtils;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Writes the keys of maps as JSON if their text could not be read back, as with records.
+ * Writes a map key as JSON if Jackson could not parse its {@code toString()} form, as
+ * with records.
  */
 final class KeyModule extends SimpleModule {
 
@@ -107,8 +108,8 @@ final class KeyModule extends SimpleModule {
 	}
 
 	/**
-	 * Return whether a type is a record with the {@code toString()} of the compiler,
-	 * which is final.
+	 * Return whether a type is a record with a compiler-generated {@code toString()},
+	 * which is recognized by being final.
 	 */
 	private static boolean hasGeneratedText(JavaType type) {
 		return type.isRecordType()
@@ -116,7 +117,7 @@ final class KeyModule extends SimpleModule {
 	}
 
 	/**
-	 * Converts between a key and a document of its own.
+	 * Converts a map key to and from a separate JSON document.
 	 */
 	interface KeyCodec {
 
@@ -127,7 +128,7 @@ final class KeyModule extends SimpleModule {
 	}
 
 	/**
-	 * Writes a key as a document.
+	 * Writes a map key as a property name that contains the key's JSON document.
 	 */
 	static final class JsonKeySerializer extends ValueSerializer<Object> {
 
@@ -153,8 +154,9 @@ final class KeyModule extends SimpleModule {
 	}
 
 	/**
-	 * Writes the text of a key that is a container. Such a key is restored from its hint,
-	 * so it must not be refused if {@code toString()} fails for one of its elements.
+	 * Writes the {@code toString()} of a map key that is itself a collection or a map.
+	 * Such a key is restored from its type hint rather than from this text, so a failure
+	 * of {@code toString()} is tolerated.
 	 */
 	private static final class ContainerKeySerializer extends ValueSerializer<Object> {
 
@@ -175,8 +177,9 @@ final class KeyModule extends SimpleModule {
 	}
 
 	/**
-	 * Carries the refusal of a key through Jackson, which adds the key to its path for
-	 * some maps only.
+	 * Propagates the {@link ValueRefusedException} for a map key through Jackson. It
+	 * remembers the key, because Jackson adds the key to the path of its own exception
+	 * for some maps but not for others.
 	 */
 	static final class RefusedKeyException extends RuntimeException {
 

@@ -25,8 +25,8 @@ import tools.jackson.databind.type.TypeFactory;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Checks the keys of a map. A key whose name in the JSON would be read as another key
- * gets a hint that holds the key as a document of its own.
+ * Checks that the keys of a map survive a round trip as JSON property names. If a key
+ * would not, it gets a type hint that contains the key as a separate JSON document.
  */
 final class KeyPlan {
 
@@ -65,8 +65,8 @@ final class KeyPlan {
 	}
 
 	/**
-	 * Check a key.
-	 * @return whether the key is its own name in the JSON
+	 * Check a key, and record a type hint if it needs one.
+	 * @return whether the key is a string that is used unchanged as the property name
 	 */
 	boolean inspect(@Nullable Object key, Position map, int index, Inspection inspection) {
 		if (key instanceof String && this.takesStrings) {
@@ -97,7 +97,8 @@ final class KeyPlan {
 
 	private boolean isReadBack(Object key, boolean releasedForm) {
 		if (key instanceof Collection || key instanceof Map || key instanceof Calendar || key instanceof JsonNode) {
-			// The equals method of these keys ignores their class, ordering or time zone
+			// Always use a hint for these keys. Comparing with a copy proves nothing,
+			// because their equals method ignores their class, ordering or time zone
 			return false;
 		}
 		Object copy = this.mappers.copy(new LinkedHashMap<>(Map.of(key, 0)), this.singleton, releasedForm);

@@ -53,7 +53,8 @@ final class MapperCodec implements StoreCodec {
 
 	/**
 	 * Return whether to verify the ordering on this write. The check costs more than the
-	 * write, so it runs only on the 1st, 2nd, 4th, 8th and so on.
+	 * write, so it runs only on the 1st, 2nd, 4th, 8th and so on of those writes of each
+	 * type that contain a sorted container.
 	 */
 	private boolean isToBeChecked(Type type) {
 		return Integer.bitCount(this.checks.merge(type, 1, Integer::sum)) == 1;

@@ -30,7 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The mappers of the default codec, each created when it is first needed.
+ * The Jackson mappers of the default codec: for the current format, for the formats of
+ * earlier releases, and for documents with type hints. The mappers for the oldest format
+ * and for hints are created on first use.
  */
 final class Mappers {
 
@@ -62,12 +64,12 @@ final class Mappers {
 
 	/**
 	 * Create a builder with the settings that all mappers share.
-	 * @param fallbacks the modules that act after those of the class path, which may
-	 * reject what another module has changed, as Kotlin's does
+	 * @param fallbacks modules that take effect only after the modules on the class path,
+	 * because some of those, such as Kotlin's, reject what another module has changed
 	 */
 	private static JsonMapper.Builder builder(AnnotationIntrospector annotations, JacksonModule... fallbacks) {
-		// Remove the read limits, because every value that can be written must be
-		// readable
+		// Lift the length limits for numbers, strings and names, because every value that
+		// can be written must be readable
 		StreamReadConstraints unlimited = StreamReadConstraints.builder()
 			.maxNumberLength(Integer.MAX_VALUE)
 			.maxStringLength(Integer.MAX_VALUE)
@@ -99,14 +101,15 @@ final class Mappers {
 	}
 
 	/**
-	 * Return the mapper that reads the JSON format of the first release.
+	 * Return the mapper that reads JSON from release {@code c2f0cb6} or an older one.
 	 */
 	JsonMapper first() {
 		return this.first.get();
 	}
 
 	/**
-	 * Return the mapper that writes and reads as the nodes of the earlier release do.
+	 * Return the mapper that writes and reads the "released form": the JSON format of
+	 * release {@code 96ec812d}.
 	 */
 	JsonMapper released() {
 		return this.released;
@@ -121,7 +124,10 @@ final class Mappers {
 	}
 
 	/**
-	 * Return the reader for a document.
+	 * Return the reader for a stored document.
+	 * @param hinted whether the document has type hints
+	 * @param enumNames whether enums were written by name rather than with
+	 * {@code toString()}
 	 */
 	ObjectReader reader(boolean hinted, boolean enumNames) {
 		ObjectReader reader = (hinted ? this.hinted.get() : this.current).reader();
@@ -172,7 +178,8 @@ final class Mappers {
 	}
 
 	/**
-	 * The form of a {@link BitSet}, whose fields are not accessible.
+	 * A mix-in that serializes a {@link BitSet} as a {@code long[]}, because its fields
+	 * are not accessible.
 	 */
 	private abstract static class BitSetForm {
 

@@ -18,8 +18,9 @@ import tools.jackson.databind.JsonNode;
 import org.springframework.util.ClassUtils;
 
 /**
- * Decides which classes a {@link TypeHints hint} may name. The decision is made from the
- * name, before the class is loaded.
+ * The allow list of the classes that a {@link TypeHints type hint} may name, so that
+ * stored data cannot instantiate arbitrary classes. Except for JDK classes, the decision
+ * is made from the name, before the class is loaded.
  */
 final class NameableClasses {
 
@@ -44,8 +45,9 @@ final class NameableClasses {
 	}
 
 	/**
-	 * Return whether a class has a name that stays the same when the code is compiled
-	 * again, and whether that name is allowed in place of a declared class.
+	 * Return whether a hint may name a class in place of the declared one. The class must
+	 * be allowed, and must not be anonymous or local, because such a name can change when
+	 * the code is compiled again.
 	 */
 	boolean canName(Class<?> type, Class<?> declared) {
 		try {
@@ -102,7 +104,7 @@ final class NameableClasses {
 				return Class.forName(name, false, loader);
 			}
 			catch (ClassNotFoundException ex) {
-				// The next class loader may have it
+				// Try the next class loader
 			}
 		}
 		throw new IllegalStateException("The stored class %s does not exist".formatted(name));

@@ -34,12 +34,14 @@ final class PatternFlags {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		// The documented serialized form ends with the flags and the expression
+		// The serialized form ends with the flags (an int) and the expression, which has
+		// been replaced by a one-byte null. Read the int before that last byte
 		return ByteBuffer.wrap(bytes.toByteArray()).getInt(bytes.size() - Integer.BYTES - 1);
 	}
 
 	/**
-	 * Writes the one byte of {@code null} in place of the expression.
+	 * Serializes a pattern with {@code null}, which takes one byte, in place of its
+	 * expression, so that the flags are at a fixed offset from the end.
 	 */
 	private static final class WithoutExpression extends ObjectOutputStream {
 

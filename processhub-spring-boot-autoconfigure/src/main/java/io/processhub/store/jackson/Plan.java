@@ -8,9 +8,10 @@ package io.processhub.store.jackson;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * How the values of one class are kept in one {@link TypeSlot}. A plan is derived once
- * from Jackson's serializers and deserializers, and the first value that uses it is read
- * back to confirm it.
+ * The strategy that ensures that the values of one run-time class survive a round trip in
+ * one {@link TypeSlot}, that is, under one declared type. A plan is derived once from
+ * Jackson's serializers and deserializers. The first value that uses it is read back and
+ * compared, to confirm that the plan works.
  */
 abstract class Plan {
 
@@ -20,14 +21,15 @@ abstract class Plan {
 	 * Record the type hints that the JSON of a value needs, and visit the parts of the
 	 * value.
 	 * @param value the value
-	 * @param position where it is
+	 * @param position the position of the value within the root value
 	 * @param inspection collects the results
-	 * @throws ValueRefusedException if the value cannot be kept
+	 * @throws ValueRefusedException if the value would not survive a round trip
 	 */
 	abstract void inspect(Object value, Position position, Inspection inspection);
 
 	/**
-	 * Return whether the value is a JSON object whose reader ignores further members.
+	 * Return whether the value is written as a JSON object whose deserializer ignores
+	 * unknown properties, so that the type hints can be added to it as another property.
 	 */
 	boolean ignoresUnknownMembers() {
 		return false;
@@ -53,7 +55,8 @@ abstract class Plan {
 	}
 
 	/**
-	 * Return a plan for values that are kept only if they are equal when read back.
+	 * Return a plan that raises a doubt for every value, so that the value is read back
+	 * and is refused if the copy differs.
 	 */
 	static Plan doubting(Doubt doubt) {
 		return of((value, position, inspection) -> inspection.doubt(value, position, doubt));
@@ -66,7 +69,7 @@ abstract class Plan {
 	}
 
 	/**
-	 * The body of a plan.
+	 * The {@code inspect} method of a plan, as a lambda.
 	 */
 	@FunctionalInterface
 	interface Action {

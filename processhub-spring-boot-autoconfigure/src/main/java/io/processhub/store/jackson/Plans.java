@@ -131,7 +131,8 @@ final class Plans {
 	@Nullable TypeSerializer typeIds(TypeSlot slot) {
 		SerializationContext context = this.mappers.current()._serializationContext();
 		AnnotatedMember annotated = slot.annotated();
-		// On a container, the annotation of a property applies to the content
+		// Use the property's @JsonTypeInfo only if the type is not a container, because
+		// on a container it applies to the elements
 		return (annotated != null && slot.type().getContentType() == null)
 				? context.findPropertyTypeSerializer(slot.type(), annotated) : context.findTypeSerializer(slot.type());
 	}
@@ -223,8 +224,9 @@ final class Plans {
 			Object inner = DataTypes.content(value);
 			Position inside = position.child(Position.Step.CONTENT, null, 0);
 			if (inner instanceof Optional || inner instanceof NullNode) {
-				// Without a hint, the null of the inner reference would be read as an
-				// empty outer reference
+				// Add a hint for the content, because an empty inner Optional or a
+				// NullNode is written as null, which would be read as an empty outer
+				// reference
 				inspection.hint(inside,
 						(content.type().isJavaLangObject()) ? null : content.type().getRawClass().getName());
 			}
@@ -321,8 +323,9 @@ final class Plans {
 	}
 
 	/**
-	 * Return whether a declared type leaves the choice of the class to a hint, and not to
-	 * a deserializer of the application.
+	 * Return whether a type hint can choose the class for a declared type. It cannot if
+	 * the type is abstract and has {@code @JsonDeserialize}, because the application then
+	 * chooses the class.
 	 */
 	private static boolean isReadByHint(JavaType declared) {
 		return !declared.getRawClass().isAnnotationPresent(JsonDeserialize.class) || !declared.isAbstract();

@@ -86,7 +86,8 @@ record Position(@Nullable Position parent, Step step, @Nullable Object label, in
 				case ELEMENT -> refusal.inElement(each.index);
 				case NAMED_ENTRY, ENTRY, KEY -> refusal.inEntry(each.label);
 				default -> {
-					// Wrappers are not part of the path
+					// Skip references and type id wrappers, which do not appear in the
+					// path
 				}
 			}
 		}

@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The stored form of a {@link Random}, which continues with the same numbers. The JDK
- * reveals these fields only as the end of the documented serialized form.
+ * The stored form of a {@link Random}, from which a generator is restored that continues
+ * the same sequence. These fields have no getters, so they are read from the end of the
+ * documented Java serialization of {@code Random}.
  *
- * @param seed the present seed
+ * @param seed the current seed
  * @param nextNextGaussian the second value of the last pair of Gaussian numbers
  * @param haveNextNextGaussian whether that value has yet to be returned
  */
@@ -43,7 +44,8 @@ record RandomForm(long seed, double nextNextGaussian, boolean haveNextNextGaussi
 	}
 
 	private Random toRandom() {
-		// The stream is created here, so stored data cannot name a class in it
+		// Patch the fields into the serialized form of a new Random. Deserializing that
+		// is safe, because stored data cannot put a class name into the stream
 		byte[] stream = serialize(new Random(0));
 		tail(stream).put((byte) (this.haveNextNextGaussian ? 1 : 0))
 			.putDouble(this.nextNextGaussian)

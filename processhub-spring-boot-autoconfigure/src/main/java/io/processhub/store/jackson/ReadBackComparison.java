@@ -56,7 +56,8 @@ final class ReadBackComparison {
 	private final Map<Object, Object> compared = new IdentityHashMap<>();
 
 	/**
-	 * The properties that the enclosing property leaves out, such as references back.
+	 * The names in the {@code @JsonIgnoreProperties} of the property that is being
+	 * compared, such as back references. Those nested properties are not compared.
 	 */
 	private Set<String> ignored = Set.of();
 
@@ -66,9 +67,10 @@ final class ReadBackComparison {
 	}
 
 	/**
-	 * Compare a part.
-	 * @param outer the doubt about the enclosing part
-	 * @throws ValueRefusedException if it differs
+	 * Compare a part of the value with the corresponding part of the copy.
+	 * @param outer the doubt about the enclosing part, which explains a difference unless
+	 * this part has a doubt of its own
+	 * @throws ValueRefusedException if the two differ
 	 */
 	void compare(@Nullable Object value, @Nullable Object read, Position position, Doubt outer) {
 		if (value == read || (value != null && read != null && this.compared.put(value, read) == read)) {
@@ -204,7 +206,8 @@ final class ReadBackComparison {
 		}
 		if (value instanceof Queue && !NameableClasses.isJdk(value.getClass())
 				&& !ContainerKind.isSubclass(value.getClass()) && !kind.isLike(ContainerKind.of(read))) {
-			// The queue of a library has rules of its own, such as a capacity
+			// Refuse a third-party queue that is read back as another kind, because it
+			// would lose its special behavior, such as a capacity
 			return false;
 		}
 		if (!kind.isLike(ContainerKind.of(read)) && !kind.isOfEnums()) {
@@ -260,8 +263,9 @@ final class ReadBackComparison {
 	}
 
 	/**
-	 * Compare parts in any order. A part is compared with the copy whose key is equal,
-	 * and otherwise with all copies that are left.
+	 * Compare the elements or entries of two containers regardless of their order. Each
+	 * is compared with the copy that has an equal key or, unless there is exactly one
+	 * such copy, with all remaining copies.
 	 */
 	private boolean hasSameParts(List<Part> parts, List<Part> copies, Doubt doubt) {
 		Map<@Nullable Object, List<Part>> byKey = new LinkedHashMap<>();

@@ -19,7 +19,8 @@ import tools.jackson.databind.jsontype.TypeSerializer;
 import io.processhub.store.NamedValues;
 
 /**
- * A whole value, or one of its {@link NamedValues}.
+ * A top-level part of a stored document: either the whole value, or one of its
+ * {@link NamedValues}.
  */
 final class RootPart {
 
@@ -43,7 +44,8 @@ final class RootPart {
 		this.plans = plans;
 		this.writtenAsDeclared = declared.isPrimitive() || declared.isContainerType() || declared.isReferenceType()
 				|| plans.typeIds(this.slot) != null;
-		// In contrast to writerFor, this writes elements by their run-time classes
+		// Use writer().forType() rather than writerFor(), so that elements are written by
+		// their run-time classes
 		this.writer = plans.mappers().current().writer().forType(declared);
 	}
 
@@ -60,7 +62,8 @@ final class RootPart {
 	}
 
 	/**
-	 * Return the container that the process has for this part, if it can be filled.
+	 * Describe the collection or map in the process's state field, or return {@code null}
+	 * if the field is not restored by filling its container.
 	 */
 	@Nullable InitialContainer initial(@Nullable Object root) {
 		NamedValues.Filling filling = (this.name != null && root instanceof NamedValues.Values values)
@@ -97,8 +100,9 @@ final class RootPart {
 	}
 
 	/**
-	 * A value that is written as a field would be: by its own class, and without a type
-	 * id because the declared type has none.
+	 * Wraps a top-level value whose class is a subtype of the declared type, so that it
+	 * is written as a field would be: by its run-time class, and without a type id
+	 * because the declared type has none.
 	 */
 	private record Subtype(Object value, JavaType type) implements JacksonSerializable {
 

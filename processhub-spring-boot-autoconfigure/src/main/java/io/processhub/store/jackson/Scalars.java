@@ -53,8 +53,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes of the JDK that are stored as a single JSON value. Where Jackson's form
- * loses something, a detail in the {@link TypeHints} has the exact value.
+ * The JDK classes that are stored as a single JSON value. If Jackson's JSON loses
+ * information, such as the nanoseconds of a {@code Timestamp}, the exact value is stored
+ * as the detail text of a {@link TypeHints type hint}.
  */
 final class Scalars {
 
@@ -67,7 +68,8 @@ final class Scalars {
 	private static final List<Class<?>> ABSTRACT = List.of(ZoneId.class, Charset.class, Path.class);
 
 	/**
-	 * The span in which Jackson's calendar and ISO 8601 agree: 1583 to 9999.
+	 * The start of the years 1583 to 9999, in which Jackson's calendar and ISO 8601
+	 * agree. A date outside that range is stored with a hint.
 	 */
 	private static final long FIRST_DATE = -12_212_553_600_000L;
 
@@ -133,7 +135,8 @@ final class Scalars {
 	}
 
 	/**
-	 * Return whether Jackson gives a value its class from the JSON alone.
+	 * Return whether Jackson deserializes a value with its original class without a type
+	 * hint, although the declared type is a supertype.
 	 */
 	static boolean isNatural(Object value, Class<?> declared) {
 		if (declared == Object.class || declared == Serializable.class || declared == Number.class) {
@@ -156,7 +159,8 @@ final class Scalars {
 	}
 
 	/**
-	 * Return whether neither the JSON nor a detail is certain to restore a value.
+	 * Return whether a value may not be restored exactly even with a type hint, such as a
+	 * calendar with a custom time zone.
 	 */
 	static boolean isIrregular(Object value) {
 		if (value instanceof Calendar calendar) {

@@ -98,8 +98,9 @@ class StateIntrospector extends LegacyStateIntrospector {
 	}
 
 	/**
-	 * Return the custom serializer of a property only if the property also has a custom
-	 * deserializer. That of a class is always returned.
+	 * Return the given custom serializer, or {@code null} if it is declared on a property
+	 * that has no custom deserializer, and is therefore assumed to be meant for web
+	 * output. A serializer that is declared on a class is always returned.
 	 */
 	private @Nullable Object unlessWebOnly(Annotated annotated, @Nullable Object serializer) {
 		return (annotated instanceof AnnotatedMember && !annotated.hasAnnotation(JsonDeserialize.class)) ? null

@@ -25,10 +25,10 @@ import io.processhub.store.NamedValues;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Finds the declared types of which no value can be stored, before there are any values.
- * A field of such a type works while it is {@code null}, so most findings are warnings.
- * An interface of the JDK in the state fields of a process, such as {@code Lock} or
- * {@code Supplier}, is an error.
+ * Checks a state type up front for fields whose declared type can never be stored. Such a
+ * field does no harm while it is {@code null}, so most findings are only warnings. It is
+ * an error if the state fields of a process contain a JDK interface such as {@code Lock}
+ * or {@code Supplier}.
  */
 final class StateTypeCheck {
 
@@ -117,7 +117,8 @@ final class StateTypeCheck {
 			return this.plans.mappers().modules().reads(type);
 		}
 		catch (RuntimeException ex) {
-			// A module that depends on a hub cannot be created yet
+			// Assume that no module reads the type. The modules cannot be created yet if
+			// one of them depends on a hub
 			return false;
 		}
 	}

@@ -104,7 +104,8 @@ record StoredDocument(byte[] json, byte @Nullable [] hints, boolean hintsAsMembe
 		}
 		int member = findMember(bytes, end);
 		if (member < 0) {
-			// An editor has ended the line with a carriage return
+			// There are no hints, so the carriage return is not a flag but part of a CRLF
+			// line ending that an editor has written
 			return new StoredDocument(bytes, null, false, enumNames, named, false);
 		}
 		byte[] json = Arrays.copyOf(bytes, (bytes[member - 1] == ',') ? member : member + 1);

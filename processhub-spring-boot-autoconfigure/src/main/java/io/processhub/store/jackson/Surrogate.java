@@ -16,7 +16,8 @@ import tools.jackson.databind.type.TypeFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * A record that is stored in place of a class of a library.
+ * Describes a record that is stored in place of a library class, such as Spring Data's
+ * {@code Page}, and the conversions between the two.
  *
  * @param type the interface or class that applications declare
  * @param implementations the classes that the record can represent

@@ -16,29 +16,34 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The information that the JSON of a value lacks: run-time classes, comparators and exact
- * values. It maps each hint to the JSON pointers of the parts that it applies to.
+ * The type hints of a value: the information that its JSON lacks, namely run-time
+ * classes, comparators and exact values. They are stored as a map from each hint to the
+ * JSON pointers of the parts that it applies to.
  * <p>
- * A hint is the name of a class, optionally followed by a space and a detail, or one of
- * {@link #NULL} and {@link #FILL}. The names of its wrappers precede the hint of a
- * container. Pointers have three extensions: {@code ~#2} is the value of the third member
- * of an object, {@code ~k2} is its key, whose hint is a whole document, and {@code ~v} is
- * the content of an {@code Optional}. This is a stored format.
+ * A hint is the name of a class, optionally followed by a space and a detail such as the
+ * name of a comparator, or one of {@link #NULL} and {@link #FILL}. The hint of a wrapped
+ * container begins with the names of its {@code ContainerWrapper} constants. Pointers
+ * have three extensions: {@code ~#2} is the value of the third member of an object,
+ * {@code ~k2} is its key, whose hint is a whole JSON document, and {@code ~v} is the
+ * content of an {@code Optional}. This is a persistence format.
  */
 final class TypeHints {
 
 	/**
-	 * The part is {@code null}, although its type reads {@code null} as an empty value.
+	 * The hint for a part that is {@code null}, although Jackson would read it as an
+	 * empty value such as {@code Optional.empty()}.
 	 */
 	static final String NULL = "null";
 
 	/**
-	 * The part is the content of a collection or map that its owner creates.
+	 * The hint for a collection or map whose elements must be added to the container that
+	 * the owning object creates.
 	 */
 	static final String FILL = "fill";
 
 	/**
-	 * The detail of a part that was written with the modules of the application.
+	 * The detail in the hint of a part that was written with the application's Jackson
+	 * modules.
 	 */
 	static final String MODULE = "module";
 
@@ -67,7 +72,7 @@ final class TypeHints {
 	}
 
 	/**
-	 * Parse a table into a tree that has the structure of the value.
+	 * Parse stored hints into a tree that has the structure of the value.
 	 */
 	static Node parse(byte[] json, JsonMapper mapper) {
 		Node root = new Node();

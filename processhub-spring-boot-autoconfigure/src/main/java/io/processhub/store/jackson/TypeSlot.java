@@ -13,8 +13,8 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.introspect.AnnotatedMember;
 
 /**
- * A place that has a declared type: a property, an element or the root of a value. It
- * caches one {@link Plan} for each class that has been found there.
+ * A place in a value that has a declared type: a property, an element or the root. It
+ * caches one {@link Plan} for each run-time class that has been found there.
  */
 final class TypeSlot {
 
@@ -49,7 +49,8 @@ final class TypeSlot {
 	}
 
 	/**
-	 * Return whether every value of the declared type is read back as it is.
+	 * Return whether every value of the declared type survives a round trip unchanged, so
+	 * that it need not be inspected.
 	 */
 	boolean isExact() {
 		return this.exact;

@@ -23,9 +23,10 @@ import io.processhub.store.StateSave;
 import io.processhub.store.jdbc.StateRows.Row;
 
 /**
- * Remembers the saves that the database has acknowledged most recently, to report rows
- * that have gone back in time. A standby that is promoted too early lacks the last
- * commits, so a limited number of saves is enough to notice the loss.
+ * Remembers the saves that the database has acknowledged most recently, in order to log
+ * an error if a row later lacks such a save. That happens when a standby database is
+ * promoted before it has received the last commits, so remembering a limited number of
+ * saves is enough to notice the loss.
  */
 final class AcknowledgedSaves {
 
@@ -34,8 +35,8 @@ final class AcknowledgedSaves {
 	private static final int CAPACITY = 1024;
 
 	/**
-	 * Shorter than the retention of tombstones, so that the regular deletion of a row is
-	 * not reported as a loss.
+	 * How long a save is remembered. This is shorter than the retention of tombstones, so
+	 * that the regular deletion of a row is not reported as a loss.
 	 */
 	private static final Duration MAX_AGE = Duration.ofDays(1);
 
@@ -86,15 +87,17 @@ final class AcknowledgedSaves {
 	}
 
 	/**
-	 * Forget the saves whose rows may have been deleted.
-	 * @param until the time of the most recent such save
+	 * Forget the saves up to the given time, because their rows may have been purged.
+	 * @param until the time, in epoch milliseconds
 	 */
 	synchronized void forgetUntil(long until) {
 		this.saves.values().removeIf((save) -> save.at() <= until);
 	}
 
 	/**
-	 * Return the lowest revision that the row for a save should have.
+	 * Return the revision of the last acknowledged save of the same process and epoch, or
+	 * {@code Long.MIN_VALUE} if none is remembered. A row with a lower revision has lost
+	 * that save.
 	 */
 	synchronized long lowestRevision(String hub, StateSave next) {
 		Save last = find(hub, next.id());
@@ -102,7 +105,8 @@ final class AcknowledgedSaves {
 	}
 
 	/**
-	 * Return the saves that a query must reflect if it begins after this call.
+	 * Return the remembered saves of the given processes. A query that begins after this
+	 * call must find these saves, or later ones, in the rows.
 	 * @return the saves by process id
 	 */
 	synchronized Map<String, Save> of(String hub, Collection<String> ids) {
@@ -122,7 +126,8 @@ final class AcknowledgedSaves {
 	}
 
 	/**
-	 * Log an error if rows lack their saves. Each lost save is reported once.
+	 * Log an error if the rows lack saves that the database has acknowledged. Each lost
+	 * save is reported once.
 	 * @param expected the result of {@link #of} before the rows were read
 	 * @param rows the rows by process id
 	 */

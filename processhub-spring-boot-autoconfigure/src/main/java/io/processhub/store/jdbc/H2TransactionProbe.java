@@ -23,8 +23,8 @@ final class H2TransactionProbe extends MarkerTransactionProbe {
 	}
 
 	/**
-	 * H2 keeps no record of rollbacks, so a rollback after a deadlock is taken for a
-	 * rollback to a savepoint.
+	 * Always assume a rollback to a savepoint. H2 keeps no record of rollbacks, so a
+	 * rollback after a deadlock cannot be distinguished from one to a savepoint.
 	 */
 	@Override
 	boolean hasRolledBackToSavepoint() {

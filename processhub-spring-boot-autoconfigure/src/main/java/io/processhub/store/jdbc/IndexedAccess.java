@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 final class IndexedAccess {
 
 	/**
-	 * A disabled plan type gets a very high cost, which would trigger JIT compilation.
-	 * JIT is therefore disabled too.
+	 * Disables sequential scans. PostgreSQL does that by giving them a very high cost,
+	 * which would trigger JIT compilation, so JIT is disabled too.
 	 */
 	private static final String BY_INDEX = "; SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
 

@@ -48,8 +48,9 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	 */
 	static JdbcMessageTransaction on(DataSource database, MessageRows rows, TransactionMarkers markers) {
 		DataSource bound = JdbcStoreTransaction.bound(database);
-		// Require a single transaction. With transactions on two data sources, the
-		// synchronizations would report the outcome of the inner one
+		// Require that the store's data source is the only one with a transaction. With
+		// transactions on two data sources, Spring's synchronization callbacks would
+		// report the outcome of the inner one
 		List<DataSource> open = TransactionSynchronizationManager.getResourceMap()
 			.keySet()
 			.stream()
@@ -84,7 +85,8 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	@Deprecated(forRemoval = true)
 	@SuppressWarnings("removal")
 	public void unlessCommitted(Runnable action) {
-		// The watch turns a silent rollback into a failed commit
+		// Start a TransactionWatch, which makes the commit fail if the database has
+		// silently rolled back
 		TransactionWatch.of(this.bound, this.markers).end();
 		TransactionEnd.unlessCommitted(action);
 	}
@@ -101,7 +103,8 @@ final class JdbcMessageTransaction implements MessageTransaction {
 		}
 
 		boolean hasTransaction() {
-			// The connection holder of a JPA transaction is neither marked as active nor
+			// isExistingTransaction() misses a JPA transaction, whose connection holder
+			// is not marked as active. Recognize it by a bound holder that is not
 			// synchronized
 			return isExistingTransaction(doGetTransaction()) || (TransactionSynchronizationManager
 				.getResource(obtainDataSource()) instanceof ConnectionHolder holder

@@ -14,15 +14,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link TransactionProbe} for a database that can end a transaction before its manager
- * does, and begin another one with the next statement: a deadlock rolls it back, and DDL
- * commits it implicitly. Both remove all savepoints, so the probe needs a row to
- * distinguish a rollback from an implicit commit.
+ * {@link TransactionProbe} for a database that can end a transaction before Spring's
+ * transaction manager does, and begin another one with the next statement: a deadlock
+ * rolls it back, and DDL commits it implicitly. Both remove all savepoints, so the probe
+ * needs a row to distinguish a rollback from an implicit commit.
  * <p>
- * The probe inserts a {@link TransactionMarkers marker}, counts each write of the store
- * in it, and deletes it before the commit. A marker that survives a rollback shows an
- * implicit commit. A marker that is missing or has a lower count shows a rollback, either
- * of the whole transaction or to a savepoint that Spring does not manage.
+ * The probe inserts a {@link TransactionMarkers marker row}, increments a counter in that
+ * row for each write of the store, and deletes the row before the commit. If the marker
+ * survives a rollback, there was an implicit commit. If the marker is missing or has a
+ * lower count than expected, there was a rollback, either of the whole transaction or to
+ * a savepoint that Spring does not manage.
  */
 abstract class MarkerTransactionProbe implements TransactionProbe {
 
@@ -35,21 +36,23 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 	final String id = TransactionMarkers.nextId();
 
 	/**
-	 * The count that the marker has unless the database has rolled back.
+	 * The write count that the marker row has unless the database has rolled back.
 	 */
 	private long writes = NO_MARKER;
 
 	private final Map<Object, Long> writesAtSavepoints = new IdentityHashMap<>();
 
 	/**
-	 * Whether the marker is older than all savepoints of the application.
+	 * Whether the marker was inserted when the transaction began, so that no rollback to
+	 * a savepoint can remove it.
 	 */
 	private boolean markedAtBegin;
 
 	private boolean written;
 
 	/**
-	 * Whether the marker is no longer maintained, because the commit is next.
+	 * Whether the marker is no longer updated, because the transaction is about to
+	 * complete or the connection is in auto-commit mode.
 	 */
 	private boolean finished;
 
@@ -62,21 +65,22 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 	}
 
 	/**
-	 * Count another write in the marker.
+	 * Increment the write count in the marker row, provided that it has the given value.
 	 * @return whether the marker exists, and had the given number of writes
 	 */
 	abstract boolean increment(long writes) throws SQLException;
 
 	/**
-	 * Prepare for {@link #hasRolledBackToSavepoint()}, because a marker is about to be
-	 * written that may be younger than a savepoint.
+	 * Record whatever {@link #hasRolledBackToSavepoint()} needs later. Called before the
+	 * marker is inserted in the middle of a transaction, when the application may already
+	 * have set a savepoint.
 	 */
 	void watchSavepoints() throws SQLException {
 	}
 
 	/**
-	 * Return whether a savepoint explains a rollback that has left nothing of the marker
-	 * in the open transaction.
+	 * Return whether the rollback that has undone all uncommitted changes to the marker
+	 * was a rollback to a savepoint, rather than of the whole transaction.
 	 */
 	abstract boolean hasRolledBackToSavepoint() throws SQLException;
 
@@ -127,7 +131,8 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 	}
 
 	/**
-	 * Continue from the count that a rollback to a savepoint has left in the marker.
+	 * Handle a marker whose write count is not the expected one: if a rollback to a
+	 * savepoint has lowered the count, continue from the lower count.
 	 * @throws SQLException if the whole transaction may have been rolled back
 	 */
 	private void followSavepointRollback() throws SQLException {
@@ -144,7 +149,8 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 		if (found == null) {
 			return !this.markedAtBegin && hasRolledBackToSavepoint();
 		}
-		// An uncommitted count cannot have survived a rollback of the whole transaction
+		// If the marker's write count differs from the committed one, uncommitted writes
+		// remain, so the transaction was not rolled back completely
 		return !found.equals(this.markers.findCommitted(this.id)) || hasRolledBackToSavepoint();
 	}
 
@@ -188,7 +194,8 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 			}
 		}
 		catch (SQLException ex) {
-			// The connection is lost, or Hibernate has released it
+			// The connection is lost, or Hibernate has released it, so look for the
+			// marker through another connection
 			return hasCommittedWrites();
 		}
 		if (committed != null) {

@@ -109,9 +109,10 @@ final class MessageQueues {
 	}
 
 	/**
-	 * Return the clauses that select the messages of one process. The process id is given
-	 * as a range: with an equality, the order would be that of the primary key, and
-	 * PostgreSQL would scan that whole index if it expects many messages for the process.
+	 * Return the clauses that select the messages of one process. The process id is
+	 * matched with {@code BETWEEN} rather than {@code =}. With {@code =}, PostgreSQL
+	 * could get the required order from the primary key, and would scan that whole index
+	 * if it expects many messages for the process.
 	 */
 	private String ofProcess(int phase, int limit) {
 		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "ID", limit);

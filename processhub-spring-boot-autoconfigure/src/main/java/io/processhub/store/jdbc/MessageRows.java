@@ -112,7 +112,8 @@ final class MessageRows {
 				jdbc.update(insert, row);
 			}
 			catch (DuplicateKeyException ex) {
-				// A message with the same idempotency key exists already
+				// Skip the message, because one with the same idempotency key exists
+				// already
 			}
 		}
 	}

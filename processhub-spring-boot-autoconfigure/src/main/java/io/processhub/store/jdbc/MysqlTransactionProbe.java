@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class MysqlTransactionProbe extends MarkerTransactionProbe {
 
 	/**
-	 * The counters from before the marker was inserted, unless that happened when the
-	 * transaction began.
+	 * The session's rollback counters from just before the marker was inserted, or
+	 * {@code null} if there is no marker yet or it was inserted when the transaction
+	 * began.
 	 */
 	private @Nullable RollbackCounters counters;
 
@@ -51,8 +52,9 @@ final class MysqlTransactionProbe extends MarkerTransactionProbe {
 	}
 
 	/**
-	 * A driver with failover reconnects after it has lost the reply to {@code COMMIT}.
-	 * The new session differs from the old one in that it has never inserted a row.
+	 * Confirm a reported rollback only if the connection still has its original session.
+	 * A driver with failover silently reconnects after it has lost the reply to
+	 * {@code COMMIT}, and the new session is recognized by never having inserted a row.
 	 */
 	@Override
 	public boolean confirmsRollback(TransactionOutcome reported) throws SQLException {

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link TransactionProbe} for PostgreSQL, at the cost of one statement per commit. After
  * a failed statement, PostgreSQL rejects all others and answers {@code COMMIT} with a
- * rollback, which its driver does not report. The statement that detects this also reads
- * the transaction id, so that the outcome can be looked up if the commit fails.
+ * rollback, which its driver does not report. The probe therefore runs a query before the
+ * commit, which fails in such a transaction. That query reads the transaction id, so that
+ * the outcome can be looked up if the commit fails.
  */
 final class PostgresqlTransactionProbe implements TransactionProbe {
 

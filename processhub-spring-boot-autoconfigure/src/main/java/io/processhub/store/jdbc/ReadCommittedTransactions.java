@@ -79,9 +79,11 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	}
 
 	/**
-	 * Run a transaction that takes its locks with a single kind of {@code UPDATE}. Where
-	 * possible, that statement applies the settings itself, which saves a round trip.
-	 * @param update receives the text to append to its {@code WHERE} clause
+	 * Run a transaction in which only one (batched) {@code UPDATE} statement takes locks.
+	 * Where possible, that statement sets PostgreSQL's idle timeout itself, which saves
+	 * the round trip for a separate {@code SET LOCAL}.
+	 * @param update runs the statement, and receives the text to append to its
+	 * {@code WHERE} clause
 	 */
 	<T> T update(Function<String, T> update) {
 		if (!isPostgresql() || !this.readCommitted) {

@@ -72,8 +72,9 @@ final class RemovedRows {
 	}
 
 	/**
-	 * Set {@code WAKE_AT} in the rows that nodes of the first release have removed
-	 * without setting it. Such nodes may still be running.
+	 * Set {@code WAKE_AT} in the rows of removed processes that lack it. Nodes of the
+	 * first release do not set it when they remove a process, and such nodes may still be
+	 * running.
 	 * @return whether there were any such rows
 	 */
 	private boolean backfillWakeAt(String hub) {

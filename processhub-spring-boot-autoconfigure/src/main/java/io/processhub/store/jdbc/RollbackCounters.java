@@ -19,17 +19,18 @@ import java.util.stream.Stream;
 
 /**
  * The status counters of a MySQL or MariaDB session that distinguish a rollback to a
- * savepoint from a rollback of the whole transaction after a conflict.
+ * savepoint from a rollback of the whole transaction after a conflict, such as a
+ * deadlock.
  * <p>
  * The server counts a rollback once for each participant of the transaction, that is, for
- * InnoDB and for the binary log if it is enabled. A failed statement counts at most once
- * for each of them. A conflict in InnoDB counts more, because it rolls back the statement
- * and then the transaction.
+ * InnoDB and for the binary log if it is enabled. A failed statement raises
+ * {@code fullRollbacks} by at most one for each participant. A conflict in InnoDB raises
+ * it by more, because it rolls back the statement and then the transaction.
  * <p>
  * A rollback to a savepoint counts as a full rollback for a participant that has joined
  * the transaction after the savepoint. Together with a failed statement, it leaves the
- * same session counters as a conflict. That case is accepted only if the server has had
- * no conflict at all.
+ * same session counters as a conflict. In that ambiguous case, a rollback to a savepoint
+ * is assumed only if no session of the server has had a conflict in the meantime.
  *
  * @param savepointStatements the number of {@code ROLLBACK TO SAVEPOINT} statements,
  * including those that have failed
@@ -44,7 +45,8 @@ record RollbackCounters(long savepointStatements, long partialRollbacks, long fu
 			+ "'Handler_savepoint_rollback', 'Handler_rollback', 'Innodb_deadlocks', 'Innodb_row_lock_waits')";
 
 	/**
-	 * The settings with which a transaction can be rolled back without a deadlock.
+	 * The server settings that, if enabled, let the server roll back a whole transaction
+	 * without a deadlock.
 	 */
 	private static final List<String> OTHER_CONFLICTS = List.of("innodb_snapshot_isolation",
 			"innodb_rollback_on_timeout", "wsrep_on");
@@ -63,8 +65,8 @@ record RollbackCounters(long savepointStatements, long partialRollbacks, long fu
 	}
 
 	/**
-	 * Return counters that disregard one further rollback to a savepoint, because its
-	 * effect is known.
+	 * Return a copy that already counts one more rollback to a savepoint. Used for a
+	 * rollback that Spring has reported, so that only unreported ones are detected later.
 	 */
 	RollbackCounters withKnownSavepointRollback() {
 		return new RollbackCounters(this.savepointStatements + 1, this.partialRollbacks, this.fullRollbacks,

@@ -45,8 +45,9 @@ final class RowsById {
 	}
 
 	/**
-	 * Return the table for a query that locks rows. MySQL may otherwise scan the whole
-	 * table, and wait for each row that another transaction has locked.
+	 * Return the table name for a query that locks rows, with an index hint on MySQL and
+	 * MariaDB. Without the hint, they may scan the whole table, and wait for each row
+	 * that another transaction has locked.
 	 */
 	static String forLocking(JdbcTemplate jdbc, String table) {
 		return switch (StoreTemplate.product(jdbc)) {

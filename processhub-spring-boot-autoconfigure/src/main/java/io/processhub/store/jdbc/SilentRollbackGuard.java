@@ -21,13 +21,15 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Makes the commit of a transaction fail if the database has already rolled it back,
- * which an application that has caught the exception of a statement does not notice.
+ * Makes the commit of a transaction fail if the database has already rolled it back. An
+ * application that catches the exception of a failed statement would otherwise not notice
+ * such a rollback.
  * <p>
- * The check runs in {@link #beforeCompletion()}, because that follows all
- * {@code beforeCommit} callbacks and is also invoked on a synchronization that one of
- * them has registered. An exception would be ignored there, so the transaction is marked
- * as rollback-only, and its manager throws an {@link UnexpectedRollbackException}.
+ * The check runs in {@link #beforeCompletion()}, because Spring calls that method after
+ * all {@code beforeCommit} callbacks, even on a synchronization that one of those
+ * callbacks has registered. Spring ignores exceptions from that method, so the
+ * transaction is marked as rollback-only instead, and its manager throws an
+ * {@link UnexpectedRollbackException}.
  */
 final class SilentRollbackGuard implements TransactionSynchronization {
 
@@ -80,7 +82,8 @@ final class SilentRollbackGuard implements TransactionSynchronization {
 	}
 
 	/**
-	 * Check the transaction, and roll back the remainder of it if it is not intact.
+	 * Check whether the database has already rolled the transaction back. If the check
+	 * fails, also roll back the statements that have run since.
 	 */
 	void check() {
 		this.checked = true;

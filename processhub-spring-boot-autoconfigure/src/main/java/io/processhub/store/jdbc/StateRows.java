@@ -45,8 +45,9 @@ final class StateRows {
 	}
 
 	/**
-	 * Check that the rows of the given processes still contain the saves of this node,
-	 * before they are changed in a way that would hide a loss.
+	 * Log an error if the rows of the given processes have lost saves that the database
+	 * had acknowledged to this node. Called before a change to the rows that would hide
+	 * such a loss.
 	 */
 	void verify(JdbcTemplate jdbc, String hub, Collection<String> ids) {
 		read(jdbc, hub, this.acknowledged.of(hub, ids).keySet(), false);
@@ -103,8 +104,8 @@ final class StateRows {
 
 	/**
 	 * Save state.
-	 * @param checked whether a row that has lost acknowledged saves is read, and thereby
-	 * reported, before it is overwritten
+	 * @param checked whether to detect rows that have lost acknowledged saves. Such a row
+	 * is read, which logs the loss, before it is overwritten
 	 */
 	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
 			boolean checked) {

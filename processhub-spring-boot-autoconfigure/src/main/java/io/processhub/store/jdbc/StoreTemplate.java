@@ -58,7 +58,8 @@ final class StoreTemplate extends JdbcTemplate {
 	private static final String DUPLICATE_PREPARED_STATEMENT = "42P05";
 
 	/**
-	 * Batches up to this number of bytes are assumed to fit into any packet.
+	 * The size in bytes up to which a batch is assumed to fit into the
+	 * {@code max_allowed_packet} of any MySQL or MariaDB server.
 	 */
 	private static final int SAFE_PACKET_SIZE = 512 * 1024;
 

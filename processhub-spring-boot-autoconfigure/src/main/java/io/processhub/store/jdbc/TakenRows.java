@@ -61,9 +61,10 @@ final class TakenRows {
 		long now = this.clock.millis();
 		this.states.verify(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList());
 		Map<String, StateSave> copies = newerCopies(hub, requests);
-		// The revision is kept if the epoch does not change, because only the revision
-		// then rejects a late save. REVISION is assigned before EPOCH, because MySQL
-		// would otherwise compare with the new epoch
+		// If the epoch stays the same, keep the revision, because only the revision can
+		// then reject a late save. Otherwise negate it, which marks the state as saved
+		// under an earlier epoch. REVISION is assigned before EPOCH, because MySQL would
+		// otherwise compare with the new epoch
 		this.jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNNING
 						+ ", REVISION = CASE WHEN EPOCH = ? THEN REVISION ELSE -ABS(REVISION) END, "
@@ -91,8 +92,8 @@ final class TakenRows {
 			Row row = rows.get(request.id());
 			boolean removed = row != null && row.phase() == JdbcProcessStore.REMOVED;
 			if (request.cause() == TakeCause.WOKEN && (row == null || removed)) {
-				// Add a tombstone, so that a failover to another node cannot bring the
-				// process back either
+				// The process was removed while it was passivated. Add a tombstone, so
+				// that a failover to another node cannot bring it back either
 				ended.put(request.id(), request.incarnation());
 				results.put(request.id(), new TakeResult(0, true, null));
 				continue;

@@ -32,7 +32,7 @@ final class Tombstones {
 	private final int phase;
 
 	/**
-	 * Create the tombstones of a table.
+	 * Create an accessor for the tombstone rows in the given table.
 	 * @param phase the {@code PHASE} value of removed processes
 	 */
 	Tombstones(JdbcTemplate jdbc, String table, int phase) {

@@ -16,7 +16,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Reports the outcome of the writes that follow in the current Spring transaction.
+ * Reports whether the writes that are made from a certain point on in the current Spring
+ * transaction are committed.
  *
  * @since 0.1.0
  */

@@ -30,14 +30,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class TransactionMarkers {
 
 	/**
-	 * No hub id and no process id begins with a blank.
+	 * The hub id of marker rows, and the prefix of their process ids. It cannot collide
+	 * with a real id, because no hub id and no process id begins with a blank.
 	 */
 	private static final String HUB = " transaction";
 
 	private static final String BY_ID = " WHERE PROCESS_ID = ? AND HUB_ID = '" + HUB + "'";
 
 	/**
-	 * Longer than any transaction lasts.
+	 * The age at which a marker counts as abandoned, which is longer than any transaction
+	 * lasts.
 	 */
 	private static final Duration MAX_AGE = Duration.ofDays(1);
 
@@ -55,8 +57,8 @@ final class TransactionMarkers {
 	private final Clock clock;
 
 	/**
-	 * Create the markers of a table.
-	 * @param database the store's own connections
+	 * Create an accessor for the marker rows in the given table.
+	 * @param database the data source for the store's own connections
 	 */
 	TransactionMarkers(DataSource database, String table, Clock clock) {
 		this.database = database;
@@ -83,7 +85,7 @@ final class TransactionMarkers {
 	}
 
 	/**
-	 * Count another write.
+	 * Increment the write count of a marker, provided that it has the given value.
 	 * @return whether the marker exists, and had the given number of writes
 	 */
 	boolean increment(Connection connection, String id, long writes) throws SQLException {
@@ -92,9 +94,10 @@ final class TransactionMarkers {
 	}
 
 	/**
-	 * Count another write on MySQL or MariaDB. An update that finds no row would lock the
-	 * gap in which other transactions insert their markers, so a missing marker is
-	 * inserted and deleted instead.
+	 * Increment the write count of a marker on MySQL or MariaDB. An {@code UPDATE} that
+	 * finds no row would take a gap lock, and block other transactions that insert their
+	 * markers. This method therefore uses an upsert, and deletes the placeholder row that
+	 * the upsert inserts if the marker is missing.
 	 * @see #increment(Connection, String, long)
 	 */
 	boolean incrementWithoutGapLock(Connection connection, String id, long writes) throws SQLException {
@@ -128,7 +131,8 @@ final class TransactionMarkers {
 	}
 
 	/**
-	 * Look for a marker from outside of its transaction.
+	 * Read the write count of a marker through another connection, which sees the marker
+	 * only if it has been committed.
 	 * @see #find(Connection, String)
 	 */
 	@Nullable Long findCommitted(String id) throws SQLException {

@@ -9,8 +9,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Queries a database about the status of one transaction. The default methods are for
- * databases that offer no way to do so.
+ * Queries a database about the status of one transaction, to detect rollbacks and commits
+ * that the transaction manager does not know of. The default methods are for databases
+ * that cannot be queried for that.
  */
 interface TransactionProbe {
 
@@ -22,8 +23,8 @@ interface TransactionProbe {
 	}
 
 	/**
-	 * Called before the store writes in the transaction. Starts the observation, unless
-	 * {@link #begin()} has.
+	 * Called before each write of the store in the transaction. Starts observing the
+	 * transaction, unless {@link #begin()} has already done so.
 	 * @throws SQLException if the database has rolled the transaction back
 	 */
 	default void beforeWrite() throws SQLException {
@@ -44,9 +45,9 @@ interface TransactionProbe {
 	}
 
 	/**
-	 * Return whether the database confirms that a transaction which was not reported as
-	 * committed has been rolled back. Called after the connection has accepted a
-	 * rollback, which proves that it works.
+	 * Return whether the database confirms that the transaction was rolled back. Called
+	 * if the transaction manager has not reported a commit, and only after a rollback on
+	 * the connection has succeeded, which proves that the connection still works.
 	 * @param reported the outcome according to the transaction manager
 	 */
 	default boolean confirmsRollback(TransactionOutcome reported) throws SQLException {
@@ -54,8 +55,8 @@ interface TransactionProbe {
 	}
 
 	/**
-	 * Return whether an implicit commit has included writes of the store, while the
-	 * transaction is still open.
+	 * Return whether the database has implicitly committed writes of the store, for
+	 * example because of a DDL statement. Called before the transaction has completed.
 	 */
 	default boolean hasCommittedWrites() throws SQLException {
 		return false;
@@ -70,9 +71,9 @@ interface TransactionProbe {
 	}
 
 	/**
-	 * Start to probe the transaction of a connection. A failure is reported by
-	 * {@link #verify()}, so that the transaction still gets an outcome, which is a
-	 * rollback.
+	 * Create the probe for the transaction of a connection. If that fails, the returned
+	 * probe throws the failure from {@link #verify()}, so that the transaction is rolled
+	 * back and its outcome is known.
 	 */
 	static TransactionProbe start(Connection connection, TransactionMarkers markers) {
 		try {

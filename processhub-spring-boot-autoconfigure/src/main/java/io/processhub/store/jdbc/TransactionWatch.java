@@ -40,7 +40,7 @@ final class TransactionWatch implements TransactionSynchronization {
 	private final Connection connection;
 
 	/**
-	 * The connection of the driver, which stays open when a pool gets its proxy back.
+	 * The physical connection, which stays open when the pool's proxy is closed.
 	 */
 	private final Connection driverConnection;
 
@@ -97,7 +97,7 @@ final class TransactionWatch implements TransactionSynchronization {
 	}
 
 	/**
-	 * Return the outcome of the writes that follow.
+	 * Return whether the writes that are made after this call will be committed.
 	 * @return completes as {@link TransactionEnd#next()} does
 	 */
 	CompletionStage<Boolean> end() {
@@ -139,7 +139,8 @@ final class TransactionWatch implements TransactionSynchronization {
 	}
 
 	/**
-	 * The outcome is determined before other synchronizations ask for it.
+	 * Run first, so that the outcome is determined before other synchronizations ask for
+	 * it.
 	 */
 	@Override
 	public int getOrder() {
@@ -159,7 +160,8 @@ final class TransactionWatch implements TransactionSynchronization {
 	@Override
 	public void afterCommit() {
 		this.committed = true;
-		// Writes of other afterCommit callbacks belong to a new database transaction
+		// Unbind this watch now, because the writes of other afterCommit callbacks belong
+		// to a new database transaction and need their own watch
 		TransactionSynchronizationManager.unbindResourceIfPossible(this.key);
 	}
 
@@ -187,8 +189,9 @@ final class TransactionWatch implements TransactionSynchronization {
 	}
 
 	/**
-	 * Commit the writes of an {@code afterCommit} callback, in which the transaction
-	 * still appears to be active.
+	 * Commit the writes that an {@code afterCommit} callback has made. Spring's
+	 * transaction still appears to be active in such a callback, but has already been
+	 * committed.
 	 */
 	private TransactionOutcome commitLateWrites() throws SQLException {
 		if (!this.connection.getAutoCommit()) {
@@ -203,7 +206,9 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private boolean isRolledBack(TransactionOutcome reported) throws SQLException {
 		if (this.connection.isClosed()) {
-			// Hibernate can be configured to release the connection with the transaction
+			// Hibernate may release the connection when the transaction ends, so it
+			// cannot be probed. Trust a reported rollback if no commit was requested and
+			// the physical connection is still open
 			return reported == TransactionOutcome.ROLLED_BACK && !this.silentRollback.isCommitRequested()
 					&& !this.driverConnection.isClosed();
 		}
@@ -223,7 +228,9 @@ final class TransactionWatch implements TransactionSynchronization {
 	}
 
 	/**
-	 * Distinguishes a transaction from one that it has suspended.
+	 * The resource key under which a watch is bound to the thread. It contains the
+	 * connection holder, so that a suspended transaction and the current one have
+	 * separate watches.
 	 */
 	private record Key(ConnectionHolder holder) {
 	}

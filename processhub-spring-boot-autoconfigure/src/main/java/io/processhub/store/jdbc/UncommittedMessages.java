@@ -17,8 +17,9 @@ import io.processhub.store.NewMessage;
 /**
  * The messages that a transaction of the application has inserted. Messages are delivered
  * in the order of their ids, which are assigned by the insert. While the transaction is
- * suspended, its thread can commit other messages with higher ids. Its own messages then
- * get new ids before it commits, so that they are delivered in the order of the commits.
+ * suspended, its thread can commit other messages with higher ids. A transaction that was
+ * suspended therefore reinserts its messages with new ids before it commits, so that all
+ * messages are delivered in the order of the commits.
  */
 final class UncommittedMessages implements TransactionSynchronization {
 
@@ -74,7 +75,8 @@ final class UncommittedMessages implements TransactionSynchronization {
 
 	@Override
 	public void beforeCommit(boolean readOnly) {
-		// A copy of a message that is already committed could be delivered a second time
+		// Do not reinsert after an implicit commit: the committed messages may have been
+		// delivered already, and their copies would be delivered again
 		if (this.suspended && !this.transaction.hasCommittedWrites()) {
 			this.inserted.forEach((row) -> this.rows.reinsert(this.jdbc, row.hub(), row.id()));
 		}
