@@ -33,7 +33,7 @@ final class DefaultMethods {
 	 */
 	@SuppressWarnings("unchecked")
 	static <R> CompletableFuture<R> expect(CompletableFuture<Object> reply, Class<R> type) {
-		Assert.notNull(type, "'answerType' must not be null");
+		Assert.notNull(type, "'replyType' must not be null");
 		return reply.thenApply(((Class<R>) ClassUtils.resolvePrimitiveIfNecessary(type))::cast);
 	}
 

@@ -74,13 +74,13 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode,
 
 	@Override
 	public <R> CompletableFuture<R> call(Object message, Class<R> replyType) {
-		Assert.notNull(replyType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'replyType' must not be null");
 		return call(this.target, message, replyType);
 	}
 
 	@Override
 	public <R> CompletableFuture<R> call(Object message, Class<R> replyType, Duration timeout) {
-		Assert.notNull(replyType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'replyType' must not be null");
 		Assert.notNull(timeout, "'timeout' must not be null");
 		return call(this.target.withAddress(this.target.address().withTimeout(timeout)), message, replyType);
 	}

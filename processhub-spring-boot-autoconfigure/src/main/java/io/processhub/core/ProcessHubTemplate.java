@@ -136,7 +136,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	@SuppressWarnings("unchecked")
 	public <R> CompletableFuture<R> call(String id, Object message, Class<R> replyType) {
 		check(id, message);
-		Assert.notNull(replyType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'replyType' must not be null");
 		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(id, message, replyType, null);
 	}
 
@@ -144,7 +144,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	@SuppressWarnings("unchecked")
 	public <R> CompletableFuture<R> call(String id, Object message, Class<R> replyType, Duration timeout) {
 		check(id, message);
-		Assert.notNull(replyType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'replyType' must not be null");
 		Assert.notNull(timeout, "'timeout' must not be null");
 		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(id, message, replyType, timeout);
 	}
@@ -160,7 +160,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	@SuppressWarnings("unchecked")
 	public <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType, Duration timeout) {
 		check(spec, message);
-		Assert.notNull(replyType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'replyType' must not be null");
 		Assert.notNull(timeout, "'timeout' must not be null");
 		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(spec, message, replyType, timeout);
 	}
@@ -169,7 +169,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	@SuppressWarnings("unchecked")
 	public <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType) {
 		check(spec, message);
-		Assert.notNull(replyType, "'answerType' must not be null");
+		Assert.notNull(replyType, "'replyType' must not be null");
 		return (CompletableFuture<R>) (CompletableFuture<?>) this.engine.call(spec, message, replyType, null);
 	}
 

@@ -278,7 +278,7 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Replace the spec of a process, reassign the process to its current node under a new
+	 * Replace the spec of a process, reassign the process to the given node under a new
 	 * epoch, and drop its additional replicas. Succeeds if the record has the expected
 	 * epoch.
 	 *

@@ -37,13 +37,13 @@ final class TestWatch {
 
 	/**
 	 * Create a new {@code TestWatch}.
-	 * @param hangTimeoutNanos how long to wait for a busy handler before assuming that it
+	 * @param hangTimeout how long to wait for a busy handler before assuming that it
 	 * hangs, as a {@link Duration}
 	 */
-	TestWatch(ManualTime time, TaskTracker work, Duration hangTimeoutNanos) {
+	TestWatch(ManualTime time, TaskTracker work, Duration hangTimeout) {
 		this.time = time;
 		this.work = work;
-		this.hangTimeoutNanos = hangTimeoutNanos.toNanos();
+		this.hangTimeoutNanos = hangTimeout.toNanos();
 	}
 
 	/**

@@ -106,7 +106,7 @@ class DeadlockRecoveryTests {
 		this.cluster.advance(Duration.ofSeconds(57));
 		assertThat(first.hub.isRebalancing()).isTrue();
 		this.cluster.advance(Duration.ofSeconds(4));
-		assertThat(output).contains("goes on without waiting for the move of").contains("has not answered for PT1M");
+		assertThat(output).contains("continues without waiting for the move of").contains("has not responded for PT1M");
 		assertThat(first.hub.isRebalancing()).isFalse();
 		this.cluster.release();
 		this.cluster.advance(Duration.ofSeconds(30));

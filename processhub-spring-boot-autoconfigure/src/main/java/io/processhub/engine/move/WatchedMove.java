@@ -124,8 +124,8 @@ final class WatchedMove implements MigrationStrategy.Move {
 			scheduleCheck(this.limit, result);
 		}
 		else {
-			logger.warn(("Hub '%s' goes on without waiting for the move of %d processes to %s: the directory has not "
-					+ "answered for %s")
+			logger.warn(("Hub '%s' continues without waiting for the move of %d processes to %s: the directory has not "
+					+ "responded for %s")
 				.formatted(this.context.hubId(), this.batch.size(), this.batch.target(), this.limit));
 			result
 				.completeExceptionally(new IllegalStateException("Timed out waiting for the directory during a move"));

@@ -35,7 +35,7 @@
  * the newest holder set.
  * <p>
  * The state of a stopped process is void because the directory remembers the removal of
- * its incarnation. Deleting a register only frees memory ({@code RegisterMaintenance}).
+ * its incarnation. Deleting a register only frees memory ({@code RegisterCleaner}).
  */
 @NullMarked
 package io.processhub.engine.replication;
