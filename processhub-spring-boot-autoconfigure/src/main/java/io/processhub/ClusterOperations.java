@@ -84,16 +84,17 @@ public interface ClusterOperations {
 	 * @return whether the placement of processes is changing
 	 */
 	default boolean isRebalancing() {
-		// Delegate to the deprecated method, because existing implementations provide
-		// only that one
+		// Delegate to the deprecated isLocked(), because implementations that predate
+		// isRebalancing() implement only isLocked()
 		return isLocked();
 	}
 
 	/**
-	 * Return whether this node is currently moving processes or taking them over.
+	 * Return whether this node is currently moving processes or taking them over from a
+	 * lost node.
 	 * @return the same as {@link #isRebalancing()}
-	 * @deprecated in favor of {@link #isRebalancing()}, because no operation is locked
-	 * out
+	 * @deprecated in favor of {@link #isRebalancing()}. The name is misleading, because
+	 * the hub remains usable while processes move
 	 */
 	@Deprecated(since = "0.1.0")
 	boolean isLocked();
@@ -114,22 +115,25 @@ public interface ClusterOperations {
 	int requiredNodes();
 
 	/**
-	 * Make all nodes forget the absent nodes, so that quorum strategies count only the
-	 * current members. Use this only when nodes are permanently gone: during a network
-	 * partition, it allows both sides to run. {@code CLUSTER} processes that are waiting
-	 * for state on the absent nodes continue without that state.
+	 * Accept the current members as the whole cluster, so that lost nodes no longer count
+	 * when the quorum is calculated. Use this only when those nodes are permanently gone:
+	 * during a network partition, it allows both sides to run.
+	 * <p>
+	 * A process with {@code durable = CLUSTER} waits while its newest state is on
+	 * unreachable nodes. After the reset, such a process continues with the newest state
+	 * that is left, which may be older or empty.
 	 * @return a future that completes when all nodes have been notified
 	 * @throws HubNotRunningException if the hub is not running on this node
 	 */
 	CompletableFuture<Void> resetQuorum();
 
 	/**
-	 * Move the processes of the hub, on all nodes, to the nodes that the distribution
-	 * strategy selects for them.
-	 * @return a future that completes when every node has finished its moves. It fails
-	 * instead, also after all moves have finished, with
-	 * {@link ProcessUnavailableException} if processes could not move because their state
-	 * {@linkplain QueryOperations#stateProblems() cannot be handed over}
+	 * Move each process of the hub to the node that the distribution strategy selects for
+	 * it. This applies to the processes on all nodes.
+	 * @return a future that completes when every node has finished its moves. If some
+	 * processes had to stay because their state
+	 * {@linkplain QueryOperations#stateProblems() cannot be handed over}, the others
+	 * still move, and the future then fails with {@link ProcessUnavailableException}
 	 */
 	CompletableFuture<Void> rebalance();
 

@@ -38,8 +38,9 @@ final class DefaultMethods {
 	}
 
 	/**
-	 * Start a process unless it exists. The given object must also implement
-	 * {@link LifecycleOperations}, as every {@link ProcessHubOperations} does.
+	 * Start a process unless it exists.
+	 * @param messaging the object whose default method was called. It must also implement
+	 * {@link LifecycleOperations}, as every {@link ProcessHubOperations} does
 	 */
 	static CompletionStage<StartResult> startIfAbsent(MessagingOperations messaging, ProcessSpec spec,
 			StartOptions options) {

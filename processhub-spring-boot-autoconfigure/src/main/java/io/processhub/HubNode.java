@@ -11,8 +11,9 @@ package io.processhub;
  *
  * @param id the unique id of the node, which is generated at startup. It changes when the
  * node restarts, but not after a network partition
- * @param name the human-readable name of the node, which determines the processes that
- * are placed on it
+ * @param name the human-readable name of the node ({@code processhub.node-name}). The
+ * placement of processes is based on this name, so it should be unique and stay the same
+ * after a restart
  * @since 0.1.0
  */
 public record HubNode(String id, String name) {

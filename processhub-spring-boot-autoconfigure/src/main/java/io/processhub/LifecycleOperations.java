@@ -14,9 +14,10 @@ import java.util.concurrent.CompletableFuture;
  * Starts and stops the processes of a hub. Part of {@link ProcessHubOperations}.
  * Implementations are thread-safe.
  * <p>
- * A request to start or stop processes is either rejected as a whole, with an exception
- * and before anything has changed, or carried out. In the second case, the result lists
- * the processes that succeeded and has an error for each of the others.
+ * A request can start or stop several processes. If the hub rejects the request as a
+ * whole, the caller gets an exception and nothing has changed. Otherwise the caller gets
+ * a result, which lists the processes that succeeded and has an error for each of the
+ * others.
  *
  * @since 0.1.0
  */

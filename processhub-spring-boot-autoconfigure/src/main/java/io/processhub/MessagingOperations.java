@@ -53,10 +53,12 @@ public interface MessagingOperations {
 	 * passed by reference. The handler does not see state that is bound to the calling
 	 * thread, such as a transaction.
 	 * <p>
-	 * Stages that depend on the reply run on the worker threads of the hub and may block.
-	 * A handler may wait for the reply of another process. If that would deadlock,
-	 * because the handler waits for its own process or for a process on this node that is
-	 * in turn waiting for the handler, the call fails immediately with a
+	 * Callbacks that are attached to the returned future run on the worker threads of the
+	 * hub and may block.
+	 * <p>
+	 * A handler may wait for the reply of another process. It would deadlock if it waited
+	 * for its own process, or for a process on this node that is in turn waiting for the
+	 * handler. In both cases the call fails immediately with a
 	 * {@link CallTimeoutException}.
 	 * @param <R> the type of the reply
 	 * @param id the process id
@@ -275,11 +277,13 @@ public interface MessagingOperations {
 
 	/**
 	 * Return a proxy whose {@code void} methods
-	 * {@linkplain #send(String, Object, SendOptions) send durable messages}. Each method
-	 * blocks until its message is committed, except inside a transaction or a handler of
-	 * a stored process, where the message is committed later together with that
-	 * transaction or the state of that process. Methods that return a value throw an
-	 * {@link UnsupportedOperationException}.
+	 * {@linkplain #send(String, Object, SendOptions) send durable messages}. Methods that
+	 * return a value throw an {@link UnsupportedOperationException}.
+	 * <p>
+	 * A method normally blocks until its message is committed to the database. Inside a
+	 * transaction, it does not wait, and the message is committed with that transaction.
+	 * Likewise, in a handler of a process with {@code durable = STORE}, the message is
+	 * committed later with the state of that process.
 	 * @param <T> the type of the interface
 	 * @param type an interface of the process
 	 * @param id the process id

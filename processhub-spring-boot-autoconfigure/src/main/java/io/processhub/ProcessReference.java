@@ -87,8 +87,9 @@ public interface ProcessReference {
 	void send(Object message);
 
 	/**
-	 * Return a {@linkplain MessagingOperations#client(Class, String) client} for the
-	 * process that has the options of this reference.
+	 * Return a {@linkplain MessagingOperations#client(Class, String) client} that calls
+	 * the process through the given interface. The client uses the options of this
+	 * reference, such as its timeout.
 	 * @param <T> the type of the interface
 	 * @param type an interface that the process class implements
 	 * @return the client
@@ -148,9 +149,12 @@ public interface ProcessReference {
 	 * Return a reference that sends
 	 * {@linkplain MessagingOperations#send(String, Object, SendOptions) durable
 	 * messages}, both from {@link #send(Object)} and from the {@code void} methods of its
-	 * clients. Sending blocks until the message is committed, except inside a transaction
-	 * or a handler of a stored process, where the message is committed later together
-	 * with that transaction or the state of that process.
+	 * clients.
+	 * <p>
+	 * Sending normally blocks until the message is committed to the database. Inside a
+	 * transaction, it does not wait, and the message is committed with that transaction.
+	 * Likewise, in a handler of a process with {@code durable = STORE}, the message is
+	 * committed later with the state of that process.
 	 * <p>
 	 * A durable message has no reply, so calls and client methods that return a value
 	 * throw an {@link UnsupportedOperationException}. A durable reference cannot itself

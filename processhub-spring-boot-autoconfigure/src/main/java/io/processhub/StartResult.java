@@ -38,7 +38,8 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	}
 
 	/**
-	 * Create a result without {@linkplain #withdrawn() withdrawn} processes.
+	 * Create a result in which {@link #withdrawn()}, the set of processes that were
+	 * stopped again by a rollback, is empty.
 	 * @param hub the id of the hub
 	 * @param status the overall result
 	 * @param started references to the started instances, by process id and node

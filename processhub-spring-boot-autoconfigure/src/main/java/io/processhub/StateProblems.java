@@ -11,7 +11,8 @@ import java.util.TreeMap;
 
 /**
  * The processes of one node whose state cannot be handed over to another node. Such a
- * process is moved only if the move cannot be postponed.
+ * process normally stays on its node, even during a drain or a rebalance. If it has to
+ * move anyway, for example because its node shuts down, its current state may be lost.
  *
  * @param unserializable the number of processes whose state this node cannot serialize or
  * read back. Their changes are lost when this node stops

@@ -22,8 +22,9 @@ import java.util.concurrent.CompletableFuture;
 public interface StoreOperations {
 
 	/**
-	 * Query the database for stored processes, both active and passivated, ordered by id
-	 * in the collation of the database. No process is activated.
+	 * Query the database for the processes that it stores ({@code durable = STORE}), both
+	 * active and passivated. They are ordered by id, according to the collation of the
+	 * database. The query does not activate passivated processes.
 	 * @param query the filter and the page to return
 	 * @return a future of the page, which is empty if no process type is stored
 	 */
@@ -63,8 +64,8 @@ public interface StoreOperations {
 	}
 
 	/**
-	 * Delete a durable message together with its idempotency key. A message that is
-	 * already due may still be handled.
+	 * Delete a durable message together with its idempotency key. If the message is
+	 * already due, its process may still handle it despite the deletion.
 	 * @param messageId the {@linkplain MessageInfo#id() id of the message}
 	 * @return a future of whether such a message existed
 	 */
@@ -73,11 +74,12 @@ public interface StoreOperations {
 	}
 
 	/**
-	 * Return how long requests of this node have been waiting for the process store.
-	 * Reads and writes are measured separately and the longer wait is returned, so
-	 * successful reads do not hide blocked writes.
-	 * @return the time since the last successful request or since a request began to
-	 * wait, whichever is shorter; zero if no request is waiting or the hub has no store
+	 * Return how long this node has been waiting for the process store without a
+	 * successful response. The time is counted from the last successful request or, if
+	 * the node has been idle since then, from the first request after that. Reads and
+	 * writes are measured separately and the longer wait is returned, so successful reads
+	 * do not hide blocked writes.
+	 * @return the waiting time; zero if no request is waiting or the hub has no store
 	 */
 	default Duration storeLag() {
 		return Duration.ZERO;

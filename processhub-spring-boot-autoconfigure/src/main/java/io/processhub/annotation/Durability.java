@@ -35,11 +35,13 @@ public enum Durability {
 
 	/**
 	 * Changed state is backed up to other cluster members every second, and the process
-	 * resumes from the last backup. No periodic backups are taken of a
-	 * {@link io.processhub.process.HubRunnable} or of a
-	 * {@link io.processhub.process.ConflictAware} process. For the latter, merging an
-	 * instance that resumed from a backup with the original instance would apply the
-	 * backed-up changes twice. State is lost when all members stop.
+	 * resumes from the last backup. State is lost when all members stop.
+	 * <p>
+	 * No periodic backups are taken of a {@link io.processhub.process.HubRunnable} or of
+	 * a {@link io.processhub.process.ConflictAware} process. A {@code ConflictAware}
+	 * process merges the state of its instances after a network partition. If one
+	 * instance had resumed from a backup of the other, the merge would count the changes
+	 * in that backup twice.
 	 */
 	AUTO,
 

@@ -13,9 +13,10 @@ package io.processhub.annotation;
 public enum ErrorPolicy {
 
 	/**
-	 * An exception during a call is returned to the caller, and the process continues
-	 * with its state. An exception while any other message is handled, such as a one-way
-	 * message, crashes the process, and the next instance receives the state.
+	 * The effect depends on the kind of message. If the message is a call, the exception
+	 * is returned to the caller, and the process continues with its state. For any other
+	 * message, such as a one-way message, the process crashes, and the next instance
+	 * receives the state.
 	 */
 	REPLY,
 

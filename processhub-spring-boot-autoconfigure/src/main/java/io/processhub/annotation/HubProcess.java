@@ -55,17 +55,22 @@ public @interface HubProcess {
 
 	/**
 	 * The class of the argument that processes of this type take, which must be
-	 * serializable. The {@code argument} of a configured process is bound to this class
-	 * in the same way as {@code @ConfigurationProperties}: through the constructor of a
-	 * record or of a class with a single constructor, and otherwise through setters. If
-	 * the class has properties, a process that is declared without an argument, in the
-	 * configuration or through {@link #id()}, receives an instance with the default
-	 * values. An argument that is passed to a start at run time is checked against this
-	 * class only with {@link Durability#STORE}.
+	 * serializable.
 	 * <p>
-	 * By default, a configured argument is not converted: scalar values, including
-	 * numbers, become a {@code String}, and structured values become a {@code List} or a
-	 * {@code Map}.
+	 * For a process that is declared in the configuration properties, the
+	 * {@code argument} property is bound to this class in the same way as
+	 * {@code @ConfigurationProperties}. Constructor binding is used for a record or a
+	 * class with a single constructor, and setters are used otherwise. A process may also
+	 * be declared without an argument, in the configuration or through {@link #id()}. It
+	 * then receives an instance with the default values, provided that the class has
+	 * properties.
+	 * <p>
+	 * For a process that is started at run time, the argument is checked against this
+	 * class only if the type uses {@link Durability#STORE}.
+	 * <p>
+	 * If this attribute is not set, a configured argument is not converted: scalar
+	 * values, including numbers, become a {@code String}, and structured values become a
+	 * {@code List} or a {@code Map}.
 	 * @return the class of the argument
 	 */
 	Class<?> argumentType() default Object.class;
@@ -117,10 +122,12 @@ public @interface HubProcess {
 
 	/**
 	 * The number of handlers of this type that may run at once on a node. Further
-	 * messages wait in their mailboxes without holding a thread. To avoid a deadlock, the
-	 * limit may be exceeded while a handler waits for the reply to a call, so that the
-	 * calls on which it depends can run. The value may contain property placeholders. By
-	 * default there is no limit.
+	 * messages wait in their mailboxes without holding a thread. The value may contain
+	 * property placeholders. By default there is no limit.
+	 * <p>
+	 * The limit may be exceeded while a handler waits for the reply to a call. Otherwise
+	 * the handler that has to produce the reply might never get to run, which would be a
+	 * deadlock.
 	 * @return a whole number of 1 or more
 	 */
 	String maxConcurrency() default "";
@@ -137,9 +144,10 @@ public @interface HubProcess {
 	/**
 	 * How long an {@linkplain #onDemand() on-demand} process may go without a message
 	 * before it is passivated, as a simple ({@code 15m}) or ISO-8601 duration of at least
-	 * one second. A passivated process is removed from memory and from the registry. The
-	 * next message or reminder activates it again; a process with state must therefore be
-	 * {@code durable = STORE}. By default, processes are not passivated.
+	 * one second. A passivated process is removed from memory and from the registry, and
+	 * the next message or reminder activates it again. A process with state must be
+	 * {@code durable = STORE}, so that the database keeps its state in the meantime. By
+	 * default, processes are not passivated.
 	 * @return the duration
 	 */
 	String idle() default "";

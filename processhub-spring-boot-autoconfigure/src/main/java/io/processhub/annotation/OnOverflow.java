@@ -18,9 +18,10 @@ import java.lang.annotation.Target;
  * the process class.
  * <p>
  * Without this annotation, the hub requests only as many items as a subscriber can
- * accept, so a slow subscriber slows down the source. A
- * {@link java.util.concurrent.SubmissionPublisher} would block the process in that case,
- * and therefore defaults to {@link Overflow#ERROR}.
+ * accept, so a slow subscriber slows down the source. The exception is a
+ * {@link java.util.concurrent.SubmissionPublisher}, where backpressure would block the
+ * process. Without this annotation, such a publisher behaves as with
+ * {@link Overflow#ERROR}.
  *
  * @since 0.1.0
  */
@@ -42,7 +43,8 @@ public @interface OnOverflow {
 
 	/**
 	 * The number of items that are buffered for each subscriber on the node of the
-	 * process. The node of the subscriber buffers the same number again, up to 256.
+	 * process. The node of the subscriber has a second buffer of the same size, but of at
+	 * most 256 items.
 	 * @return the buffer size, at least 1
 	 */
 	int buffer() default DEFAULT_BUFFER;

@@ -109,9 +109,10 @@ class HubHazelcastConfiguration {
 	private static final String ENGINES = "processHubEngineFactory";
 
 	/**
-	 * Create the TLS configuration, or a null bean if TLS is off. This method has no
-	 * condition because ahead-of-time processing would evaluate it at build time, and a
-	 * bundle that is configured only at run time would be ignored.
+	 * Create the TLS configuration, or return {@code null} if TLS is off. The bean
+	 * deliberately has no {@code @Conditional} annotation. Ahead-of-time processing would
+	 * evaluate the condition at build time, so an SSL bundle that is configured only at
+	 * run time would be ignored.
 	 */
 	@Bean
 	@Nullable NodeTls processHubTls(ProcessHubProperties properties, ObjectProvider<SslBundles> bundles, HubScheduler scheduler,

@@ -12,8 +12,9 @@ import org.springframework.core.Ordered;
 import io.processhub.context.ManagedProcessHubs;
 
 /**
- * Lets the hubs accept processes once the application is ready, unless they accept them
- * already. Runs before the application's own listeners, because those may start
+ * Lets the hubs accept processes on this node once the application is ready. This has no
+ * effect on hubs that have accepted processes since they started. Runs before the
+ * application's own {@code ApplicationReadyEvent} listeners, because those may start
  * processes.
  *
  * @param hubs the hubs of the application

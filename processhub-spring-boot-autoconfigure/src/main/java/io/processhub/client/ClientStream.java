@@ -15,7 +15,8 @@ import io.processhub.supervisor.handler.DeclaredCollections;
 
 /**
  * The publisher that a client returns from a streaming method. It converts items to the
- * declared type, and unwraps the exceptions of the process.
+ * declared type. If the stream fails, subscribers receive the exception that the process
+ * threw, without the wrapping {@code ProcessCallException}.
  *
  * @param items the items as received from the process
  * @param type the item type that the method declares

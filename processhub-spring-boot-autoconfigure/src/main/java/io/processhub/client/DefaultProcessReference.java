@@ -20,9 +20,11 @@ import io.processhub.client.ProcessProxy.Mode;
 
 /**
  * The library's implementation of {@link ProcessReference}. Two references are equal if
- * they have the same hub id, address and options, regardless of how they were obtained.
+ * they have the same hub id, {@link ProcessAddress} and options, regardless of how they
+ * were obtained.
  *
- * @param target delivers the messages; its address holds the timeout and the spec
+ * @param target the object that delivers the messages. Its {@code ProcessAddress} also
+ * holds the timeout and the spec of this reference
  * @param mode how the clients of this reference treat {@code void} methods and
  * exceptions; ignored if the reference is durable
  * @param sendOptions the options for durable messages, or {@code null} if the reference

@@ -14,10 +14,12 @@ import io.processhub.SendOptions;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * A target that sends every message as a durable message and rejects calls.
+ * The {@link ProcessProxy.Target} of a durable reference. Sends every message as a
+ * durable message, and rejects calls because a durable message has no reply.
  *
  * @param delegate the target that stores the messages
- * @param interfaceType the interface of the proxy, or {@code null} for plain messages
+ * @param interfaceType the interface of the proxy, or {@code null} if the messages are
+ * not method invocations
  * @param options the options for every message
  */
 record DurableTarget(ReferenceTarget delegate, @Nullable Class<?> interfaceType,

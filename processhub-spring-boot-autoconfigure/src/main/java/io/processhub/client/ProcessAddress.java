@@ -37,8 +37,8 @@ public record ProcessAddress(String id, @Nullable Integer replica, @Nullable Pro
 	}
 
 	/**
-	 * Return whether this address selects a replica other than the active instance, whose
-	 * number is 0.
+	 * Return whether this address selects a specific replica other than the active
+	 * instance. The active instance has the replica number 0.
 	 */
 	boolean isSecondaryReplica() {
 		return this.replica != null && this.replica > 0;

@@ -37,7 +37,8 @@ import io.processhub.supervisor.handler.Publishers;
 import io.processhub.work.WorkerFuture;
 
 /**
- * Turns the methods of an interface into messages to one process.
+ * The invocation handler of a JDK proxy that turns each method invocation on an interface
+ * into a message to one process.
  */
 public final class ProcessProxy implements InvocationHandler {
 
@@ -200,8 +201,9 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Return the exception to throw from a proxy method. A checked exception that the
-	 * method does not declare stays wrapped in its {@link ProcessHubException}.
+	 * Return the exception to throw from a proxy method. This is normally the exception
+	 * of the process. A proxy cannot throw a checked exception that the method does not
+	 * declare, so in that case the wrapping {@link ProcessHubException} is returned.
 	 */
 	private static Throwable throwableFor(Throwable thrown, Throwable failure, Method method) {
 		boolean checked = !(thrown instanceof RuntimeException) && !(thrown instanceof Error);
@@ -289,7 +291,8 @@ public final class ProcessProxy implements InvocationHandler {
 	public enum Mode {
 
 		/**
-		 * Every method is a call, and rethrows the exception of the process.
+		 * Every method is a call that has a reply, even a {@code void} method. If the
+		 * process throws an exception, the proxy rethrows it.
 		 */
 		CLIENT,
 
@@ -299,9 +302,10 @@ public final class ProcessProxy implements InvocationHandler {
 		ONE_WAY,
 
 		/**
-		 * {@code void} methods are one-way messages, exceptions of the process stay
-		 * wrapped, and streams are not supported. Used for durable messages and by the
-		 * deprecated {@code proxy} method.
+		 * {@code void} methods are one-way messages, and streams are not supported. An
+		 * exception of the process stays wrapped in a {@link ProcessCallException}. Used
+		 * for durable messages and by the deprecated {@code ProcessHubOperations.proxy}
+		 * method.
 		 */
 		PLAIN
 

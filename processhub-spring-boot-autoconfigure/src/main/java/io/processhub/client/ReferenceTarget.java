@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.SendOptions;
 
 /**
- * Delivers the messages of a {@link DefaultProcessReference}. In addition to the
- * operations of a proxy target, it can send durable messages and derive a target with
- * another address.
+ * Delivers the messages of a {@link DefaultProcessReference} to its process. Extends
+ * {@link ProcessProxy.Target} with methods to send durable messages and to create a copy
+ * for another {@link ProcessAddress}.
  */
 public interface ReferenceTarget extends ProcessProxy.Target {
 
@@ -35,8 +35,9 @@ public interface ReferenceTarget extends ProcessProxy.Target {
 	 * Send a durable message to the process.
 	 * @param type the interface if the message is a method invocation, otherwise
 	 * {@code null}
-	 * @return a future that completes when the message is committed, or immediately if
-	 * the commit can only happen after the caller has returned
+	 * @return a future that completes when the message is committed. Inside a transaction
+	 * or a handler of a {@code durable = STORE} process, the commit happens only after
+	 * the caller has returned, so the future completes immediately
 	 */
 	CompletableFuture<Void> sendDurable(@Nullable Class<?> type, Object message, SendOptions options);
 

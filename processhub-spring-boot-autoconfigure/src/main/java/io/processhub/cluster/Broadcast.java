@@ -6,9 +6,10 @@
 package io.processhub.cluster;
 
 /**
- * Best-effort broadcast to the same hub on all other members. The cluster library
- * distributes the messages, which may be lost, delayed, duplicated or reordered, so users
- * of this interface need another way to recover missed messages. Thread-safe.
+ * Best-effort broadcast from a hub to its counterparts on all other cluster members. The
+ * cluster library distributes the messages, which may be lost, delayed, duplicated or
+ * reordered. Users of this interface therefore need another way to recover missed
+ * messages. Thread-safe.
  */
 public interface Broadcast {
 

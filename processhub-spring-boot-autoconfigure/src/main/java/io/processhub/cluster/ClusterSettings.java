@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodeName the human-readable name of this node, or {@code null} if it has none
  * @param deserializationAllowed the class name prefixes that are allowed for Java
  * deserialization, in addition to the built-in allow list
- * @param backupCount the number of other members that hold a backup of the directory
+ * @param backupCount the number of other members that hold a backup of the directory,
+ * which is the cluster-wide table of processes and their nodes
  * @param threads the sizes of thread pools
  * @param application the name that distinguishes this application from others on the same
  * machine, or {@code null} if it is not known
@@ -75,14 +76,14 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 	}
 
 	/**
-	 * Presets for the failure detection. A member that was killed closes its connections
-	 * and refuses new ones. The connection monitor detects that, after a number of
-	 * refused connections. A member that hangs, or whose machine or network has failed,
-	 * only stops responding. The heartbeat timeout detects that.
+	 * Presets for the failure detection, which has two mechanisms. The connection monitor
+	 * detects a member that was killed, because such a member closes its connections and
+	 * refuses new ones. The heartbeat timeout detects a member that only stops
+	 * responding, because it hangs or because its machine or network has failed.
 	 * <p>
-	 * A faster preset causes more false positives. A live member that is declared dead
-	 * ends up in a network partition, its processes are started on other nodes, and it
-	 * rejoins the cluster with the next merge.
+	 * A faster preset more often declares a live member dead. The result is a network
+	 * partition: the processes of that member are started on other nodes, and the member
+	 * rejoins when the cluster next checks for healed partitions.
 	 */
 	public enum FailureDetection {
 

@@ -123,8 +123,8 @@ final class HubCommands {
 	}
 
 	/**
-	 * Return whether the given value is the name of a supported action, or is
-	 * {@code null} because the request has no action.
+	 * Return whether the action of a request is supported. Also returns {@code true} for
+	 * {@code null}, which stands for a request without an action.
 	 */
 	static boolean isKnown(@Nullable Object action) {
 		return action == null || ACTIONS.contains(String.valueOf(action));

@@ -19,7 +19,8 @@ import io.processhub.ProcessHubOperations;
  * @param processes the number of processes
  * @param failed the number of permanently failed processes
  * @param locked whether this node is moving processes or taking them over
- * @param partitioned whether this side of the cluster has no quorum
+ * @param partitioned whether this node is on a side of a network partition that has no
+ * quorum
  * @since 0.1.0
  */
 public record HubSummary(boolean alive, @Nullable String node, int nodes, int processes, int failed, boolean locked,

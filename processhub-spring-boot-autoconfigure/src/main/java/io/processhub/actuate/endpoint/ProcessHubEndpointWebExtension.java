@@ -121,8 +121,9 @@ public class ProcessHubEndpointWebExtension {
 		return runWith(hub, action, null, null, null, null, null, null);
 	}
 
-	// Actuator maps a write operation with parameters only to requests that have a JSON
-	// body. Requests without a body are served by run().
+	// Handle the action requests that have a JSON body. Actuator routes only such
+	// requests to a write operation with parameters, so requests without a body need the
+	// separate operation run().
 	@WriteOperation
 	public WebEndpointResponse<Object> runWith(@Selector String hub, @Selector String action, @Nullable String id,
 			@Nullable String node, @Nullable Duration deadline, @Nullable String status, @Nullable String message,
@@ -167,10 +168,10 @@ public class ProcessHubEndpointWebExtension {
 	}
 
 	/**
-	 * Run a request against the process at {@code <hub>/processes/<id>}. The operations
-	 * take this whole path as one {@code ALL_REMAINING} selector. They cannot have a
-	 * separate selector for the hub, because on Spring WebFlux the remaining path would
-	 * still include that segment.
+	 * Run a request against the process at {@code <hub>/processes/<id>}. The endpoint
+	 * operations receive this whole path as one {@code ALL_REMAINING} selector. A
+	 * separate selector for {@code <hub>} does not work, because Spring WebFlux would
+	 * still include the hub segment in the remaining path.
 	 */
 	private WebEndpointResponse<Object> onProcess(String[] path, @Nullable String id, ProcessRequest request) {
 		String part = (path.length > 1) ? path[1] : "";

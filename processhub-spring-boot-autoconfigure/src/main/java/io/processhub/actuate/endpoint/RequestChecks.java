@@ -137,8 +137,8 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 		return names.stream().map((name) -> "'" + name + "'").collect(Collectors.joining(", "));
 	}
 
-	// Parse JSON lists here, because Spring's conversion would split the text at every
-	// comma
+	// Parse the value of a list parameter if it is JSON text. Spring's own conversion
+	// from String to List would split the text at every comma.
 	private static @Nullable Object value(@Nullable OperationParameter parameter, @Nullable Object value) {
 		if (parameter == null || parameter.getType() != List.class || !(value instanceof String text)) {
 			return value;

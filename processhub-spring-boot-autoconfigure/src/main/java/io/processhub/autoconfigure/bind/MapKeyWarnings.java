@@ -37,7 +37,9 @@ public final class MapKeyWarnings {
 	private static final Pattern PART = Pattern.compile("\\[[^\\]]*\\]|[^.\\[]+");
 
 	/**
-	 * Matches the prefix of a string-valued map, whose keys may contain dots.
+	 * Matches the name of a {@code metadata} or {@code properties} map. These maps have
+	 * string values, so the whole rest of a property name is one key, even if it contains
+	 * dots.
 	 */
 	private static final Pattern STRING_MAP_PREFIX = Pattern.compile(".*\\.(metadata|properties)");
 

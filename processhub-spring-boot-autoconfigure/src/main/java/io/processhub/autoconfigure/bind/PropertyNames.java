@@ -23,10 +23,10 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.ResolvableType;
 
 /**
- * The property names that are valid at one level of a bound class, for use in error
- * messages.
+ * The valid property names directly below one prefix. Used to suggest alternatives in the
+ * error message for an unknown property.
  *
- * @param parent the common prefix of the names
+ * @param parent the prefix
  * @param valid the valid names, or an empty set if the parent has no fixed names
  * @param list whether the parent is a list, whose entries have indexes rather than names
  */

@@ -138,8 +138,9 @@ public final class StaticArguments {
 	}
 
 	/**
-	 * Return whether a property stands for an empty YAML map. The YAML loader represents
-	 * such a map as an empty string that has no origin in the file.
+	 * Return whether a property was written as an empty map in YAML. Spring Boot's YAML
+	 * loader turns such a map into an empty string. Unlike a real empty string, that
+	 * value has no {@code Origin} (position in the file).
 	 */
 	private boolean isEmptyMap(ConfigurationPropertyName part) {
 		ConfigurationPropertySource source = this.source;

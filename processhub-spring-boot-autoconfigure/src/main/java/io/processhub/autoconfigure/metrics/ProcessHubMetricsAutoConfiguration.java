@@ -31,9 +31,9 @@ import io.processhub.observation.HubMonitorFactory;
 public final class ProcessHubMetricsAutoConfiguration {
 
 	/**
-	 * Create the metrics. The {@code MeterRegistry} is not resolved until a hub starts.
-	 * By then its meter filters are in place, and the beans that it depends on can depend
-	 * on the hubs without causing a circular reference.
+	 * Create the metrics. The {@code MeterRegistry} is looked up only when a hub starts,
+	 * because by then its meter filters are in place. The late lookup also avoids a
+	 * circular reference if the registry depends on a bean that depends on the hubs.
 	 */
 	@Bean
 	@ConditionalOnMissingBean(HubMonitorFactory.class)

@@ -24,10 +24,12 @@ final class DatabaseTimeouts {
 	 * Add database-specific timeouts to the pool configuration.
 	 * <p>
 	 * MariaDB and MySQL are configured to abort a transaction whose client has become
-	 * unresponsive, because its locks would otherwise block the saving of processes for
-	 * hours. PostgreSQL only gets a socket timeout here. The store sets its idle
-	 * transaction timeout in each transaction instead, so that a connection pooler cannot
-	 * leak the setting to other clients.
+	 * unresponsive. Its locks would otherwise keep processes from saving their state for
+	 * hours.
+	 * <p>
+	 * PostgreSQL only gets a socket timeout here. The store sets PostgreSQL's timeout for
+	 * idle transactions within each transaction, because a connection pooler could leak a
+	 * session-wide setting to other clients.
 	 * @param config the pool configuration; a socket timeout or init SQL that the
 	 * application has set is left unchanged
 	 * @param seconds the network timeout of the store, from which the other timeouts are

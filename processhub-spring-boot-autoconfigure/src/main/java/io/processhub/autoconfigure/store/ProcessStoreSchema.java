@@ -79,8 +79,9 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 			return resolve(dataSource, properties, MESSAGES);
 		}
 		catch (IllegalStateException ex) {
-			// Spring Boot cannot detect the database platform, so leave the placeholder
-			// unresolved
+			// Spring Boot cannot detect the database platform. Return the location with
+			// its @@platform@@ placeholder, which matches no script. The message script
+			// is optional, so it is skipped.
 			return MESSAGES;
 		}
 	}

@@ -38,10 +38,13 @@ import io.processhub.supervisor.TransactionListener;
  * transaction commits, so that the reply can be stored in that transaction instead of in
  * a second one.
  * <p>
- * A retried call receives the stored reply, so the value is passed on only if it cannot
- * change afterwards. It could change in two cases: another advice surrounds the
- * transaction and may replace the value, or the value is mutable and the transaction has
- * a persistence context, whose flush assigns ids and versions to entities.
+ * A retried call receives the stored reply, which must therefore equal the reply to the
+ * original call. So the value is not passed to the hubs if it could still change:
+ * <ul>
+ * <li>Another advice surrounds the transaction advice and may replace the value.</li>
+ * <li>The value is mutable and the transaction has a persistence context, whose flush
+ * assigns ids and versions to entities.</li>
+ * </ul>
  */
 final class ReturnValueInterceptor implements MethodInterceptor {
 
@@ -57,8 +60,8 @@ final class ReturnValueInterceptor implements MethodInterceptor {
 	private final Consumer<Consumer<TransactionListener>> publisher;
 
 	/**
-	 * The most recently created advisor, cached because the next proxy can usually share
-	 * it.
+	 * The advisor that {@link #addTo} created last. It is reused for further proxies
+	 * whose transaction advice has the same pointcut.
 	 */
 	private volatile @Nullable PointcutAdvisor advisor;
 

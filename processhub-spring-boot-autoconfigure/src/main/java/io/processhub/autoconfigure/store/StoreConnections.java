@@ -66,8 +66,9 @@ final class StoreConnections implements Closeable {
 	}
 
 	/**
-	 * Create the connections to the application's database. If the application's pool is
-	 * not a plain Hikari pool that can be copied, the store shares that pool.
+	 * Create the store's connection pool as a copy of the application's pool. Only a
+	 * plain {@code HikariDataSource} can be copied. With any other data source, the store
+	 * shares the application's pool.
 	 * @param table the name of the process table
 	 */
 	static StoreConnections to(DataSource application, String table) {
@@ -161,13 +162,12 @@ final class StoreConnections implements Closeable {
 		}
 
 		/**
-		 * Return the isolation level to set on the store's pool. If none is set, Hikari
-		 * reads the default level from its first connection, and never recovers if that
-		 * connection is lost.
+		 * Return the isolation level for the store's pool: READ COMMITTED, or on
+		 * PostgreSQL the level that the application uses. A connection pooler in front of
+		 * PostgreSQL would leak any other level to the application's sessions.
 		 * <p>
-		 * The level is READ COMMITTED, except on PostgreSQL, where it is the level of the
-		 * application. A connection pooler in front of PostgreSQL would leak any other
-		 * level to the application's sessions.
+		 * The level must always be set explicitly. Otherwise Hikari reads the default
+		 * level from its first connection, and never recovers if that connection is lost.
 		 */
 		private static int isolation(DataSource application) {
 			try (Connection connection = application.getConnection()) {

@@ -101,10 +101,11 @@ final class TransactionEventForwarder
 	}
 
 	/**
-	 * Notify the hubs that the transaction is about to commit. This listener is used
-	 * instead of a {@code TransactionSynchronization} because it runs after the
-	 * {@code beforeCommit} callbacks of all synchronizations, which may still change the
-	 * process state or send messages.
+	 * Notify the hubs that the transaction is about to commit. The {@code beforeCommit}
+	 * callback of any {@code TransactionSynchronization} may still change the process
+	 * state or send messages, so the hubs must be notified after all of them. That is why
+	 * this class is a {@code TransactionExecutionListener} and not another
+	 * synchronization.
 	 */
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {

@@ -53,7 +53,9 @@ final class HubStrategyContext implements StrategyContext {
 	}
 
 	/**
-	 * Return whether the strategy factory has called {@link #bind(Class)}.
+	 * Return whether the strategy factory has read its properties with
+	 * {@link #bind(Class)}. If it has not, any properties that are configured for the
+	 * strategy are rejected.
 	 */
 	synchronized boolean isBound() {
 		return this.bound;
