@@ -157,8 +157,8 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	/**
-	 * Return the type with all type variables resolved, because they have no meaning
-	 * outside their declaring class.
+	 * Return the type with its type variables replaced by actual types, because a type
+	 * variable has no meaning outside the class that declares it.
 	 */
 	static Type resolve(ResolvableType type) {
 		if (type.isArray()) {

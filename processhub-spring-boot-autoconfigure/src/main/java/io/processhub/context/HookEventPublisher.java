@@ -63,9 +63,9 @@ public final class HookEventPublisher implements SmartInitializingSingleton, Dis
 
 	private void register(HookOperations hooks, HookKey key) {
 		if (key == HookKey.CHILD_DATA_ALTER) {
-			// Register with BUILT_IN_PRIORITY, so that the event is published after the
-			// alterers with a lower priority value, such as the default, have changed the
-			// spec
+			// Handlers run in ascending order of priority. BUILT_IN_PRIORITY is above the
+			// default, so listeners see the spec after the ChildDataAlterers with the
+			// default priority have changed it.
 			ChildDataAlterer publisher = (data) -> {
 				publish(data);
 				return data;
@@ -80,8 +80,9 @@ public final class HookEventPublisher implements SmartInitializingSingleton, Dis
 
 	private void publish(HookPayload payload) {
 		if (this.hooks.areInherited()) {
-			// Multicast in this context only. publishEvent() would also notify the parent
-			// context, which publishes the same event itself.
+			// The hubs belong to the parent context, which publishes this event itself.
+			// Multicast in this context only, because publishEvent() would notify the
+			// parent's listeners a second time.
 			this.context
 				.getBean(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
 						ApplicationEventMulticaster.class)

@@ -38,10 +38,10 @@ public final class HubBeanOrder
 		implements SmartInitializingSingleton, ApplicationListener<ContextClosedEvent>, Ordered {
 
 	/**
-	 * A lifecycle phase just below that of web servers. A bean that processes depend on
-	 * is normally made to stop after the hubs, but not if it is in this phase or a higher
-	 * one. Such a bean may stop before the web server has completed its last request.
-	 * Stopping the hubs even earlier would fail the requests that call processes.
+	 * A lifecycle phase just below that of web servers. The hubs normally stop before the
+	 * lifecycle beans that processes depend on. Beans in this phase or a higher one are
+	 * exempt, because they may stop while the web server is still handling requests. If
+	 * the hubs stopped before them, the requests that call processes would fail.
 	 */
 	private static final int WEB_SERVER_PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
@@ -74,8 +74,9 @@ public final class HubBeanOrder
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		// Consider only auto-startup beans. Spring would start any other Lifecycle bean
-		// as well if it were registered as a dependency of the hubs.
+		// Order only the beans that start automatically. Spring starts every Lifecycle
+		// bean that is registered as a dependency of the hubs, even one that is meant to
+		// be started manually.
 		orderLifecycles((bean) -> bean instanceof SmartLifecycle smart && smart.isAutoStartup());
 	}
 
@@ -92,10 +93,10 @@ public final class HubBeanOrder
 
 	/**
 	 * Register bean dependencies that override the order of the lifecycle phases. The
-	 * lifecycle beans that processes depend on then start before the hubs and stop after
-	 * them, and the lifecycle beans that use the hubs start after the hubs and stop
-	 * before them.
-	 * @param concerned selects which of the beans that processes depend on are ordered
+	 * resulting start order is: the lifecycle beans that processes depend on, the hubs,
+	 * and the lifecycle beans that use the hubs. They stop in reverse order.
+	 * @param concerned selects which of the beans that processes depend on are included
+	 * in this order
 	 */
 	private void orderLifecycles(Predicate<Lifecycle> concerned) {
 		String name = this.relations.hubs();

@@ -54,8 +54,9 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	private final HubLifecycle primary;
 
 	/**
-	 * Reports whether any lifecycle bean that processes depend on is still running.
-	 * Spring stops such a bean right after the hubs.
+	 * Reports whether any lifecycle bean that processes depend on is still running. If
+	 * so, {@link #stop(Runnable)} may have to block, because Spring stops that bean as
+	 * soon as the method returns.
 	 */
 	private volatile BooleanSupplier dependenciesStopping = () -> false;
 
@@ -158,7 +159,8 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	}
 
 	/**
-	 * Pass an event of the calling thread's transaction to all hubs.
+	 * Notify all hubs of an event, such as a commit, in the transaction of the calling
+	 * thread.
 	 * @param event the callback to invoke with the transaction listener of each hub
 	 */
 	public void onTransaction(Consumer<TransactionListener> event) {

@@ -60,9 +60,10 @@ final class StateFields implements StateAccess {
 	private final Map<String, String> aliases = new HashMap<>();
 
 	/**
-	 * For each collection or map field, the container class and comparator class that new
-	 * instances initialize it with. A state value with the same classes can be restored
-	 * by filling the initial container instead of replacing it.
+	 * The classes of the collections and maps, and of their comparators, that the state
+	 * fields hold in a new instance. If a field still holds the same classes when its
+	 * state is captured, the state can be restored by filling the new instance's
+	 * collection or map instead of replacing it.
 	 */
 	private final Set<InitialClasses> initialContainers = ConcurrentHashMap.newKeySet();
 

@@ -61,8 +61,9 @@ final class DashboardJson {
 	private static final JsonWriter<StateInfo> SAVED = JsonWriter.of((members) -> {
 		members.add("saves", StateInfo::saves);
 		members.add("size", StateInfo::size);
-		// Truncate to whole seconds. The time is computed from the age, so its
-		// milliseconds vary between responses, which the page would take for a change.
+		// Truncate to whole seconds. The time is computed from the age of the state, so
+		// its milliseconds differ in every response, and the page would treat that as a
+		// change.
 		members.add("time", StateInfo::age).as((age) -> Instant.now().minus(age).getEpochSecond() * 1000);
 	});
 

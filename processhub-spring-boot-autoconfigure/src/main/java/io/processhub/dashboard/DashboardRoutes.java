@@ -43,9 +43,9 @@ final class DashboardRoutes {
 			"X-Accel-Buffering", "no");
 
 	/**
-	 * The names of all resources below the dashboard path. If the actuator endpoint has
-	 * the same path, the dashboard serves these sub-paths, so the endpoint cannot show a
-	 * hub whose id is one of these names.
+	 * The names of all sub-paths that the dashboard serves. If the dashboard shares its
+	 * path with the actuator endpoint, these names take precedence, so the endpoint
+	 * cannot show a hub that has one of them as its id.
 	 */
 	static final List<String> PARTS = List.of("actions.js", "cells.js", "charts.js", "columns.js", "dashboard.css",
 			"dashboard.js", "details.js", "elements.js", "icon.svg", "listing.js", "overview.css", "overview.js",

@@ -115,7 +115,7 @@ final class ServletViewer implements Viewer, WriteListener {
 			}
 			catch (IOException | RuntimeException ex) {
 				// End the stream, because the browser has disconnected. Tomcat may report
-				// that with a NullPointerException instead of an IOException.
+				// a disconnect with a NullPointerException instead of an IOException.
 				this.ended = true;
 			}
 			if (this.ended && !this.completed) {

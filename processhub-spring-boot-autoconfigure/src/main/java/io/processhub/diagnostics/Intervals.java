@@ -22,8 +22,8 @@ final class Intervals {
 	static final int COUNT = 30;
 
 	/**
-	 * The number of intervals that make up "the last minute": six complete intervals and
-	 * the current one.
+	 * The number of intervals that the statistics of the last minute cover: six complete
+	 * intervals and the current one.
 	 */
 	static final int LAST_MINUTE = 7;
 
@@ -54,8 +54,9 @@ final class Intervals {
 	}
 
 	/**
-	 * Return the actual length of "the last minute", which is between 60 and 70 seconds,
-	 * or less shortly after the start.
+	 * Return the period that the statistics of the last minute really cover. It is 60 to
+	 * 70 seconds long because it includes the current interval, and shorter just after
+	 * the hub has started.
 	 */
 	Duration window() {
 		long now = this.scheduler.nanoTime();

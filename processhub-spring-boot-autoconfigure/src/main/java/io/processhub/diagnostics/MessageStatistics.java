@@ -15,7 +15,8 @@ import io.processhub.observation.MethodFigures;
 import io.processhub.time.HubScheduler;
 
 /**
- * The {@link MethodStatistics} of a hub on this node. Thread-safe.
+ * Holds the message statistics of a hub on this node, with one {@link MethodStatistics}
+ * for each handler method. Thread-safe.
  */
 public final class MessageStatistics {
 

@@ -25,8 +25,9 @@ import io.processhub.diagnostics.Histogram.Failure;
 final class Problems {
 
 	/**
-	 * The number of failures, as a fraction of the handled messages, from which timeouts
-	 * and rejections are critical and handler exceptions are reported.
+	 * The threshold for the ratio of failures to handled messages in the last minute.
+	 * Timeouts and rejections are always reported, and become critical at this ratio.
+	 * Handler exceptions are not reported below it.
 	 */
 	private static final double FAILING = 0.05;
 
@@ -107,8 +108,9 @@ final class Problems {
 	private void checkProcesses(String node, NodeReport report) {
 		for (ProcessLoad.Handler handler : report.processes().handlers()) {
 			Subject subject = new Subject(handler.type(), handler.method(), null);
-			// Lower the threshold to one second if the method already has a problem,
-			// because a slow handler may be its cause
+			// Report a handler that has run for SLOW_HANDLER. If its method already has a
+			// problem, such as timeouts, report it after one second, because it may be
+			// the cause
 			if (handler.duration().compareTo(SLOW_HANDLER) >= 0
 					|| (this.found.containsKey(subject) && handler.duration().toSeconds() >= 1)) {
 				observe(subject, Symptom.SLOW_HANDLERS, node, handler.count(), handler.duration().toSeconds());
@@ -206,7 +208,8 @@ final class Problems {
 	}
 
 	/**
-	 * The nodes that show a symptom, with the sum and the maximum of their figures.
+	 * How widespread a symptom is: the nodes that show it, the total number of affected
+	 * handlers or processes, and the largest value on any node, such as a mailbox depth.
 	 */
 	private static final class Extent {
 

@@ -14,9 +14,9 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The latest checkpoints of the processes in a slot. If the node of a process is lost,
- * the next instance starts with its checkpoint. Checkpoints are kept apart from the
- * records so that they are not replicated to the registries.
+ * The latest checkpoints (state backups) of the processes in a slot. If the node of a
+ * process is lost, the next instance starts with its checkpoint. Checkpoints are not part
+ * of the {@link ProcessRecord}, because every node caches the records in its registry.
  */
 final class Checkpoints {
 
@@ -42,7 +42,8 @@ final class Checkpoints {
 	}
 
 	/**
-	 * Replace the checkpoint of a process, if it has one, with a handover state.
+	 * Replace the checkpoint of a process with the state that is handed over to its next
+	 * instance. Does nothing if the process has no checkpoint.
 	 */
 	void replace(String id, long epoch, byte[] state) {
 		this.checkpoints.computeIfPresent(id, (key, current) -> new Checkpoint(epoch, Long.MIN_VALUE, state));

@@ -73,8 +73,9 @@ public record ProcessRecord(StoredSpec spec, String node, long incarnation, long
 	}
 
 	/**
-	 * Return the record of the first instance after another replica has been promoted to
-	 * replace it.
+	 * Return the record that replaces this record of the first instance (replica 0) when
+	 * another replica is promoted. It keeps this id and spec, and takes the node and
+	 * status of the promoted replica.
 	 */
 	ProcessRecord replacedBy(ProcessRecord successor, long epoch) {
 		return new ProcessRecord(this.spec, successor.node, this.incarnation, epoch, epoch, successor.state,

@@ -22,20 +22,21 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A slot of the directory. It holds the records of the ids that hash to it, and decides
- * between competing changes to them.
+ * A slot (shard) of the directory. It holds the records of the process ids that hash to
+ * it, and decides between competing changes to them.
  * <p>
- * Every change increases the revision of the slot, and every assignment uses the new
- * revision as its epoch. The epochs of an id therefore grow even if the process is
- * stopped and started again. Commands must execute deterministically, because the backups
- * execute them too. This class is not thread-safe: the cluster library runs one command
- * at a time.
+ * Every change increases the revision of the slot. Every assignment of a process to a
+ * node uses the new revision as its epoch (fencing token), so the epochs of an id grow
+ * even if the process is stopped and started again. Commands must execute
+ * deterministically, because the backups execute them too. This class is not thread-safe:
+ * the cluster library runs one command at a time.
  * <p>
- * Every change carries the highest revision of the slot that its sender knows. A slot
- * with a lower revision has lost records, because more members died at once than there
- * are backups. Such a slot continues far above the sender's revision, and counts as
- * incomplete up to there: a missing record with a lower revision was lost rather than
- * removed, and may be restored from a registry.
+ * A slot loses its records if more members die at once than there are backups. To detect
+ * this, every change carries the highest revision that its sender knows. If the slot's
+ * own revision is lower, the slot raises it far above the sender's and marks itself as
+ * incomplete up to the new revision. A missing record with a revision in that range
+ * counts as lost rather than removed, so a node may restore it from its registry (its
+ * local cache of the directory).
  */
 public final class Slot {
 
@@ -44,8 +45,9 @@ public final class Slot {
 	private static final long MAX_EPOCH_STEP = (1L << 24) - 1;
 
 	/**
-	 * An upper bound for how far a lost slot, or the slot on the other side of a network
-	 * partition, may have advanced beyond the revision that a node knows.
+	 * The margin that a slot adds to the revision that a node reports after data loss or
+	 * a network partition. It is an upper bound for the revisions that may have been
+	 * issued without that node's knowledge, so that no revision is issued twice.
 	 */
 	static final long MAX_UNSEEN_REVISIONS = 1L << 32;
 
@@ -134,8 +136,9 @@ public final class Slot {
 
 	private SlotReply change(SlotCommand.Change change) {
 		if (change.knownRevision() > this.revision) {
-			// The slot has lost data. Raise its revision far above the sender's, because
-			// other nodes may know even higher revisions
+			// The sender knows a higher revision than this slot, so the slot has lost
+			// data. Continue far above the sender's revision, because other nodes may
+			// know even higher ones
 			this.revision = change.knownRevision() + MAX_UNSEEN_REVISIONS;
 			this.incompleteUpToRevision = this.revision;
 		}
@@ -190,7 +193,8 @@ public final class Slot {
 				return refused(current.withoutHandover());
 			}
 			if (this.checkpoints.store(copy.id(), copy.expectedEpoch(), copy.number(), copy.state())) {
-				// Drop the handover state, because the checkpoint is newer
+				// Drop the state that the previous instance handed over, because this
+				// checkpoint of the current instance is newer
 				this.records.put(current.id(), current.withoutHandover());
 			}
 			return new Outcome(true, current.epoch(), current.revision(), null, null);
@@ -231,9 +235,10 @@ public final class Slot {
 	}
 
 	/**
-	 * Advance the revision and return it as the epoch of a new assignment. The step is
-	 * derived from the node and the random upper bits of the token, so that two sides of
-	 * a network partition do not issue the same epoch.
+	 * Advance the revision by a pseudo-random step, and return it as the epoch of a new
+	 * assignment. The step is derived from the node id and the random upper bits of the
+	 * request token, so that two sides of a network partition do not issue the same
+	 * epoch.
 	 */
 	private long nextEpoch(String node, long token) {
 		this.revision += 1 + (((token >>> EPOCH_STEP_SHIFT) * (node.hashCode() | 1L)) & MAX_EPOCH_STEP);
@@ -340,8 +345,9 @@ public final class Slot {
 	}
 
 	/**
-	 * Return whether a record may be added: its incarnation must not have been removed,
-	 * and an additional replica requires the record of its process.
+	 * Return whether a record may be added. It is rejected if the slot has a tombstone
+	 * for its incarnation. The record of an additional replica is also rejected unless
+	 * the slot has the first instance of the same incarnation.
 	 */
 	private boolean canAdd(ProcessRecord record) {
 		if (this.tombstones.contains(record)) {
@@ -363,8 +369,9 @@ public final class Slot {
 		boolean blank = this.revision == 0;
 		this.revision = Math.max(this.revision, rejoin.knownRevision() + MAX_UNSEEN_REVISIONS);
 		if (blank) {
-			// Mark an empty slot as incomplete now, because it may have lost its records.
-			// Once its revision is raised, a later change could no longer detect the loss
+			// A slot at revision 0 may have lost all its records, so mark it as
+			// incomplete. change() detects data loss by a low revision, and cannot do so
+			// now that the revision has been raised
 			this.incompleteUpToRevision = this.revision;
 		}
 		rejoin.removed().forEach((id, incarnation) -> addTombstone(id, incarnation, this.records.get(id)));
@@ -386,9 +393,9 @@ public final class Slot {
 	private ProcessRecord rejoin(ProcessRecord theirs, @Nullable ProcessRecord ours) {
 		boolean continued = ours != null && ours.incarnation() == theirs.incarnation()
 				&& ours.node().equals(theirs.node()) && ours.epoch() < theirs.epoch() && ours.handover() == null;
-		// If both sides assign the process to the rejoining node, take that node's newer
-		// record. The exception is a record on this side that has handover state for that
-		// node, which must not be lost
+		// If both records assign the same incarnation to the same node, prefer the
+		// rejoining node's record when its epoch is higher. Do not prefer it if this
+		// slot's record holds handover state, which would be lost
 		return continued ? put(theirs.withRevision(revisionAbove(theirs))) : merge(theirs, ours);
 	}
 
@@ -432,18 +439,19 @@ public final class Slot {
 	}
 
 	/**
-	 * Merge the same slot of the other side after a network partition has healed. A
+	 * Merge the other side's copy of this slot after a network partition has healed. A
 	 * process that was removed on either side is removed. If both sides have a record for
 	 * an id, the record of this side wins, because the nodes of this side stay in the
-	 * cluster while those of the other side must rejoin. If the other record has a higher
-	 * epoch, the winner gets an epoch above both. Every changed record gets a new
-	 * revision, so that all registries notice the change.
+	 * cluster while those of the other side must rejoin. If the losing record has a
+	 * higher epoch, the winning record gets a new epoch above both. Every changed record
+	 * gets a new revision, so that all registries notice the change.
 	 * @param other the slot of the side that joins this one, which is not modified
 	 */
 	public void merge(Slot other) {
 		this.revision = Math.max(this.revision, other.revision);
-		// The merged slot is complete if either side is complete, because that side has
-		// all records from before the partition
+		// A value of 0 means that a slot has never lost records. If that is true of
+		// either side, it is true of the merged slot, because that side has all records
+		// from before the partition
 		this.incompleteUpToRevision = (this.incompleteUpToRevision == 0 || other.incompleteUpToRevision == 0) ? 0
 				: Math.max(this.incompleteUpToRevision, other.incompleteUpToRevision);
 		for (ProcessRecord ours : List.copyOf(this.records.values())) {
@@ -491,8 +499,9 @@ public final class Slot {
 	}
 
 	/**
-	 * Advance the revision so that it is also above that of a record from the other side,
-	 * and return it.
+	 * Advance the revision of this slot past the revision of the given record, which
+	 * comes from the other side of a network partition.
+	 * @return the new revision of this slot
 	 */
 	private long revisionAbove(ProcessRecord theirs) {
 		this.revision = Math.max(this.revision, theirs.revision()) + 1;

@@ -76,10 +76,10 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Merge the knowledge of a node that rejoins after a network partition, as
-	 * {@link Slot#merge} does: the processes that run on the node, and those that it
-	 * knows were removed on its side. The slot continues above all revisions of that
-	 * side.
+	 * Merge the data of a node that rejoins after a network partition into the slot, as
+	 * {@link Slot#merge} does for a whole slot. The node sends the processes that it
+	 * runs, and those that were removed on its side of the partition. The slot raises its
+	 * revision above all revisions of that side.
 	 *
 	 * @param knownRevision the highest revision of the slot that the node has seen on its
 	 * side
@@ -102,16 +102,17 @@ public sealed interface SlotCommand {
 			writer.writeString(this.memberId).writeAll(this.records, (to, record) -> record.writeTo(to));
 			writer.writeAll(this.removed.entrySet(),
 					(to, removal) -> to.writeString(removal.getKey()).writeLong(removal.getValue()));
-			// Append a flag for nodes of release c2f0cb6 (see docs/upgrading.md); this
-			// release ignores it. Without the flag, those nodes assign new epochs that
-			// the other side of the network partition may assign as well
+			// This flag is read only by nodes of the older release c2f0cb6 (see
+			// docs/upgrading.md). Without it, they would handle the rejoin by issuing
+			// epochs that the other side of the network partition may issue as well
 			return writer.writeBoolean(true).toByteArray();
 		}
 
 	}
 
 	/**
-	 * Query only the revision and the digest of the slot.
+	 * Query only the revision of the slot and its digest, which is a checksum of its
+	 * records.
 	 */
 	record Digest() implements SlotCommand {
 
@@ -151,12 +152,14 @@ public sealed interface SlotCommand {
 	}
 
 	/**
-	 * Query the records of the given processes, and for some of them the state that a new
-	 * instance starts with. A node of the previous release treats this as a {@link Read}.
+	 * Query the records of the given processes, together with the latest checkpoints of
+	 * those that are about to start. A node of the previous release treats this as a
+	 * {@link Read}.
 	 *
 	 * @param ids the process ids
-	 * @param starting the ids whose records get the last checkpoint as their handover
-	 * state, unless they already have handover state
+	 * @param starting the ids of the processes that are about to start. Their records are
+	 * returned with the latest checkpoint as handover state, unless they already have
+	 * handover state
 	 */
 	record ReadWithCheckpoints(Collection<String> ids, Collection<String> starting) implements SlotCommand {
 

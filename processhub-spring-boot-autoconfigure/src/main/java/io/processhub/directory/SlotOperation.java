@@ -16,8 +16,8 @@ import io.processhub.wire.WireWriter;
 
 /**
  * An atomic change to the record of one process. An operation either succeeds or has no
- * effect. The tokens of operations make them idempotent: a retry with the same token
- * succeeds again.
+ * effect. An operation that carries a request token is idempotent: a retry with the same
+ * token succeeds again.
  */
 public sealed interface SlotOperation {
 
@@ -29,8 +29,8 @@ public sealed interface SlotOperation {
 	void writeTo(WireWriter writer);
 
 	/**
-	 * Create the record of a new process. Succeeds if the id has no record, or that of a
-	 * permanently failed process.
+	 * Create the record of a new process. Succeeds if the id has no record, or if the
+	 * existing record belongs to a permanently failed process.
 	 *
 	 * @param spec the spec of the process
 	 * @param node the node that the process is assigned to
@@ -195,9 +195,10 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Drop the handover state, because the new instance has received it. Succeeds if the
-	 * record has the expected epoch, so the operation also serves to confirm that an
-	 * instance still owns its process.
+	 * Drop the handover state (the state that a new instance starts with) from a record,
+	 * because the instance has received it. Succeeds only if the record has the expected
+	 * epoch, so an instance can also use this operation to check that it still owns its
+	 * process.
 	 *
 	 * @param id the process id
 	 * @param expectedEpoch the epoch of the assignment
@@ -213,10 +214,11 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Restore a record that the slot may have lost. Fails if the slot has a tombstone for
-	 * the incarnation or a record that is at least as new. Also fails if the slot has
-	 * lost no data from the revision of the record, because the record was then removed
-	 * or replaced deliberately.
+	 * Restore a record that the slot may have lost, from the copy in a node's registry.
+	 * Fails if the slot has a tombstone for the incarnation, or a record that is at least
+	 * as new. Also fails if the record's revision is outside the range of revisions that
+	 * the slot has lost, because the record must then have been removed or replaced
+	 * deliberately.
 	 *
 	 * @param record the record from a registry
 	 */
@@ -236,9 +238,9 @@ public sealed interface SlotOperation {
 	}
 
 	/**
-	 * Add a tombstone that the slot may have lost, and remove the record of that
-	 * incarnation if it has been restored. Always succeeds, because a removal is
-	 * permanent.
+	 * Add a tombstone that the slot may have lost. If the slot has a record of that
+	 * incarnation, for example because another node has restored it, remove the record.
+	 * Always succeeds, because a removal is permanent.
 	 *
 	 * @param id the process id
 	 * @param incarnation the removed incarnation

@@ -42,10 +42,10 @@ final class ConfiguredProcesses {
 	private final BooleanSupplier up;
 
 	/**
-	 * The processes that could not be started. Each value is the incarnation of the
-	 * process id that had last been removed at that time, or 0. If the registry later
-	 * reports a different one, the process has been started and stopped in the meantime,
-	 * so its start must not be retried.
+	 * The processes whose start must be retried. Each value is what
+	 * {@code Registry.removed(id)} returned when the start failed: the most recently
+	 * removed incarnation of the id, or 0. If that value changes, the process has been
+	 * started and stopped in the meantime, so the start is not retried.
 	 */
 	private final Map<ProcessSpec, Long> missing = new ConcurrentHashMap<>();
 
@@ -84,8 +84,8 @@ final class ConfiguredProcesses {
 			return CompletableFuture.completedStage(null);
 		}
 		if (!this.hub.nodes.cluster().quorum()) {
-			// Only mark the processes as missing. Their start is retried as soon as the
-			// quorum is restored
+			// Processes cannot start without a quorum. Mark them as missing, so that
+			// startMissing() starts them when the quorum is restored
 			processes.forEach(this::markMissing);
 			return CompletableFuture.completedStage(null);
 		}
@@ -124,8 +124,8 @@ final class ConfiguredProcesses {
 
 	/**
 	 * Return whether this node is responsible for starting a configured process. By
-	 * default every node is. If the child mapping lists nodes for the process, only the
-	 * listed nodes are.
+	 * default every node is. If the process is placed manually ({@code childMapping}),
+	 * only the nodes listed for it are.
 	 */
 	private boolean isForThisNode(ProcessSpec process) {
 		List<String> nodes = this.hub.settings.childMapping().get(process.id());

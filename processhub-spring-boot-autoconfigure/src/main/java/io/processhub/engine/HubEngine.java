@@ -176,8 +176,9 @@ public final class HubEngine {
 
 	/**
 	 * Migrate all processes to the other nodes, if there are any, stop the remaining
-	 * processes, and leave the hub's cluster. Until its ports are closed, this node keeps
-	 * replying to announcements, so that other nodes learn that it has left.
+	 * processes, and leave the hub's cluster. Afterwards, this node still replies to the
+	 * periodic announcements of other nodes for as long as its messaging is open, so that
+	 * they learn that it has left.
 	 * @param timeout how long the migrations may take; processes that have not migrated
 	 * by then are stopped here and taken over by other nodes
 	 * @return completes when the hub has fully stopped on this node
@@ -582,9 +583,11 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Send the pending reports about local processes to the directory, and then run a
-	 * reconciliation round immediately instead of waiting for the next one.
-	 * @return completes when the round has ended, or immediately if the hub is not up
+	 * Report the pending restarts, terminations and failures of local processes to the
+	 * directory, and then run the reconciler immediately instead of waiting for its next
+	 * round.
+	 * @return completes when the reconciler's round has ended, or immediately if the hub
+	 * is not up
 	 */
 	public CompletionStage<Void> settle() {
 		NodeSession hub = this.running;

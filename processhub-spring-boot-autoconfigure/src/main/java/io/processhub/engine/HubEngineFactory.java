@@ -10,7 +10,7 @@ import java.util.Map;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Creates hub engines and connects them to their ports.
+ * Creates hub engines and supplies their infrastructure ({@link HubEnginePorts}).
  */
 @FunctionalInterface
 public interface HubEngineFactory {

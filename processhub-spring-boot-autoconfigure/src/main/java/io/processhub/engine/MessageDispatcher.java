@@ -95,10 +95,10 @@ final class MessageDispatcher implements MessageReceiver {
 	}
 
 	/**
-	 * Execute a request that was deferred because this node's view might have been stale.
-	 * The request is dropped if, in the meantime, its sender has left or this node has
-	 * rejoined as a new member. In both cases, the sender considers this node lost and no
-	 * longer expects it to execute the request.
+	 * Execute a request that was deferred while this node was recovering from a JVM pause
+	 * or a network partition. The request is dropped if, in the meantime, its sender has
+	 * left or this node has rejoined as a new member. In both cases, the sender considers
+	 * this node lost and no longer expects it to execute the request.
 	 */
 	private void executeDeferred(String member, String local, Frame frame) {
 		if (!this.hub.remoteSender.isDisconnectedFrom(member, local)) {

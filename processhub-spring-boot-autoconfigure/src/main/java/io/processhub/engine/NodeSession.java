@@ -71,9 +71,9 @@ final class NodeSession {
 	private volatile boolean taking;
 
 	/**
-	 * The total number of processes that had migrated away from this node when it began
-	 * to step aside or leave, or -1 before then. Used to log how many processes the
-	 * shutdown has migrated.
+	 * The number of processes that had already migrated away from this node when its
+	 * shutdown began, or -1 if it has not begun. Subtracted from the final number to log
+	 * how many processes the shutdown has migrated.
 	 */
 	private volatile long movedBefore = -1;
 
@@ -328,9 +328,10 @@ final class NodeSession {
 	}
 
 	/**
-	 * Check periodically until the processes have stopped, and abandon their unsaved
-	 * state if the store is unresponsive or replication keeps failing. This is safe
-	 * because no caller has received a reply that depends on the unsaved state.
+	 * Keep unsaved state from blocking the shutdown. Until the processes have stopped,
+	 * check periodically whether the store is unresponsive or replication keeps failing,
+	 * and if so, discard their unsaved state. This is safe because no caller has received
+	 * a reply that depends on that state.
 	 */
 	private void abandonUnsavedIfBlocked(CompletableFuture<Void> stopped) {
 		this.hub.context.later(STORE_TIMEOUT, () -> {
@@ -344,9 +345,9 @@ final class NodeSession {
 	}
 
 	/**
-	 * Send the pending reports about local processes to the directory. The wait has a
-	 * timeout, because an unresponsive directory would otherwise block the shutdown of
-	 * the application.
+	 * Report the pending restarts, terminations and failures of local processes to the
+	 * directory. The wait has a timeout, because an unresponsive directory would
+	 * otherwise block the shutdown of the application.
 	 */
 	private CompletionStage<Void> flush(Duration timeout) {
 		return TimeLimit.withTimeout(this.hub.context, this.hub.reports.flush(), timeout, () -> null);

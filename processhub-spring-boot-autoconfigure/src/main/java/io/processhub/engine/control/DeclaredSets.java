@@ -176,9 +176,10 @@ public final class DeclaredSets {
 		}
 
 		/**
-		 * Return the declared specs of the processes that this reconciliation tried to
-		 * start, but that another caller has started concurrently with a different spec.
-		 * A process that turns out to have another tag is reported as an error instead.
+		 * Find the processes that this reconciliation tried to start, but that another
+		 * caller started first with a different spec. If the other caller used a
+		 * different tag, the process is recorded as an error instead of being returned.
+		 * @return the declared specs of those processes
 		 */
 		private List<StoredSpec> startedByOthers() {
 			List<StoredSpec> different = new ArrayList<>();
@@ -197,7 +198,8 @@ public final class DeclaredSets {
 		}
 
 		/**
-		 * Refresh the registry from the directory, because the registry may lag behind.
+		 * Read the given processes from the directory into the registry (this node's
+		 * cache of the directory), which may be out of date.
 		 */
 		private CompletionStage<?> learn(Collection<String> ids) {
 			return TimeLimit.withDirectoryDeadline(DeclaredSets.this.context, DeclaredSets.this.synchronizer.learn(ids),
@@ -297,9 +299,9 @@ public final class DeclaredSets {
 					byNode.computeIfAbsent(current.node(), (node) -> new ArrayList<>()).add(spec);
 				}
 				else {
-					// The type has changed, so stop the process and start a new one. The
-					// new type cannot read the old state, and the current node may not
-					// have that type
+					// The process type has changed, so stop the process and start a new
+					// one instead of restarting it in place. The new type cannot read the
+					// old state, and may not be available on the current node
 					others.add(spec);
 				}
 			}

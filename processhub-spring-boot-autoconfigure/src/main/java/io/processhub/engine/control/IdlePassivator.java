@@ -171,9 +171,10 @@ public final class IdlePassivator {
 	}
 
 	/**
-	 * Return whether processes of this type may be passivated, which requires that every
-	 * node can activate them again. Each node must therefore start the type on demand
-	 * and, if the type is stored, keep it in the store.
+	 * Return whether processes of this type may be passivated. Any node that has the type
+	 * may have to reactivate them, so all those nodes must be configured to start them on
+	 * demand. If this node persists the type in the store, all those nodes must do so
+	 * too.
 	 */
 	private boolean mayPassivate(Cluster cluster, String type) {
 		ProcessType known = this.context.types().get(type);

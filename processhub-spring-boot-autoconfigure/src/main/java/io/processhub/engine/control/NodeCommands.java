@@ -184,7 +184,8 @@ public final class NodeCommands {
 	}
 
 	/**
-	 * Describe the processes that have stayed on this node because of their state.
+	 * Describe the processes that cannot move off this node because their state cannot be
+	 * handed over.
 	 * @return the description, or {@code null} if there are none
 	 */
 	private @Nullable String whyBlocked() {

@@ -67,9 +67,10 @@ public final class ReminderActivator {
 	}
 
 	/**
-	 * Activate one batch of processes whose reminders are due. Does nothing unless this
-	 * node is the first in the cluster view that has one of the process types concerned
-	 * and can reach the store.
+	 * Activate one batch of processes whose reminders are due. Only one node does this:
+	 * the first eligible node in the cluster view. A node is eligible if it accepts
+	 * processes, has one of the stored process types that can be passivated, and can
+	 * reach the store.
 	 * @return whether more processes may be due
 	 */
 	private CompletionStage<Boolean> activateDue() {

@@ -18,10 +18,10 @@ import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * A future that completes when a durable message is committed. A message that is sent in
- * a transaction or handler may be committed only after that has ended. Blocking on this
- * future inside the transaction or handler would then deadlock, so the future fails
- * instead.
+ * A future that completes when a durable message is committed. If the message is sent in
+ * a transaction or a handler, its commit may have to wait until that transaction or
+ * handler has ended. A sender that blocked on this future there would deadlock, so the
+ * future fails instead.
  */
 final class CommitFuture extends CallFuture<Void> {
 
@@ -54,10 +54,10 @@ final class CommitFuture extends CallFuture<Void> {
 	}
 
 	/**
-	 * Detect a deadlocked sender: fail this future if it has dependent stages and the
-	 * sender is blocked on the same object at two consecutive checks. This is the only
-	 * way to detect a sender that waits through {@link CompletableFuture#allOf} or
-	 * similar, because those call no method of this class.
+	 * Check periodically whether the sender is deadlocked on this future. A sender that
+	 * waits through {@link CompletableFuture#allOf} or similar calls no method of this
+	 * class, so its wait can only be inferred. The future fails if it has dependent
+	 * stages and two consecutive checks find the sender blocked on the same object.
 	 * @param interval the interval between two checks
 	 * @param blockedOn returns the object that the sender is blocked on, or {@code null}
 	 * if the sender is not blocked

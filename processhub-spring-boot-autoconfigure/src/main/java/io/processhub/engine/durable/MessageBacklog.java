@@ -24,8 +24,10 @@ import io.processhub.store.MessageStore;
 public final class MessageBacklog {
 
 	/**
-	 * The maximum number of chunks that are read for one page. No column marks a message
-	 * as stuck, so rows are read in chunks and filtered in memory.
+	 * The maximum number of chunks of rows that are read to fill one page of a listing. A
+	 * page may need several chunks, because the table does not distinguish waiting
+	 * messages from undeliverable ({@code STUCK}) ones, so the rows are filtered in
+	 * memory.
 	 */
 	private static final int MAX_PARTS = 50;
 
@@ -64,8 +66,9 @@ public final class MessageBacklog {
 					found.add(new MessageInfo(row.id(), row.processId(), row.name(), row.key(), query.status(),
 							row.sentAt(), row.dueAt(), row.attempts(), row.error()));
 				}
-				// If a row is filtered out, skip the remaining messages of its process,
-				// because they have the same status
+				// Advance the cursor. A row is unwanted only because of whether its
+				// process can receive messages, so in that case skip all remaining
+				// messages of the process
 				at = new Position(row.processId(), wanted ? row.id() : AFTER_ALL);
 			}
 			if (rows.size() < limit) {

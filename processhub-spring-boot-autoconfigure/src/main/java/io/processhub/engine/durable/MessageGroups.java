@@ -27,9 +27,10 @@ import io.processhub.logging.ErrorText;
 import io.processhub.store.MessageStore;
 
 /**
- * Groups the unhandled durable messages of a hub by status and error. Counts the messages
- * in each group, and retries all messages of a group on request. Messages are read in
- * pages, so that no SQL statement takes long even on a large table.
+ * Groups the unhandled durable messages of a hub by status and error. Counts up to 20,000
+ * messages for each status in the table, and retries a group of dead letters or delayed
+ * messages on request. Messages are read in pages, so that no SQL statement takes long
+ * even on a large table.
  */
 public final class MessageGroups {
 
@@ -41,7 +42,8 @@ public final class MessageGroups {
 	private static final int MAX_PAGES = 20;
 
 	/**
-	 * The page size for retries, which is smaller because each message takes a commit.
+	 * The page size when a group is retried. It is smaller than {@link #PAGE} because
+	 * each retried message needs its own database commit.
 	 */
 	private static final int RETRY_PAGE = 100;
 
@@ -74,9 +76,11 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Count the messages, unless that is in progress or has been done recently.
-	 * @param maxAge how old the result may be
-	 * @return the result, which also describes a failure
+	 * Count the messages in each group. A count that is in progress or recent enough is
+	 * reused.
+	 * @param maxAge how old a reused result may be
+	 * @return completes with the groups, or with a {@code Backlog} that holds the error
+	 * if the store could not be read
 	 */
 	public synchronized CompletionStage<Backlog> count(Duration maxAge) {
 		CompletableFuture<Backlog> current = this.counting;
@@ -114,8 +118,8 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Make the messages of a group due now.
-	 * @return the number of messages
+	 * Retry the messages of a group by making them due immediately.
+	 * @return the number of retried messages
 	 */
 	public CompletionStage<Long> retry(Backlog.Key group) {
 		AtomicLong retried = new AtomicLong();
@@ -133,8 +137,8 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Apply an action to the messages that have a status, a page at a time. The action
-	 * runs on the threads that access the store.
+	 * Apply an action to the messages that have the given status, one page at a time. The
+	 * action runs on the threads that access the store.
 	 * @param after the last message of the previous page
 	 * @return whether all messages have been visited
 	 */

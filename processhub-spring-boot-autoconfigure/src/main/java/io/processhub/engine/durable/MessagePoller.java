@@ -32,7 +32,9 @@ public final class MessagePoller {
 	private static final int PAGE = 500;
 
 	/**
-	 * Limits the cost of one sweep when many messages stay undelivered for long.
+	 * The maximum number of pages that one sweep reads. A sweep lists the processes that
+	 * have waiting messages and notifies their nodes. The limit bounds its cost when many
+	 * messages stay undelivered for a long time.
 	 */
 	private static final int MAX_SWEPT_PAGES = 20;
 
@@ -41,7 +43,8 @@ public final class MessagePoller {
 	private final CoalescingTask sweepTask;
 
 	/**
-	 * The id of the process after which the sweep resumes.
+	 * The last process id that the scan for waiting messages has read. The next page
+	 * begins after this id, or at the start if it is empty.
 	 */
 	private volatile String sweepCursor = "";
 
@@ -109,8 +112,9 @@ public final class MessagePoller {
 	}
 
 	/**
-	 * Notify a page of recipients. If more pages follow, wait for the processes to start
-	 * so that the poller does not outpace them, but only for one turn, because a start
+	 * Notify the nodes of one page of processes that have waiting messages, which also
+	 * starts on-demand processes. If more pages follow, wait for those starts, so that
+	 * they do not pile up. The wait is limited to {@link #TURN_MILLIS}, because a start
 	 * may hang.
 	 */
 	private CompletionStage<Void> notifyRecipients(Slice<String> processes) {

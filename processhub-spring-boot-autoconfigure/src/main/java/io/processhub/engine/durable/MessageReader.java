@@ -54,8 +54,8 @@ public final class MessageReader {
 	private static final int MAX_BYTES = 32 << 20;
 
 	/**
-	 * The delay before retrying a process that is starting, is restarting or has a full
-	 * mailbox.
+	 * The delay before retrying a process that cannot accept messages now, for example
+	 * because it is starting, is suspended or has a full mailbox.
 	 */
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(25));
 
@@ -73,7 +73,8 @@ public final class MessageReader {
 	private long bytes;
 
 	/**
-	 * The time at which {@link #bytes} last changed, or a stall was last logged.
+	 * The time at which {@link #bytes} last changed, or at which the last warning was
+	 * logged that reading is blocked by the memory limit.
 	 */
 	private long changedAt;
 
@@ -118,8 +119,9 @@ public final class MessageReader {
 				}
 			}
 		}
-		// Cancel the deliveries to instances that are gone, so that the messages stay in
-		// the store and are read again. Their handlers may never return
+		// Cancel the deliveries to processes that have terminated on this node, because
+		// their handlers may never return. The messages stay in the store and are read
+		// again
 		busy.stream()
 			.filter((batch) -> batch.recipient.isGone())
 			.forEach((batch) -> batch.deliveries.forEach(DurableDelivery::leaveInStore));
@@ -133,8 +135,8 @@ public final class MessageReader {
 		}
 		return this.table.query((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), BATCH))
 			.whenComplete((queues, failure) -> {
-				// A failed read is not retried here, because the poller repeats the
-				// notification
+				// A failed read is not retried here. The messages stay in the store,
+				// where the MessagePoller finds them and triggers another read
 				next.forEach((batch) -> deliver(batch, (failure == null) ? queues.get(batch.id) : null));
 				this.readTask.trigger();
 			});

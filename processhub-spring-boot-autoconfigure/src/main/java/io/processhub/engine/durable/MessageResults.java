@@ -68,9 +68,10 @@ public final class MessageResults {
 	}
 
 	/**
-	 * Record the result of a delivery attempt.
-	 * @return a stage that completes when the result is stored, with {@code false} if the
-	 * message is still waiting
+	 * Record the result of a delivery attempt in the store.
+	 * @return a stage that completes with {@code true} when the success or failure has
+	 * been stored, or with {@code false} if the message was not handled and must be
+	 * delivered again
 	 */
 	CompletionStage<Boolean> record(String processId, StoredMessage message, CompletionStage<Result> result) {
 		long losses = this.writer.losses();
@@ -100,10 +101,10 @@ public final class MessageResults {
 	}
 
 	/**
-	 * Remove handled messages from the store. If an outgoing durable message could not be
-	 * stored while a message was being handled, its handler may have been the sender. The
-	 * handled message is then marked as a failed attempt instead, so that it is
-	 * redelivered.
+	 * Remove handled messages from the store. A message is not removed if this node has
+	 * failed to store any outgoing durable message since the delivery began, because its
+	 * handler may have sent the lost message. A failed attempt is recorded instead, so
+	 * that the handler runs again.
 	 */
 	private CompletionStage<?> remove(List<Removal> batch) {
 		long losses = this.writer.losses();

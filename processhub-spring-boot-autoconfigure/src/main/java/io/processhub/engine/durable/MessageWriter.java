@@ -112,7 +112,9 @@ public final class MessageWriter {
 	}
 
 	/**
-	 * Return a counter that increases whenever messages fail permanently.
+	 * Return a counter that increases whenever this writer gives up on committing
+	 * messages. Callers compare two readings to find out whether a message may have been
+	 * lost in between.
 	 */
 	long losses() {
 		return this.losses.get();

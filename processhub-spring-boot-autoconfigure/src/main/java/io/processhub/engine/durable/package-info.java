@@ -13,16 +13,17 @@
  * ({@code Recipient}) and in batches of 64. The next read begins when the outcome of the
  * previous batch has been stored. A read therefore always starts at the first row, and
  * never skips a message that was committed late.</li>
- * <li>The messages that an instance has sent and handled are attached to each of its
- * snapshots until one snapshot is saved ({@code StateCommit}). Each change carries the
- * revision of the first such snapshot, so a save that is retried or overtaken never
- * applies a change twice.</li>
+ * <li>The messages that an instance has sent or handled are committed together with its
+ * state ({@code StateCommit}). These message changes are attached to every state snapshot
+ * until one of the snapshots is saved. Each change carries the revision of the first
+ * snapshot that included it. It is therefore applied only once, even if a save is retried
+ * or a later save completes first.</li>
  * <li>If an instance ends while one of its commits may still succeed, the next instance
  * gets a higher epoch ({@code InDoubtCommits}).</li>
  * <li>After a commit, the sender notifies the node of the receiving process. In addition,
- * one node per second releases the delayed messages that are due, and sweeps up to 10,000
- * recipients of waiting messages in case a notification was lost
- * ({@code MessagePoller}).</li>
+ * one node polls the store every second ({@code MessagePoller}). It changes the delayed
+ * messages that are due to waiting. It also repeats the notification for up to 10,000
+ * processes with waiting messages, in case one was lost.</li>
  * </ul>
  */
 @NullMarked

@@ -88,8 +88,8 @@ public final class History {
 		add(lost ? Kind.NODE_LOST : Kind.NODE_LEFT, node.id(), null, null);
 		if (lost) {
 			// Reclassify recent moves from the lost node as takeovers. Other nodes may
-			// have noticed the loss earlier, and their takeovers were then recorded here
-			// as rebalancing
+			// have detected the loss first and taken its processes over. This node still
+			// considered it alive then, and recorded those moves as rebalancing
 			long now = this.context.now();
 			Iterator<Event> latest = this.events.descendingIterator();
 			while (latest.hasNext()) {
@@ -150,8 +150,9 @@ public final class History {
 			return Kind.REBALANCED;
 		}
 		DepartedNode gone = this.gone.get(from);
-		// Count the move as an orderly handover if the source node has shut down
-		// properly, or is in the view, even if it was lost earlier and has rejoined
+		// The move is an orderly handover if the source node is still a member or has
+		// shut down normally. Membership takes precedence over a recorded loss, because a
+		// lost node may have rejoined
 		boolean inOrder = isAmong(view.nodes(), from) || (gone != null && !gone.lost);
 		return inOrder ? Kind.HANDED_OVER : Kind.TAKEN_OVER;
 	}

@@ -78,14 +78,15 @@ public final class HookEvents {
 	private final Set<HubNode> leaving = new HashSet<>();
 
 	/**
-	 * The present nodes that accept processes or have accepted them before. Such a node
-	 * is not recorded as newly joined when it accepts processes again.
+	 * The current nodes that have accepted processes at some time. Used so that a node
+	 * that accepts processes again, for example after an undrain, is not recorded as
+	 * newly joined.
 	 */
 	private final Set<HubNode> known = new HashSet<>();
 
 	/**
-	 * The changes to the set of nodes that accept processes since the last completed
-	 * redistribution.
+	 * The nodes that have begun or ceased to accept processes, and for which processes
+	 * have not been redistributed yet.
 	 */
 	private Redistribution pending = Redistribution.NONE;
 
@@ -231,8 +232,10 @@ public final class HookEvents {
 	}
 
 	/**
-	 * Run a step after the hooks have completed or timed out. If they already have, or
-	 * there are none, the step runs immediately on the calling thread.
+	 * Run a step once the hook handlers have completed or timed out. If that has already
+	 * happened, or there are no handlers, the step runs immediately on the calling
+	 * thread.
+	 * @param notified completes when the handlers have completed or timed out
 	 */
 	public <T extends @Nullable Object> CompletionStage<T> afterHooks(CompletionStage<Void> notified,
 			Supplier<? extends CompletionStage<T>> step) {

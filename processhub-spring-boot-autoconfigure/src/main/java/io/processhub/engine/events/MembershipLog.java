@@ -227,8 +227,9 @@ public final class MembershipLog {
 		add(moves, this.takenOver, "taken over");
 		add(moves, this.movedHere, "moved here");
 		add(moves, this.movedAway, "moved away");
-		// Measure from the start of the takeover if that is earlier. If its processes
-		// were slow to start, it may have begun before the previous line was logged
+		// Measure the duration from the first change in this log line, or from the start
+		// of the takeover if that is earlier. A takeover whose processes start slowly may
+		// have begun before the previous line was logged
 		long from = (this.takenOver > 0) ? Math.min(this.first, this.steps.begin(this.first)) : this.first;
 		String processes = moves.isEmpty() ? "no process moved" : "processes: %s, in %d ms%s"
 			.formatted(String.join(", ", moves), (this.lastMove - from) / 1_000_000, this.steps.text(from));

@@ -58,8 +58,9 @@ public final class QuorumGuard {
 	}
 
 	/**
-	 * Stop the processes or allow them to run, based only on the current quorum rather
-	 * than on the change that triggered this call.
+	 * Stop the processes of this node if it has no quorum, or allow them to run again if
+	 * it has one. Reads the current cluster state instead of relying on the change that
+	 * triggered this call.
 	 */
 	private synchronized void applyQuorum() {
 		Cluster cluster = this.nodes.cluster();

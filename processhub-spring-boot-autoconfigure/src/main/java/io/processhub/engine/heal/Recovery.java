@@ -60,9 +60,9 @@ public final class Recovery {
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(100));
 
 	/**
-	 * How long this node waits to rejoin the other nodes if most of them are gone after a
-	 * JVM pause, before it continues without them. It waits because they have more likely
-	 * removed this node from the cluster than all crashed.
+	 * How long this node waits to rejoin the cluster if most other nodes are absent after
+	 * a JVM pause. Most likely they have not crashed, but have removed this node from the
+	 * cluster. After this timeout, the node continues without them.
 	 */
 	private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
 
@@ -95,13 +95,13 @@ public final class Recovery {
 	private long stalledSince;
 
 	/**
-	 * The nodes that were present before this node stalled.
+	 * The nodes that were present before the JVM pause.
 	 */
 	private List<HubNode> nodesBefore = List.of();
 
 	/**
-	 * The nodes that were present before this node stalled and have since been seen
-	 * absent. If one of them returns, its side of the partition has merged with this one.
+	 * The nodes that were present before the JVM pause and have been absent at some time
+	 * since. If one of them reappears, this node has rejoined the cluster and may resume.
 	 */
 	private final Set<HubNode> missing = new HashSet<>();
 
@@ -263,8 +263,9 @@ public final class Recovery {
 		Set<String> members = new HashSet<>(this.membership.members());
 		Predicate<HubNode> isPresent = (node) -> cluster.isHere(node) || members.contains(cluster.member(node.id()));
 		Set<HubNode> remaining = this.nodesBefore.stream().filter(isPresent).collect(Collectors.toSet());
-		// Resume if a node that was absent has returned, because its side of the
-		// partition has then merged with this one
+		// Resume if a previously absent node is back, because this node has then rejoined
+		// the cluster. Also resume if most of the former nodes are present, if the
+		// present nodes form a quorum, or after REJOIN_TIMEOUT
 		boolean joined = remaining.stream().anyMatch(this.missing::contains);
 		this.nodesBefore.stream().filter((node) -> !remaining.contains(node)).forEach(this.missing::add);
 		long waited = this.context.now() - this.stalledSince;
@@ -274,8 +275,8 @@ public final class Recovery {
 
 	/**
 	 * Return whether the present nodes form a quorum, in which case no other side of a
-	 * network partition can be working. Any present node counts, because the nodes from
-	 * before the pause may have been restarted with new ids.
+	 * network partition can be running processes. Nodes that joined after the JVM pause
+	 * count too, because a node that was restarted in the meantime has a new id.
 	 */
 	private boolean isQuorum(Cluster cluster, Predicate<HubNode> isPresent) {
 		Set<String> present = cluster.view()
@@ -310,9 +311,9 @@ public final class Recovery {
 	}
 
 	/**
-	 * Return whether a process has got a new assignment, to this node or another, that
-	 * its local instance does not know of. An assignment that merely continues under a
-	 * new epoch does not count.
+	 * Return whether the local instance of a process is outdated, because the process has
+	 * been reassigned (to any node) since the instance started. A record that has a newer
+	 * epoch but the same request token is not a reassignment.
 	 */
 	private boolean isOutdated(String id, Assignment assignment) {
 		ProcessRecord record = this.registry.get(ReplicaId.of(id, assignment.replica()));

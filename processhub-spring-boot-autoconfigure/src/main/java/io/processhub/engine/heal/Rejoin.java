@@ -84,10 +84,11 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Reload the registry from the directory, because the revisions of this node's former
-	 * side are meaningless after a merge. Processes that run here and are missing from
-	 * the directory are added to it, and the removals of the former side are applied to
-	 * it.
+	 * Reload the registry from the directory after a network partition has healed. A full
+	 * reload is needed because the revisions from this node's side of the partition are
+	 * not valid in the cluster that it has joined. Also adds the processes that run on
+	 * this node to the directory if they are missing, and removes those that were removed
+	 * on this node's side.
 	 * @return completes when the registry matches the directory
 	 */
 	CompletionStage<Void> reloadAfterMerge() {
@@ -111,9 +112,9 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Send the tombstones of earlier incarnations to the directory as well. A process id
-	 * may have been started and removed several times during the partition, and the other
-	 * side may still know one of the earlier incarnations.
+	 * Send the directory the tombstones that precede the latest one of each process id.
+	 * An id may have been started and removed several times during the network partition,
+	 * and the other side may still have a record from one of the earlier starts.
 	 */
 	private CompletionStage<Void> addEarlierTombstones(Collection<Integer> slots) {
 		List<SlotOperation> removed = slots.stream()
@@ -148,8 +149,8 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return a record that this node knew before the merge and has not added to the
-	 * directory yet.
+	 * Return a record that this node knew before the network partition healed, and that
+	 * was missing from the directory when the registry was reloaded.
 	 * @return the record, or {@code null} if there is none or its process was stopped
 	 */
 	@Nullable ProcessRecord missingRecord(String id) {
@@ -158,16 +159,18 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Add the missing records of departed nodes to the directory. Such a node may have
-	 * crashed before its part of the directory was merged.
+	 * Restore the records that went missing when the network partition healed and that no
+	 * running instance will restore. These are the records of departed nodes, which may
+	 * have crashed before their data was merged, and of processes that are assigned to
+	 * this node but not running.
 	 */
 	void restoreOrphans() {
 		Map<String, HubNode> nodes = this.nodes.cluster().nodesById();
 		long left = this.nodesAtMerge.stream().filter(nodes::containsKey).count();
 		if (2 * left <= this.nodesAtMerge.size()) {
-			// Restore nothing if half or more of the nodes have gone since the merge.
-			// This node may be in a minority again, and the absent nodes may have newer
-			// records
+			// Restore nothing if half or more of the nodes have left since the network
+			// partition healed. This node may be on the minority side of a new partition,
+			// and the absent nodes may have newer records
 			this.missingRecords.clear();
 			return;
 		}
@@ -203,9 +206,10 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return the records of the processes in a slot that run on this node and must be
-	 * written to the directory, because it lacks them or assigns them to this node under
-	 * a different epoch.
+	 * Return the records that this node must write to a directory slot for the processes
+	 * that it runs. A record must be written if the slot lacks it, or assigns the process
+	 * to this node under a different epoch.
+	 * @param records the records that the slot currently has
 	 */
 	private List<ProcessRecord> running(int slot, List<ProcessRecord> records) {
 		String local = this.context.node().id();

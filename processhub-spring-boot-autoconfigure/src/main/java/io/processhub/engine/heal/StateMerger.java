@@ -48,7 +48,8 @@ public final class StateMerger {
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
 	/**
-	 * The maximum number of state offers that are in flight at the same time.
+	 * The maximum number of states that are being sent to surviving instances at the same
+	 * time.
 	 */
 	private static final int MAX_IN_FLIGHT = 64;
 
@@ -88,7 +89,7 @@ public final class StateMerger {
 	}
 
 	/**
-	 * Return whether no state offer is in flight.
+	 * Return whether no state is currently being sent to a surviving instance.
 	 */
 	public synchronized boolean isIdle() {
 		return this.inFlight == 0;
@@ -104,8 +105,9 @@ public final class StateMerger {
 	}
 
 	/**
-	 * Review the state of an instance that was stopped because another instance has
-	 * replaced it, and offer the state to that instance if it can be merged.
+	 * Decide what to do with the state of a stopped instance. The state is kept if the
+	 * process is going to resume on this node. Otherwise it is sent to the surviving
+	 * instance if it can be merged, and discarded if not.
 	 */
 	public void review(String id) {
 		UnmergedState left = this.supervisor.states().unmergedStates().get(id);
@@ -119,11 +121,12 @@ public final class StateMerger {
 		ProcessRecord record = this.registry.get(instance);
 		ProcessRecord assigned = (record != null) ? record : this.rejoin.missingRecord(instance);
 		if (assigned != null && InstanceCheck.isContinued(left.assignment(), assigned)) {
-			// Keep the state, because the assignment is still valid and the process
-			// resumes here with this state as soon as it is started
+			// No other instance has replaced the stopped one. Keep its state, because the
+			// process resumes with it when it is started on this node again
 			return;
 		}
-		// Do not offer replicated state. It never diverges, so merging it would apply its
+		// Do not send the state of a replicated process type for merging. Such state
+		// never diverges during a network partition, so a merge would apply the same
 		// changes twice
 		if (this.supervisor.states().removeUnmergedState(id, left) && record != null && left.mergeable()
 				&& !this.replicated.isReplicated(record.spec().type())) {
@@ -181,7 +184,8 @@ public final class StateMerger {
 	}
 
 	/**
-	 * The unmerged state of a process that is queued for delivery or in flight.
+	 * The state of a stopped instance that is to be sent to the surviving instance for
+	 * merging.
 	 */
 	private record Offer(String id, UnmergedState left) {
 

@@ -245,10 +245,9 @@ public final class Activator {
 				continue;
 			}
 			if (isOutdated(record)) {
-				// Do not start an instance for an outdated assignment, but still apply
-				// the record to the registry. If it is a replica that conflicts with
-				// another instance on this node, it may run here once that instance has
-				// left
+				// Do not start an instance for an outdated assignment. Still add the
+				// record to the registry: a replica that is blocked only by another
+				// instance on this node can start once that instance has left
 				this.registry.apply(RegistryChange.of(record));
 				continue;
 			}
@@ -272,9 +271,9 @@ public final class Activator {
 		}
 		CompletionStage<Map<String, Throwable>> started = activations.isEmpty()
 				? CompletableFuture.completedStage(Map.of()) : start.apply(activations);
-		// Update the registry for instances that keep running under a new assignment only
-		// after the start. Otherwise, a passive replica that is being promoted would
-		// receive messages before it has become active
+		// The 'continued' instances were already running and only got a new assignment.
+		// Update their registry entries after start.apply(), or a passive replica that is
+		// being promoted would receive messages before it is active
 		continued.forEach((record) -> this.registry.apply(RegistryChange.of(record)));
 		List<ProcessRecord> assigned = List.copyOf(wanted.values());
 		AtomicBoolean announced = new AtomicBoolean();
@@ -287,9 +286,9 @@ public final class Activator {
 			this.events.started(cause, fresh, failures);
 			Map<String, Throwable> unreadable = UnreadableStateException.filter(failed);
 			if (isNew(why)) {
-				// Do not report an unreadable state, typically that of a passivated
-				// process, as a failed start. The process is redirected below to a node
-				// that may be able to read it
+				// Do not report a failed start if this node cannot deserialize the state,
+				// which is typically that of a passivated process. The process is
+				// redirected below to a node that may be able to read it
 				failures.keySet().removeAll(unreadable.keySet());
 			}
 			// Complete the caller's future first, so that the caller does not wait for
@@ -317,7 +316,8 @@ public final class Activator {
 	}
 
 	/**
-	 * Map the cause of a start to the reason that is reported to the instances.
+	 * Convert the internal cause of a start to the {@code ProcessStart} value that is
+	 * reported to the process instances.
 	 */
 	private static ProcessStart startReasonOf(StartCause cause) {
 		return switch (cause) {
@@ -392,12 +392,14 @@ public final class Activator {
 
 	/**
 	 * Announce the new location of processes to the other nodes. This method is called
-	 * with the running processes when all starts have ended. If the starts are slow, it
-	 * is also called earlier, with all assigned processes. The later call then announces
-	 * only the processes that have lost their state.
+	 * when all starts have ended, and once before that if they take longer than
+	 * {@link #MAX_ANNOUNCEMENT_DELAY}. The early call announces all assigned processes.
+	 * If there was an early call, the final call announces only the processes that have
+	 * lost their state.
 	 * @param announced whether an earlier call has already announced the processes
-	 * @param lineage the generation of the directory at the beginning of the start;
-	 * nothing is announced if it has changed since
+	 * @param lineage the value of {@code DirectoryClient.generation()} when the start
+	 * began. Nothing is announced if this node has rejoined after a network partition
+	 * since then
 	 */
 	private void announce(List<ProcessRecord> assigned, List<ProcessRecord> running, Set<String> withoutState,
 			AtomicBoolean announced, int lineage) {

@@ -189,7 +189,8 @@ public final class BatchingProcessCreator implements ProcessCreator {
 	}
 
 	/**
-	 * A queued start, with the future that reports its outcome.
+	 * A request to start a process that is waiting for its batch, with the future that
+	 * reports its outcome.
 	 */
 	private record PendingStart(ProcessSpec spec, CompletableFuture<@Nullable Void> done) {
 	}

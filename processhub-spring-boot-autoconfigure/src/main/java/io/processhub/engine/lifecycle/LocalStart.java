@@ -150,9 +150,9 @@ public final class LocalStart {
 		List<SlotOperation> claims = new ArrayList<>(request.size());
 		for (StoredSpec spec : request.specs()) {
 			if (!cluster.fitsHere(spec)) {
-				// Reject the process, because this node lacks a label that it requires.
-				// The sender did not know the labels of this node or those of the process
-				// type
+				// Reject the process, because it requires a label that this node lacks.
+				// The requesting node chose this node without knowing its labels, or the
+				// labels that the process type requires
 				refused.put(spec.id(), new Failed(this.startErrors.missingLabels(spec, cluster)));
 			}
 			else if (this.context.types().get(spec.type()) != null) {
@@ -186,9 +186,9 @@ public final class LocalStart {
 	}
 
 	/**
-	 * Return the claims, preceded by operations that restore the tombstones and records
-	 * in this node's registry, in case the directory has lost them. Without the
-	 * tombstone, a removed process could be confused with the new one. Without the
+	 * Prepend operations to the claims that restore what the directory may have lost: the
+	 * tombstones and records that this node's registry has for the claimed ids. Without
+	 * its tombstone, a removed process could be confused with the new one. Without its
 	 * record, an existing process could be started twice.
 	 */
 	private List<SlotOperation> withKnownRecords(List<SlotOperation> claims, List<SlotOperation> restorations) {
@@ -241,16 +241,17 @@ public final class LocalStart {
 			}
 		}
 		if (TimeLimit.remaining(this.context, deadline).isNegative()) {
-			// Undo the claims, because the deadline has passed and the caller has already
-			// received a failure. A process with a handover state is started anyway,
-			// because removing its record would lose that state
+			// The deadline has passed and the caller has already received a timeout, so
+			// remove the records that were just created. Start a process anyway if its
+			// record holds handover state, which the removal would lose
 			outcomes.putAll(this.startErrors.timedOut(claimed.values().stream().map(ProcessRecord::spec).toList()));
 			startWithRetries(claimed.values().stream().filter((record) -> record.handover() != null).toList());
 			return abandon(claimed.values().stream().filter((record) -> record.handover() == null).toList())
 				.thenApply((removed) -> outcomes);
 		}
-		// Add the processes that an earlier attempt of this request claimed to the store,
-		// because the node that claimed them may have died before it added them
+		// 'repeated' holds the processes that an earlier attempt of this request created
+		// in the directory. Add them to the store, because the node that ran that attempt
+		// may have died before doing so
 		return this.stored.add(repeated)
 			.thenCompose((added) -> confirm(repeated, outcomes))
 			.thenCompose((confirmed) -> activate(request, claimed, deadline))
@@ -268,8 +269,9 @@ public final class LocalStart {
 
 	/**
 	 * Return whether this node is activating a passivated process but has not loaded it
-	 * from the store yet. In that phase the record does not prove that the process
-	 * exists, because it may have been stopped and deleted from the store.
+	 * from the store yet. Until then, its directory record does not prove that the
+	 * process exists, because the process may have been stopped and deleted from the
+	 * store.
 	 */
 	private boolean isBeingActivated(ProcessRecord current) {
 		return HubContext.isActivationToken(current.incarnation()) && current.node().equals(this.context.node().id())
@@ -350,9 +352,9 @@ public final class LocalStart {
 
 	/**
 	 * Remove processes whose start failed, first from the directory and then from the
-	 * store. A process is deleted from the store only if its record was really removed,
-	 * because a retry of the same request may have succeeded on another side of a network
-	 * partition.
+	 * store. A process is deleted from the store only if its directory record is gone. A
+	 * record that remains may belong to a retry of the same request that succeeded on
+	 * another side of a network partition.
 	 * @return a stage that completes when the removal has ended, or after a short
 	 * timeout; the ids stay marked as busy until the removal has ended
 	 */
