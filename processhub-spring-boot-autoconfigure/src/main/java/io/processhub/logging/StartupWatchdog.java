@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * Logs periodically what a blocking step of the startup is waiting for, until it is
- * closed.
+ * Periodically logs what a blocking step of the startup is waiting for. The logging ends
+ * when the watchdog is closed.
  */
 public final class StartupWatchdog implements AutoCloseable {
 

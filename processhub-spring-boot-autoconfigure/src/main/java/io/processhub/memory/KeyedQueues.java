@@ -9,9 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Charges a set of short-lived queues, such as the calls in flight to each process, to
- * the {@link MemoryBudget}. Only the size of each queue is kept, under a key, and the
- * entry is removed when the queue is empty. Thread-safe.
+ * Counts the memory of many short-lived queues, such as the calls in flight to each
+ * process, against the {@link MemoryBudget}. This class holds no messages, only the size
+ * in bytes of each queue. The entry of a queue is removed when the queue is empty.
+ * Thread-safe.
  */
 public final class KeyedQueues {
 

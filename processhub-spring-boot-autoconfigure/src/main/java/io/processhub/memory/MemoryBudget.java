@@ -99,9 +99,9 @@ public final class MemoryBudget {
 
 	/**
 	 * Return whether the outgoing queue to another node may accept a message. Many
-	 * processes share that queue, so a message is rejected only if it is larger than
-	 * {@link #ALLOWANCE}, the queue already holds more than 1 MiB, and the budget has no
-	 * room.
+	 * processes share that queue, so it always accepts a message of up to
+	 * {@link #ALLOWANCE} bytes, and any message while it holds no more than 1 MiB. Beyond
+	 * that, the budget must have room for the message.
 	 * @param held the bytes in the queue
 	 * @param bytes the size of the message
 	 * @return whether there is room

@@ -111,7 +111,8 @@ public enum HubMeter implements MeterDocumentation {
 			"Time from detecting the loss of another node until a batch of its processes was running on this node"),
 
 	/**
-	 * Calls that had to wait for another thread or node.
+	 * The duration of calls from this node. Only calls that had to wait for another
+	 * thread or node are timed.
 	 */
 	CALLS("processhub.calls", Meter.Type.TIMER, null,
 			"Calls from this node that waited for another thread or node. The outcome is `answered`, `failed` (the handler threw, or there was none), `timeout` or `unavailable`",
@@ -233,7 +234,7 @@ public enum HubMeter implements MeterDocumentation {
 			"Items from processes of this node that did not fit into the buffer of a subscriber"),
 
 	/**
-	 * State saves that replies had to wait for.
+	 * The duration of state saves during which a process held back its replies.
 	 */
 	SAVES("processhub.saves", Meter.Type.TIMER, null,
 			"How long it took to save state that replies were waiting for. The outcome is `saved`, or `failed` for an "

@@ -39,7 +39,8 @@ public interface HubFigures {
 	int waitingMessages();
 
 	/**
-	 * Return how long this node's registry has been out of sync with the directory.
+	 * Return how long the registry, which is this node's in-memory copy of the
+	 * cluster-wide process directory, has been out of date.
 	 * @return the time since a difference was detected, or zero if none is known
 	 */
 	Duration registryLag();
@@ -71,7 +72,8 @@ public interface HubFigures {
 	}
 
 	/**
-	 * Return the processes on this node whose state cannot be handed over.
+	 * Return the processes on this node whose state cannot be transferred to another
+	 * node, because it cannot be serialized or a node cannot read it.
 	 * @return the counts of such processes, and some of the reasons
 	 */
 	default StateProblems stateProblems() {
@@ -120,7 +122,7 @@ public interface HubFigures {
 	long hookErrors();
 
 	/**
-	 * Report every process in the registry to the given callback.
+	 * Report every process of the hub that this node knows to the given callback.
 	 * @param census the callback
 	 */
 	void count(Census census);

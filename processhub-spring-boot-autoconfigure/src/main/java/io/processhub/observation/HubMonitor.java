@@ -52,9 +52,10 @@ public interface HubMonitor {
 	}
 
 	/**
-	 * Called when statistics for a handler method first become available, which is when
-	 * this node first handles a message for it or a call to it first fails. Called once
-	 * for each method after each start of the hub.
+	 * Called when statistics for a handler method first become available. That happens
+	 * when this node handles the first message for the method, or when the first call
+	 * from this node to the method fails. Called once for each method after each start of
+	 * the hub.
 	 * @param figures the live statistics of the method
 	 */
 	default void method(MethodFigures figures) {
@@ -138,7 +139,8 @@ public interface HubMonitor {
 	}
 
 	/**
-	 * Called when this node sends registry changes or digests to other nodes.
+	 * Called when this node sends changes or checksums to other nodes, to keep their
+	 * in-memory copies of the process directory up to date.
 	 * @param bytes the number of bytes sent
 	 */
 	default void synchronizing(long bytes) {

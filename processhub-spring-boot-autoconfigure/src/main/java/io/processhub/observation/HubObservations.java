@@ -125,8 +125,9 @@ public final class HubObservations {
 	}
 
 	/**
-	 * Make the given scope the current one, so that a failed observation handler cannot
-	 * leave a scope open on this thread.
+	 * Reset the current observation scope of the calling thread to the given one. An
+	 * observation handler that has thrown an exception could otherwise leave its scope
+	 * open on this thread.
 	 */
 	void restore(Observation.@Nullable Scope scope) {
 		this.registry.setCurrentObservationScope(scope);

@@ -16,10 +16,10 @@ public interface MoveAware {
 
 	/**
 	 * Return whether the process may move now. Invoked on a worker thread, between two
-	 * messages, before a move that can be postponed: when a node has joined, the hub is
-	 * rebalanced, or the node is drained. If the process declines, the hub asks again a
-	 * few seconds later, until the deadline of the drain or the {@code max-move-delay} of
-	 * the hub has passed.
+	 * messages, before a move that can be postponed. Such a move happens when a node has
+	 * joined, the hub is rebalanced, or the node is drained. If the process declines, the
+	 * hub asks again a few seconds later, until the deadline of the drain or the
+	 * {@code max-move-delay} of the hub has passed.
 	 * <p>
 	 * This method is not invoked when the node is leaving, or when the process is
 	 * {@linkplain io.processhub.ClusterOperations#move moved explicitly}.

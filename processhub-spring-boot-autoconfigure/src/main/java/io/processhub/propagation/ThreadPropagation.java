@@ -20,9 +20,10 @@ import org.springframework.util.ClassUtils;
 import io.processhub.logging.ErrorText;
 
 /**
- * Propagates the values whose names the application has configured. A name refers to the
- * {@code ThreadLocalAccessor} with that key if there is one, and otherwise to an MDC
- * entry. Also adds the hub id and the process id to the MDC of each handler.
+ * Propagates the thread-local values that the application has configured by name. If a
+ * {@code ThreadLocalAccessor} is registered under a name, it provides the value.
+ * Otherwise the name is the key of an MDC entry. This class also adds the hub id and the
+ * process id to the MDC while a handler runs.
  */
 public final class ThreadPropagation implements Propagation {
 

@@ -21,7 +21,8 @@ import io.processhub.directory.ProcessRecord;
 final class MetadataIndex {
 
 	/**
-	 * All indexes, including one that is being built. Each change updates them.
+	 * The index for each metadata key, including one that is still being built. Every
+	 * change of a process record is applied to all of them.
 	 */
 	private final Map<String, Index> byKey = new ConcurrentHashMap<>();
 

@@ -29,12 +29,14 @@ import io.processhub.directory.ReplicaIndex;
 import io.processhub.directory.Slots;
 
 /**
- * This node's cache of the whole directory, in local memory.
+ * This node's in-memory cache of the whole directory, which records where each process
+ * runs. Like the directory, it is divided into slots (hash partitions of the ids).
  * <p>
  * Changes may arrive in any order and more than once. For each id, the change with the
  * highest revision wins. A removed id keeps a tombstone for a while, so that late updates
- * for it are recognized as stale. This class is thread-safe, and lookups of records take
- * no lock.
+ * for it are recognized as stale. An id can be started again after its removal; each such
+ * start is a new <em>incarnation</em> of the id. This class is thread-safe, and lookups
+ * of records take no lock.
  */
 public final class Registry {
 
@@ -91,10 +93,10 @@ public final class Registry {
 	}
 
 	/**
-	 * Return the record of the instance of a process that is assigned to a node. Several
-	 * instances can be assigned to one node after two nodes had different views of the
-	 * cluster. The first instance then takes precedence, followed by the replica that was
-	 * assigned last.
+	 * Return the record of the instance of a process that is assigned to a node. If nodes
+	 * had different views of the cluster, several instances of the process may be
+	 * assigned to the same node. In that case, return replica 0 if it is among them, and
+	 * otherwise the replica that was assigned last.
 	 * @param node the node id
 	 * @return the record, or {@code null} if no instance is assigned to the node
 	 */
@@ -127,8 +129,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Perform an action for the first instance of each process. The records may change
-	 * concurrently.
+	 * Perform an action for one record of each process, that of replica 0. The records
+	 * may change concurrently.
 	 */
 	public void forEach(Consumer<ProcessRecord> action) {
 		forEachInstance((record) -> {
@@ -226,8 +228,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Raise the highest known revision of a slot to at least the given one, which may
-	 * date from before a full cluster restart.
+	 * Raise the highest known revision of a slot to at least the given value. Callers
+	 * pass an epoch from the process store, so that new epochs are higher than the stored
+	 * ones, even after a full cluster restart.
 	 */
 	public void advanceRevision(int slot, long revision) {
 		SlotCache replica = this.slots[slot];
@@ -237,9 +240,10 @@ public final class Registry {
 	}
 
 	/**
-	 * Correct the record of an id with the result of a directory read, even if that
-	 * result has a lower revision. The result is ignored if the registry has a change of
-	 * the id that is newer than the read.
+	 * Overwrite the cached record of an id with one that was read from the directory.
+	 * Unlike {@link #apply}, this accepts a lower revision than the cached one. It has no
+	 * effect if the cached record has changed after the read, which is the case if its
+	 * revision is above {@code slotRevision}.
 	 * @param change the record or removal according to the directory
 	 * @param slotRevision the revision of the slot at the time of the read
 	 */
@@ -298,8 +302,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Drop the replicas of a process that has been removed or replaced by another
-	 * incarnation.
+	 * Drop the records of a process's additional replicas if the change removes the
+	 * process, or replaces it with a new process that has the same id.
 	 */
 	private void dropReplicas(SlotCache slot, RegistryChange change) {
 		ProcessRecord process = change.record();
@@ -365,7 +369,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Return the digest of the records in a slot.
+	 * Return the checksum of the ids and revisions of the records in a slot. Two copies
+	 * of the slot can be compared by this value.
 	 */
 	public long digest(int slot) {
 		SlotCache replica = this.slots[slot];
@@ -389,8 +394,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Return the most recently removed incarnation of each recently removed process id in
-	 * a slot, even if the id has been started again since.
+	 * Return the tombstones of a slot: for each process id that was removed recently, the
+	 * incarnation that was removed last. An id is included even if it has been started
+	 * again since.
 	 */
 	public Map<String, Long> removed(int slot) {
 		SlotCache replica = this.slots[slot];
@@ -400,8 +406,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Return the recently removed incarnations in a slot that precede those of
-	 * {@link #removed(int)}, by process id.
+	 * Return the older tombstones of the ids in a slot that were removed more than once.
+	 * For each id, these are the removed incarnations other than the last one, which
+	 * {@link #removed(int)} returns.
 	 */
 	public Map<String, Set<Long>> removedBefore(int slot) {
 		SlotCache replica = this.slots[slot];
@@ -425,8 +432,9 @@ public final class Registry {
 	}
 
 	/**
-	 * Add a tombstone for the incarnation of a record. The current record of the id is
-	 * not changed.
+	 * Remember that the process of a record has been removed, so that
+	 * {@code hasTombstone} returns {@code true} for its incarnation. The cached record of
+	 * the id is not changed.
 	 * @param record the record of the process or of a replica
 	 */
 	public void addTombstone(ProcessRecord record) {
@@ -456,7 +464,8 @@ public final class Registry {
 	}
 
 	/**
-	 * Evict the tombstones that already existed at the previous call of this method.
+	 * Evict the tombstones that already existed at the previous call of this method. The
+	 * method is called periodically, so a tombstone is kept for one to two periods.
 	 */
 	public void purgeTombstones() {
 		for (SlotCache slot : this.slots) {
@@ -494,7 +503,7 @@ public final class Registry {
 	private static final class SlotCache {
 
 		/**
-		 * The maximum number of earlier removed incarnations that are kept for one id.
+		 * The maximum number of entries for one id in {@link #earlierTombstones}.
 		 */
 		private static final int MAX_EARLIER_TOMBSTONES = 16;
 
@@ -514,8 +523,9 @@ public final class Registry {
 		private final Map<String, Long> tombstones = new HashMap<>();
 
 		/**
-		 * The removed incarnations of each id that precede the last one. The other side
-		 * of a network partition may still run one of them.
+		 * For an id that was started and removed several times, the removed incarnations
+		 * other than the last one. They are kept because the other side of a network
+		 * partition may still run one of them.
 		 */
 		private final Map<String, Set<Long>> earlierTombstones = new HashMap<>();
 
@@ -545,8 +555,9 @@ public final class Registry {
 			if (removal.incarnation() == 0) {
 				return;
 			}
-			// Add the tombstone even for a stale change, because the newer change that
-			// was applied may not have named the removed incarnation
+			// Record the tombstone even if this removal arrived too late to be applied
+			// ('latest' is false). The newer change that overtook it may not have said
+			// which incarnation was removed
 			Long other = latest ? this.tombstones.put(removal.id(), removal.incarnation())
 					: this.tombstones.putIfAbsent(removal.id(), removal.incarnation());
 			if (other != null && other != removal.incarnation()) {

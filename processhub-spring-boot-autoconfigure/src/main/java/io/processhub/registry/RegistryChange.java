@@ -24,22 +24,24 @@ import io.processhub.wire.WireWriter;
 public record RegistryChange(String id, long revision, @Nullable ProcessRecord record, long incarnation) {
 
 	/**
-	 * Return the change that results in the given record.
+	 * Return a change that adds or updates the given record. The handover state of the
+	 * record is left out.
 	 */
 	public static RegistryChange of(ProcessRecord record) {
 		return new RegistryChange(record.id(), record.revision(), record.withoutHandover(), 0);
 	}
 
 	/**
-	 * Return the change for a record that has disappeared for any reason, not necessarily
-	 * a permanent removal.
+	 * Return a change that removes a record from the registry without marking its process
+	 * as permanently removed.
 	 */
 	public static RegistryChange removal(String id, long revision) {
 		return removal(id, revision, 0);
 	}
 
 	/**
-	 * Return the change for the permanent removal of an incarnation.
+	 * Return a change that removes a record and marks the given incarnation of its
+	 * process as permanently removed.
 	 */
 	public static RegistryChange removal(String id, long revision, long incarnation) {
 		return new RegistryChange(id, revision, null, incarnation);

@@ -24,9 +24,10 @@ import io.processhub.wire.WireWriter;
  * persisted with the state, so that a call that is retried after the loss of a node is
  * applied only once.
  * <p>
- * The calls of one node have increasing ids. For each calling node, the table keeps the
- * highest id that it has evicted. For a retried call up to that id, it is unknown whether
- * the call was handled. This class is not thread-safe.
+ * When the table is full, the oldest calls are evicted. The calls of one node have
+ * increasing ids, and the table remembers the highest evicted id of each calling node. If
+ * a retried call is not in the table and its id is not above that one, it is unknown
+ * whether the call was handled. This class is not thread-safe.
  */
 public final class CallDeduplicationTable {
 
@@ -36,7 +37,8 @@ public final class CallDeduplicationTable {
 	public static final int CAPACITY = 64;
 
 	/**
-	 * The maximum number of calling nodes whose highest evicted id is kept.
+	 * The maximum number of calling nodes for which the table remembers the highest call
+	 * id that it has evicted.
 	 */
 	private static final int MAX_CALLERS = 64;
 
@@ -62,11 +64,11 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * Drop the replies to calls that will not be retried, because they take up space in
-	 * every snapshot. The calls remain recorded as handled, because a duplicate may
-	 * arrive late.
-	 * @param id the id of any call of the same caller
-	 * @param below the id below which the caller will retry no call
+	 * Drop the recorded replies to calls that their caller will not retry, because
+	 * replies take up space in every snapshot. The calls remain recorded as handled,
+	 * because a duplicate may arrive late.
+	 * @param id the id of any call from the calling node, used only to identify that node
+	 * @param below the lowest call id that this node may still retry
 	 */
 	public void dropRepliesBelow(long id, long below) {
 		Long caller = caller(id);
@@ -102,7 +104,8 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * Remove a call whose changes have been lost, so that a retry is handled again.
+	 * Forget that a call was handled, because its changes to the state have been lost. A
+	 * retry of the call then runs the handler again.
 	 */
 	public void remove(long id) {
 		this.replies.remove(id);
@@ -161,8 +164,8 @@ public final class CallDeduplicationTable {
 			.readAll((from) -> Map.entry(from.readLong(), RecordedReply.readFrom(from)));
 		reader.readAll(WireReader::readLong).forEach((id) -> calls.highestEvictedIds.put(caller(id), id));
 		if (reader.remaining() > 0) {
-			// Insert the settled calls (whose replies were dropped, because the caller
-			// will not retry them) first, so that they are evicted first
+			// Insert the calls that will not be retried (SETTLED) before the others. The
+			// table evicts in insertion order, so these calls are evicted first
 			reader.readAll(CallDeduplicationTable::readIds)
 				.forEach((ids) -> ids.forEach((id) -> calls.replies.put(id, RecordedReply.SETTLED)));
 		}

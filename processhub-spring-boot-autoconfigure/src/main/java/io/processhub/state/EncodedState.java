@@ -54,8 +54,10 @@ public record EncodedState(Encoding encoding, int version, byte[] bytes) {
 		JSON,
 
 		/**
-		 * Written by the {@link StoreCodec} on a node that does not store the process
-		 * type. Such a state is newer than any row of the process.
+		 * Written by the {@link StoreCodec} on a node where the process type is not
+		 * configured to be saved in the database. Such state is newer than the database
+		 * row of the process, so a node that does use the database must prefer it to the
+		 * row.
 		 */
 		UNSTORED_JSON
 

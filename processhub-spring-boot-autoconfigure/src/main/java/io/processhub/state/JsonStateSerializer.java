@@ -75,8 +75,8 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Verify that state which is about to be saved can be read back, because after a
-	 * crash it would be too late to detect that it cannot. Does nothing if the codec is
+	 * Verify that state can be read back before it is saved, because unreadable state
+	 * would otherwise be noticed only after a crash. Does nothing if the codec is
 	 * {@linkplain StoreCodec#isExact() exact}, because such a codec checks each value
 	 * when it writes it.
 	 * @param thoroughly whether to verify as well that no part of the state is lost

@@ -12,9 +12,9 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
 
 /**
- * A durable message that a stored process has sent or handled, and that has not been
- * committed yet. It is included in each snapshot of the process until one of them has
- * been saved.
+ * A durable message that a process with state in the database has sent or handled, but
+ * whose sending or handling has not been committed yet. The message is included in each
+ * snapshot of the process until one of these snapshots has been saved.
  */
 public final class PendingMessage {
 
@@ -29,9 +29,10 @@ public final class PendingMessage {
 	}
 
 	/**
-	 * Return the change to commit with a snapshot.
-	 * @param revision the revision of that snapshot
-	 * @return the change, tagged with the revision of the first snapshot that included it
+	 * Return the insertion or removal of this message, to be committed with a snapshot.
+	 * The result carries the revision of the first snapshot that included the message,
+	 * which lets the store skip a change that it has already applied.
+	 * @param revision the revision of the snapshot that is being saved
 	 */
 	public synchronized StateCommit.Change toChange(long revision) {
 		if (this.revision == 0) {

@@ -14,10 +14,11 @@ import io.processhub.annotation.Durability;
  *
  * @param durability the durability mode
  * @param version the {@code stateVersion} of the process class
- * @param json the JSON serializer, or {@code null} if none is available. A type that is
- * not stored needs one too, to read state from nodes that do store the type
- * @param access the access to {@code @ProcessState} fields, or {@code null} if the class
- * has none
+ * @param json the JSON serializer, or {@code null} if none is available. It is needed
+ * even if this node does not save the type in the database, to read state from nodes that
+ * do
+ * @param access reads and writes the {@code @ProcessState} fields, or {@code null} if the
+ * class has none
  */
 public record PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
 		@Nullable StateAccess access) {

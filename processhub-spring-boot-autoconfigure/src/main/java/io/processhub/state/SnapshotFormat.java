@@ -28,10 +28,13 @@ import io.processhub.wire.WireWriter;
  * book        = deduplication table [reminders]
  * </pre>
  *
- * A value is JSON if it begins with a printable character. A binary value begins with a
- * control character. JSON from a node that does not store the process type is preceded by
- * a blank, which nodes of {@code 96ec812d} skip as white space. The store keeps version,
- * value and book in separate columns.
+ * An outage copy is a snapshot that the directory keeps while the store is unavailable.
+ * The store keeps version, value and book in separate columns.
+ * <p>
+ * A value is JSON if it begins with a printable character, and binary if it begins with a
+ * control character. A node that does not save the process type in the store marks its
+ * JSON with a leading space. Nodes of the earlier release {@code 96ec812d} do not know
+ * that marker, and skip it as white space.
  */
 public final class SnapshotFormat {
 
@@ -44,14 +47,15 @@ public final class SnapshotFormat {
 	private static final byte UNSTORED = ' ';
 
 	/**
-	 * The shortest valid book (see the class comment): an empty deduplication table and
-	 * no reminders.
+	 * The shortest valid encoding of an empty deduplication table without reminders. The
+	 * format calls this section the "book".
 	 */
 	private static final byte[] EMPTY_BOOK = { 0, 0 };
 
 	/**
-	 * An empty deduplication table including its optional last section, which is required
-	 * when reminders are written after the table.
+	 * An empty deduplication table with all three of its sections. The third is optional,
+	 * but must be present if reminders follow, because they would otherwise be read as
+	 * that section.
 	 */
 	private static final byte[] EMPTY_TABLE = { 0, 0, 0 };
 
@@ -156,10 +160,11 @@ public final class SnapshotFormat {
 	}
 
 	/**
-	 * Read an outage copy.
+	 * Read a snapshot that the directory has kept while the store was unavailable (see
+	 * {@link #writeOutageCopy}).
 	 * @param id the process id
-	 * @return the write that the store has missed, or {@code null} if the bytes are not
-	 * an outage copy
+	 * @return the save that the store has missed, or {@code null} if the bytes have
+	 * another format
 	 */
 	public static @Nullable StateSave readOutageCopy(String id, byte @Nullable [] bytes) {
 		WireReader reader = readerAfter(OUTAGE_COPY, bytes);

@@ -67,7 +67,8 @@ public interface MessageStore {
 	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit);
 
 	/**
-	 * Remove messages that have been handled by processes whose state is not stored.
+	 * Remove messages that have been handled. Used for processes that do not keep their
+	 * state in the store, and so cannot commit the removal with {@link #save}.
 	 * @param hub the hub id
 	 * @param messages the messages
 	 */
@@ -86,8 +87,8 @@ public interface MessageStore {
 	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt);
 
 	/**
-	 * Change the delayed messages that are due to waiting, and delete the idempotency
-	 * keys that have expired.
+	 * Change the status of the delayed messages that are due from delayed to waiting, so
+	 * that they can be delivered. Also delete the idempotency keys that have expired.
 	 * @param hub the hub id
 	 * @param now the current time
 	 * @param limit the maximum number of messages and keys to process, earliest first
@@ -117,8 +118,8 @@ public interface MessageStore {
 	List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after, int limit);
 
 	/**
-	 * List the messages of all processes after a given one, ordered by process id and
-	 * message id.
+	 * List messages across processes, ordered by process id and message id. The list
+	 * begins with the first process whose id follows {@code processId}.
 	 * @param hub the hub id
 	 * @param status the status of the messages, never {@code STUCK}
 	 * @param processId the process id to begin after, or an empty string for the first

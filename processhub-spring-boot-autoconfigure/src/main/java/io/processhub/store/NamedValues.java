@@ -51,16 +51,16 @@ public record NamedValues(Class<?> owner, Map<String, Type> types, Map<String, S
 		REQUIRED,
 
 		/**
-		 * The deserialized container normally replaces the one that the new instance has
-		 * created. Both have the same class and comparator, so the existing container can
-		 * be filled instead.
+		 * The field may be either assigned or filled. Its container has the same class
+		 * and comparator as the one that a new instance creates, so filling gives the
+		 * same result. The field is normally assigned.
 		 */
 		POSSIBLE
 
 	}
 
 	/**
-	 * Values that were read, or that are to be written.
+	 * The values of the state by name, as they are passed to a codec or returned by it.
 	 */
 	public static final class Values extends LinkedHashMap<String, @Nullable Object> {
 

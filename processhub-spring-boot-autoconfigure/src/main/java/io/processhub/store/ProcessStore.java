@@ -34,16 +34,18 @@ public interface ProcessStore {
 
 	/**
 	 * Take ownership of processes that are about to run: raise their epochs, and return
-	 * their state.
+	 * their state. An id can be started again after its removal, and the
+	 * <em>incarnation</em> tells these processes apart.
 	 * <ul>
-	 * <li>A process gets a new entry if it has none, or if the entry belongs to another
-	 * incarnation that was removed.</li>
-	 * <li>An entry with a higher epoch is left unchanged.</li>
-	 * <li>An entry of another incarnation, which the other side of a network partition
-	 * may have started, is taken over with its state.</li>
-	 * <li>A process is not taken if its own incarnation has been removed before. That is
-	 * never the case for a process that has just been {@linkplain TakeCause#STARTED
-	 * started}.</li>
+	 * <li>If the id has no entry, or its entry belongs to another incarnation that was
+	 * removed, a new entry is created.</li>
+	 * <li>If the entry has a higher epoch than the request, it is left unchanged.</li>
+	 * <li>If the entry belongs to another incarnation that was not removed, the process
+	 * takes over the entry with its state. The other side of a network partition may have
+	 * started that incarnation.</li>
+	 * <li>If the requested incarnation has itself been removed, the process is not taken.
+	 * That is never the case for a process that has just been
+	 * {@linkplain TakeCause#STARTED started}.</li>
 	 * </ul>
 	 * @param hub the hub id
 	 * @param requests the processes
@@ -61,9 +63,11 @@ public interface ProcessStore {
 	List<Boolean> save(String hub, List<StateSave> saves);
 
 	/**
-	 * Return the epochs of those given processes that are neither passivated nor removed.
-	 * The result must reflect every change that has completed before this call, because a
-	 * node relies on it to confirm its ownership before it replies from unchanged state.
+	 * Return the current epochs of the given processes, leaving out those that are
+	 * passivated or removed. The result must reflect every change that has completed
+	 * before this call. When a handler has not changed the state, there is no save that
+	 * could be rejected, so the node uses this method to confirm that it still owns the
+	 * process before it replies.
 	 * <p>
 	 * The default implementation reads all {@linkplain #processes processes} in the slots
 	 * of the ids. Override it with a lookup by id.

@@ -12,8 +12,9 @@ import java.util.List;
  * and handled to reach that state.
  * <p>
  * Saves can be retried and can overtake each other. Each commit therefore contains all
- * changes that are not yet known to be committed, and the revision of the process's entry
- * in the store determines which of them have been applied already.
+ * message changes that are not yet known to be committed. To apply each change only once,
+ * the store skips those whose revision is not above the revision of the process's entry
+ * (see {@link #missingFrom}).
  *
  * @param save the state
  * @param changes the message changes, in the order in which they happened

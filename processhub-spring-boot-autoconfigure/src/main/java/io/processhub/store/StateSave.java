@@ -31,10 +31,10 @@ public record StateSave(String id, long epoch, long revision, StoredState state)
 	}
 
 	/**
-	 * Return this save in the form in which it is written when it is the
-	 * {@linkplain TakeRequest#copy() backup copy} of a request to take ownership. If the
-	 * save was made under another epoch, its revision is negated, so that every save of
-	 * the new epoch has a higher revision.
+	 * Return a copy of this save for the epoch of a new owner. A store uses it to write
+	 * the {@linkplain TakeRequest#copy() backup copy} that comes with a
+	 * {@link TakeRequest}. If the save was made under another epoch, its revision is
+	 * negated, so that every save of the new owner has a higher revision.
 	 * @param taken the epoch under which ownership is taken
 	 * @return the save for that epoch
 	 */

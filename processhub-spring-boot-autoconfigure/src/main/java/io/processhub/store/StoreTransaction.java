@@ -17,10 +17,13 @@ public interface StoreTransaction {
 
 	/**
 	 * Called when the transaction has just begun, before the application has run a
-	 * statement in it. Not called for a transaction that is joined later. If the database
-	 * rolls the transaction back without the application noticing, the implementation
-	 * must make the commit fail. That applies to rollbacks after this call or, if this
-	 * method is not called, after the first save.
+	 * statement in it. Not called if the process joins a transaction that is already in
+	 * progress.
+	 * <p>
+	 * A database can roll a transaction back without the application noticing. The
+	 * implementation must detect that and make the commit fail. It must watch for such a
+	 * rollback from this call on or, if this method is not called, from the first save
+	 * on.
 	 */
 	default void begin() {
 	}
@@ -45,11 +48,12 @@ public interface StoreTransaction {
 	}
 
 	/**
-	 * Return whether the writes that are made after this call will be committed. Called
-	 * inside the transaction, before the state is saved.
-	 * @return completes when the transaction has ended: with {@code true} only if the
-	 * database has committed, with {@code false} only if it certainly has not or has
-	 * rolled back to an earlier savepoint, and exceptionally if the outcome is unknown
+	 * Return a stage that reports whether the writes after this call were committed.
+	 * Called inside the transaction, before the state is saved.
+	 * @return a stage that completes when the transaction has ended. Its result is
+	 * {@code true} only if the database has committed. It is {@code false} only if the
+	 * database has certainly not committed, or has rolled back to a savepoint from before
+	 * this call. The stage completes exceptionally if the outcome is unknown
 	 */
 	CompletionStage<Boolean> end();
 

@@ -20,16 +20,16 @@ public enum TakeCause {
 
 	/**
 	 * A reminder has activated the passivated process, which may have migrated or failed
-	 * over since. The process must not run if it was removed while it was passivated. If
-	 * the store has another incarnation with the same id, the process replaces it unless
-	 * the process itself has been removed.
+	 * over since. The process must not run if it was removed while it was passivated.
+	 * Otherwise, as with {@link #CONTINUED}, it takes over the entry even if that belongs
+	 * to another process with the same id.
 	 */
 	WOKEN,
 
 	/**
-	 * The process has migrated or is failing over. If the store has another incarnation
-	 * with the same id, the process replaces it unless the process itself has been
-	 * removed.
+	 * The process has migrated or is failing over. Unless it has been removed in the
+	 * meantime, it takes over the entry in the store even if that belongs to another
+	 * process with the same id (another incarnation).
 	 */
 	CONTINUED
 

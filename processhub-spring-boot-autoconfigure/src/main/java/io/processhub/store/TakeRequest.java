@@ -27,7 +27,8 @@ public record TakeRequest(String id, int slot, long incarnation, long epoch, Str
 		@Nullable StateSave copy) {
 
 	/**
-	 * Create a request for a process whose state is only in the store.
+	 * Create a request without a {@linkplain #copy() backup copy}, so that the process
+	 * continues with the state in the store.
 	 * @param id the process id
 	 * @param slot the directory slot of the id
 	 * @param incarnation distinguishes the process from others with the same id

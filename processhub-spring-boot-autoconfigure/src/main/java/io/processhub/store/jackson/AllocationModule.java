@@ -77,8 +77,9 @@ final class AllocationModule extends SimpleModule {
 	}
 
 	/**
-	 * Return whether the only constructor of a class has a parameter that is not one of
-	 * its fields, and fails when it is called with default values.
+	 * Return whether Jackson cannot use the only constructor of a class. That is assumed
+	 * if the constructor has a parameter that matches no field, so that the JSON has no
+	 * value for it, and if a trial call with default values fails.
 	 */
 	static boolean needsOtherArguments(Class<?> type) {
 		Constructor<?>[] constructors = type.getDeclaredConstructors();
@@ -140,7 +141,8 @@ final class AllocationModule extends SimpleModule {
 	}
 
 	/**
-	 * Allocates an instance in place of calling a default constructor.
+	 * Creates an instance with Objenesis, without running any constructor. To Jackson,
+	 * this looks like a default constructor.
 	 */
 	private static final class Allocator extends ValueInstantiator.Delegating {
 

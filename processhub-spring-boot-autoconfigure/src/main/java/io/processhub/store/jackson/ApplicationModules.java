@@ -88,7 +88,8 @@ final class ApplicationModules {
 	}
 
 	/**
-	 * Return whether the modules change how a class is read.
+	 * Return whether the application's modules provide the deserializer for a class:
+	 * either the class cannot be read without them, or they replace its deserializer.
 	 */
 	boolean reads(Class<?> type) {
 		return this.mapper.get()
@@ -140,7 +141,7 @@ final class ApplicationModules {
 	}
 
 	/**
-	 * Writes a value with the modules.
+	 * Writes a value with the mapper that has the application's modules.
 	 */
 	private final class ForwardingSerializer extends ValueSerializer<Object> {
 

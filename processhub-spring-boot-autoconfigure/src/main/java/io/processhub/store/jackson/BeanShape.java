@@ -246,7 +246,9 @@ final class BeanShape {
 	}
 
 	/**
-	 * Return whether the value of an ignored property is stored, and warn if it is lost.
+	 * Return whether the value of a property is stored although an annotation such as
+	 * {@code @JsonIgnore} marks it as ignored. Logs a warning if a value other than
+	 * {@code null} is left out.
 	 */
 	private static boolean isKept(Object owner, Property property, @Nullable Object part, Position position,
 			Inspection inspection) {
@@ -290,7 +292,8 @@ final class BeanShape {
 	}
 
 	/**
-	 * Return the fields that are not written because another field has their name.
+	 * Return the fields that are not written because another field in the class hierarchy
+	 * has the same name.
 	 */
 	List<Field> shadowed() {
 		return this.shadowed;
@@ -300,8 +303,8 @@ final class BeanShape {
 	 * A property that Jackson writes.
 	 *
 	 * @param writer Jackson's writer for the property
-	 * @param slot the slot for its declared type, or {@code null} if annotations
-	 * customize its JSON
+	 * @param slot the declared type of the property with its cached plans, or
+	 * {@code null} if annotations customize its JSON
 	 * @param initial the collection or map that a new instance holds in this property, if
 	 * any
 	 */

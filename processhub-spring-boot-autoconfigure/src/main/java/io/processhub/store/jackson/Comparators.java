@@ -43,8 +43,8 @@ final class Comparators {
 
 	/**
 	 * Return whether the elements of a container are already sorted according to the
-	 * given comparator. This distinguishes most comparators that share one class, such as
-	 * those that {@code Comparator.comparing} returns.
+	 * given comparator. Different comparators can have the same class, as those from
+	 * {@code Comparator.comparing} do, and this check tells most of them apart.
 	 */
 	@SuppressWarnings("unchecked")
 	static boolean agrees(@Nullable Comparator<?> order, Object container) {
@@ -59,8 +59,9 @@ final class Comparators {
 				.allMatch((sign) -> sign < 0 || (heap && sign == 0));
 		}
 		catch (RuntimeException ex) {
-			// Assume that the comparator agrees. It cannot be checked, because it needs
-			// other fields of the object that owns the container
+			// The comparator has thrown, for example because it needs other fields of the
+			// object that owns the container. The order cannot be checked, so assume that
+			// it is correct
 			return true;
 		}
 	}

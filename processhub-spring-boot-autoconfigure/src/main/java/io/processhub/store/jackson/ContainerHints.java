@@ -20,7 +20,8 @@ import org.springframework.util.Assert;
 import io.processhub.value.ContainerWrapper;
 
 /**
- * Creates the standard container that a {@link TypeHints hint} describes.
+ * Creates the collection or map that a {@link TypeHints type hint} describes, such as a
+ * {@code TreeSet} with its comparator.
  *
  * @param allowed loads the classes of comparators and enums
  * @param declaredKey the declared class of the keys or the elements

@@ -187,14 +187,16 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	}
 
 	/**
-	 * Return the class of the outermost container.
+	 * Return the class of the outermost wrapper, or that of the container itself if it is
+	 * not wrapped.
 	 */
 	Class<?> outerType() {
 		return this.wrappers.isEmpty() ? this.type : this.wrappers.get(0).type();
 	}
 
 	/**
-	 * Return whether this is the kind of a class, without any wrapper.
+	 * Return whether this kind describes a container of the given class that is not
+	 * wrapped.
 	 */
 	boolean is(Class<?> type) {
 		return this.type == type && this.wrappers.isEmpty();
@@ -209,8 +211,8 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	}
 
 	/**
-	 * Return this kind with a subclass of the application replaced by the JDK container
-	 * that it extends.
+	 * If the container class is an application's subclass of a JDK container, return the
+	 * kind for that JDK container. Otherwise return this kind.
 	 */
 	ContainerKind withoutSubclass() {
 		return isSubclass(this.type) ? new ContainerKind(classify(jdkSuperclass(this.type)).type, this.comparator,
@@ -227,8 +229,8 @@ record ContainerKind(Class<?> type, @Nullable Comparator<?> comparator, int capa
 	}
 
 	/**
-	 * Create a standard container, without its wrappers, with the content of a list or a
-	 * map.
+	 * Create a container of this kind, without its wrappers, and fill it from the given
+	 * list or map. The class must be one for which the codec has a factory.
 	 */
 	@SuppressWarnings("unchecked")
 	Object create(Object content) {

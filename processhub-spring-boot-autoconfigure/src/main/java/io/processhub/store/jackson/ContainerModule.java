@@ -127,7 +127,8 @@ final class ContainerModule extends SimpleModule {
 	}
 
 	/**
-	 * A property that fills the existing container of its field, if there is one.
+	 * A property that adds the deserialized elements to the collection or map that the
+	 * field already holds, if it cannot simply assign the field.
 	 */
 	private static final class FilledProperty extends SettableBeanProperty.Delegating {
 
@@ -179,9 +180,10 @@ final class ContainerModule extends SimpleModule {
 		}
 
 		/**
-		 * Return whether the elements may be forward references to objects. Jackson later
-		 * adds those objects to the container that it has read, so that container must be
-		 * used.
+		 * Return whether the elements have object ids, so that an element may refer to an
+		 * object that comes later in the JSON. Jackson adds such an element afterwards,
+		 * to the container that it has deserialized. The field must therefore be assigned
+		 * that container, and not be filled with a copy of its elements.
 		 */
 		private boolean hasReferences(DeserializationContext context) {
 			ValueDeserializer<?> reader = getValueDeserializer();
@@ -218,8 +220,9 @@ final class ContainerModule extends SimpleModule {
 
 		private static void replace(boolean empty, Runnable clear, Runnable add) {
 			if (!empty) {
-				// Test that adding works before clearing. The key set of a map rejects
-				// additions, but clearing it would empty the map
+				// Add once before clearing, so that a container that rejects additions
+				// throws while it is still intact. For example, the key set of a map
+				// allows clear(), which would empty the map, but not add()
 				add.run();
 				clear.run();
 			}

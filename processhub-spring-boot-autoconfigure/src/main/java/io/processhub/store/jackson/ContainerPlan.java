@@ -141,7 +141,8 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Record the type hint that is needed to restore the kind of a container, if any.
+	 * Record a type hint if the container would otherwise be read back with another
+	 * class, comparator, capacity or wrapper (its {@link ContainerKind}).
 	 * @return whether deserialization will add the elements to the container that the
 	 * field's initializer creates
 	 */
@@ -210,7 +211,8 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Return the hint for a kind, or {@code null} if no hint can restore it.
+	 * Return the text of the type hint that restores a container of the given kind, or
+	 * {@code null} if no hint can.
 	 */
 	private @Nullable String describe(ContainerKind kind, Object value) {
 		String inner = this.declared.isAssignableFrom(kind.outerType()) ? describeInner(kind, value) : null;
@@ -238,8 +240,10 @@ final class ContainerPlan extends Plan {
 	}
 
 	/**
-	 * Return the type hint for an empty {@code EnumSet} or {@code EnumMap} whose declared
-	 * type does not name the enum, or {@code null} if a hint may not name that enum.
+	 * Return the type hint for an empty {@code EnumSet} or {@code EnumMap}. The hint
+	 * includes the enum class, because neither an element nor the declared type reveals
+	 * it.
+	 * @return the hint, or {@code null} if the enum is not on the allow list
 	 */
 	private @Nullable String describeEmpty(String name, Object value) {
 		Class<?> type = ContainerProbes.enumTypeOf(value);

@@ -204,9 +204,9 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return whether a declared type is a JDK type, such as {@code Thread} or
-	 * {@code Supplier}, for which the JDK has no implementation that can be stored. An
-	 * implementation of the application may still be storable.
+	 * Return whether a declared type is a JDK type that does not represent data, such as
+	 * {@code Thread} or {@code Supplier}. No JDK implementation of such a type can be
+	 * stored, although an application's own implementation may be.
 	 */
 	static boolean isNeverData(Class<?> type) {
 		return NameableClasses.isJdk(type) && !type.isPrimitive() && !type.isArray() && !Scalars.anyIs(type)
@@ -228,7 +228,8 @@ final class DataTypes {
 	}
 
 	/**
-	 * Return the type of a subclass, with the type arguments of the declared type.
+	 * Return the generic type of a subclass, with its type arguments derived from the
+	 * declared supertype.
 	 */
 	static JavaType specialize(TypeFactory types, JavaType declared, Class<?> subclass) {
 		if (declared.hasRawClass(subclass)) {

@@ -32,9 +32,9 @@ record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> to
 
 	/**
 	 * Read the document.
-	 * @param named whether the document is known to be an object of named values.
-	 * Otherwise it may be a single state object from before the class declared state
-	 * fields
+	 * @param named whether the document is marked as an object of {@link NamedValues}. An
+	 * unmarked document may be the value of a single state object, written before the
+	 * process class had {@code @ProcessState} fields
 	 */
 	@Nullable Object read(Type type, boolean named) {
 		if (!(type instanceof NamedValues fields)) {

@@ -41,7 +41,8 @@ final class ElementMatcher<T> {
 	 * Create a matcher for the elements of a deserialized container.
 	 * @param comparison compares an element with a candidate, and throws a
 	 * {@link ValueRefusedException} if they differ
-	 * @param doubt the doubt about the container
+	 * @param doubt the general explanation for a difference in this container, which is
+	 * reported only if no element has a more specific one
 	 */
 	ElementMatcher(Collection<T> candidates, BiConsumer<T, T> comparison, Doubt doubt) {
 		this.doubt = doubt;
@@ -88,8 +89,9 @@ final class ElementMatcher<T> {
 			return true;
 		}
 		catch (ValueRefusedException ex) {
-			// Remember the first specific difference for the error message. Most
-			// candidates differ only because they are copies of other elements
+			// Keep one mismatch for the error message, and prefer one that has its own
+			// reason to one with the container's general reason. Most candidates do not
+			// match simply because they are copies of other elements
 			if (this.difference == null || (isUnspecific(this.difference) && !isUnspecific(ex))) {
 				this.difference = ex;
 			}

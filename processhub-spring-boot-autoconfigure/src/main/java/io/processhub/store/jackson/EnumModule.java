@@ -76,7 +76,8 @@ final class EnumModule extends SimpleModule {
 	}
 
 	/**
-	 * A buffer that records whether an enum with labels was written to it.
+	 * An output buffer that records whether it contains an enum that overrides
+	 * {@code toString()}. The document must then be flagged as using enum names.
 	 */
 	static final class Output extends LimitedOutputStream {
 
@@ -93,7 +94,8 @@ final class EnumModule extends SimpleModule {
 	}
 
 	/**
-	 * Decorates the serializers of enums with labels.
+	 * Installs a {@link ReportingSerializer} for each enum that overrides
+	 * {@code toString()}.
 	 */
 	private static final class LabelDetector extends ValueSerializerModifier {
 
@@ -112,8 +114,8 @@ final class EnumModule extends SimpleModule {
 		}
 
 		private static boolean hasLabels(JavaType type) {
-			// Check for an overridden toString() instead of comparing labels with names,
-			// because a label that equals the name now may change later
+			// Check whether toString() is overridden, not whether its result differs from
+			// name(). The two may be equal now and differ in a later version of the enum
 			return constants(type.getRawClass())
 				.anyMatch((constant) -> ClassUtils.getMethod(constant.getClass(), "toString")
 					.getDeclaringClass() != Enum.class);
@@ -122,7 +124,8 @@ final class EnumModule extends SimpleModule {
 	}
 
 	/**
-	 * Records in the {@link Output} that an enum with labels has been written.
+	 * Records in the {@link Output} that an enum which overrides {@code toString()} has
+	 * been written.
 	 */
 	private static final class ReportingSerializer extends DelegatingSerializer {
 
@@ -157,8 +160,8 @@ final class EnumModule extends SimpleModule {
 	}
 
 	/**
-	 * Looks a constant up by name if no label matches, because the value may have been
-	 * written before the enum had labels.
+	 * Looks a constant up by name if the stored text matches the {@code toString()} of no
+	 * constant. The value may have been written before the enum overrode that method.
 	 */
 	private static final class NameFallback extends DeserializationProblemHandler {
 

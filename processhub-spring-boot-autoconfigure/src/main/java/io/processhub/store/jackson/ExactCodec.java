@@ -68,9 +68,9 @@ final class ExactCodec implements KeyModule.KeyCodec {
 	}
 
 	/**
-	 * Retry a refused value in the JSON format of release {@code 96ec812d}, because a
-	 * deserializer of the application may expect that format, in which enums and map keys
-	 * are written with {@code toString()}.
+	 * Try to write a value that the current format has refused in the format of the
+	 * earlier release {@code 96ec812d}. That format writes enums and map keys with
+	 * {@code toString()}, which a custom deserializer of the application may rely on.
 	 */
 	private byte[] writeAsReleased(@Nullable Object value, Root root, Inspection failed,
 			ValueRefusedException refusal) {
@@ -96,8 +96,9 @@ final class ExactCodec implements KeyModule.KeyCodec {
 			throw Doubt.OLDER_NODES.refuse(root.typeAt(ex).getTypeName(), Position.ROOT.resolve(ex), ex);
 		}
 		catch (ValueRefusedException ex) {
-			// Try the current format. If that refuses the value too, its exception is
-			// thrown, because upgrading the older nodes would not help
+			// The format of the older nodes refuses the value. Before blaming those
+			// nodes, try the current format: if this write throws too, upgrading them
+			// would not help, and its exception is the one to report
 			write(value, root.type(), false);
 			throw new ValueRefusedException(ex.getPath(), ex.getTypeName(), Doubt.OLDER_NODES.reason(),
 					Doubt.OLDER_NODES.remedy(), ex.getCause());
@@ -180,8 +181,8 @@ final class ExactCodec implements KeyModule.KeyCodec {
 
 	private @Nullable Object read(StoredDocument document, Type type, Function<ObjectReader, JsonParser> parsers) {
 		byte[] hints = document.hints();
-		// Ignore the hints if named values are read as Object, which a codec that wraps
-		// this one does to compare the plain JSON
+		// Ignore the type hints if a NamedValues document is read as Object. A codec that
+		// wraps this one reads it that way to compare the plain JSON
 		if (hints == null || (type == Object.class && document.named())) {
 			ObjectReader reader = document.firstRelease() ? this.mappers.first().reader()
 					: this.mappers.reader(false, document.enumNames());

@@ -134,8 +134,9 @@ final class HintDeserializer extends DelegatingDeserializer {
 
 	private @Nullable Object readContent(JsonParser json, DeserializationContext context) {
 		Object value = this.declared.isReferenceType() ? super.deserialize(json, context) : deserialize(json, context);
-		// Reset the attribute. The nested parser still points at its part, so
-		// getNullValue() would apply that part's hint to a later null
+		// Clear the marker that deserialize() sets for a value with the NULL hint.
+		// Otherwise getNullValue() would apply that hint to a later, unrelated null,
+		// because the nested parser stays on the marked value
 		context.setAttribute(NULL_PART, null);
 		return value;
 	}

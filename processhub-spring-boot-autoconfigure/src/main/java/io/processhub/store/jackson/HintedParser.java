@@ -15,15 +15,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.util.TokenBuffer;
 
 /**
- * Merges the {@link TypeHints} into the tokens of a document. Each part that has a hint
- * becomes one embedded {@link Part}, so the hint stays with it when Jackson buffers or
- * reorders tokens.
+ * Merges the {@link TypeHints} into the JSON tokens of a document. Each value that has a
+ * hint is replaced by a single embedded-object token, a {@link Part}, that holds both the
+ * hint and the value's JSON. The hint therefore stays with the value when Jackson buffers
+ * or reorders tokens.
  */
 final class HintedParser {
 
 	/**
-	 * The prefix of a property name that contains a map key as a JSON document. The
-	 * prefix is random and never stored, so no real key can begin with it.
+	 * Marks a property name as the JSON document of a map key, rather than a plain key.
+	 * This prefix is random and never stored, so no real key can begin with it.
 	 */
 	static final String KEY_MARK = UUID.randomUUID().toString();
 
@@ -122,8 +123,9 @@ final class HintedParser {
 	 *
 	 * @param hint the type hint
 	 * @param tokens the JSON of the part
-	 * @param content whether the part has no hint, and only marks the content of a
-	 * reference such as an {@code Optional}
+	 * @param content whether the tokens are the content of a reference such as an
+	 * {@code Optional}. Such a part has an empty hint, and only keeps the hints of the
+	 * content apart from those of the reference
 	 */
 	record Part(String hint, TokenBuffer tokens, boolean content) {
 	}

@@ -19,10 +19,10 @@ import io.processhub.value.ValueRefusedException;
 
 /**
  * Decides, for one write, which properties are stored although an annotation such as
- * {@code @JsonIgnore} marks them as ignored. Earlier releases left out such a property
- * unless its declared type was certain to be storable. Its value is now stored if a trial
- * write shows that it survives a round trip, and is otherwise treated as transient. Not
- * thread-safe.
+ * {@code @JsonIgnore} marks them as ignored. The value of such a property is stored if a
+ * trial write shows that it survives a round trip, and is otherwise treated as transient.
+ * No trial is needed if the declared type is certain to be storable: such a property is
+ * always stored, as it was in earlier releases. Not thread-safe.
  */
 final class IgnoredParts {
 
@@ -37,7 +37,8 @@ final class IgnoredParts {
 	private final Trial trial;
 
 	/**
-	 * The reason why each property of an object is left out, or {@link #KEPT}.
+	 * The decisions so far, by owning object and property name: either the reason why the
+	 * property is left out, or {@link #KEPT} if it is stored.
 	 */
 	private @Nullable Map<Object, Map<String, String>> verdicts;
 

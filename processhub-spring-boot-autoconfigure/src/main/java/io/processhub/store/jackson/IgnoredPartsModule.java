@@ -85,8 +85,9 @@ final class IgnoredPartsModule extends SimpleModule {
 	}
 
 	/**
-	 * Return the names of the ignored properties of a class that earlier releases left
-	 * out. They are known only after Jackson has created the serializer of the class.
+	 * Return the names of the properties of a class that are marked as ignored, and are
+	 * written only if {@link IgnoredParts} decides so. The names are known only after
+	 * Jackson has created the serializer of the class.
 	 */
 	Set<String> namesOf(Class<?> type) {
 		return this.names.getOrDefault(type, Set.of());

@@ -7,10 +7,13 @@ package io.processhub.store.jackson;
 
 /**
  * Describes the collection or map that a newly constructed object already holds in a
- * field. Deserialization can fill that container instead of replacing it.
+ * field. Deserialization can add the stored elements to that container (fill it) instead
+ * of replacing it.
  *
  * @param kind the kind of the container
- * @param alwaysFilled whether the container is filled even without a {@code FILL} hint
+ * @param alwaysFilled whether deserialization fills the container by default, for example
+ * because the field is final. Otherwise it does so only if the value has the type hint
+ * {@code FILL}
  * @param ofProcess whether the field belongs to the process instance itself, which the
  * codec does not create
  */

@@ -51,8 +51,9 @@ final class Inspection {
 	private final List<Object> enclosing = new ArrayList<>();
 
 	/**
-	 * In the inspection of a trial write, the number of leading entries of
-	 * {@link #enclosing} that are outside the value being tried. Otherwise 0.
+	 * The number of leading entries of {@link #enclosing} that {@link #forTrial()} has
+	 * copied from the outer inspection, or 0 if this is not a trial. The value on trial
+	 * is refused if it refers back to one of these objects.
 	 */
 	private int outside;
 
@@ -73,8 +74,9 @@ final class Inspection {
 	}
 
 	/**
-	 * Create the inspection for the trial write of an ignored property (see
-	 * {@link IgnoredParts}). It refuses a value that refers back to an enclosing object.
+	 * Create the inspection for a trial write, which tests whether the value of a
+	 * property that is marked as ignored can be stored (see {@link IgnoredParts}). The
+	 * new inspection refuses a value that refers back to an enclosing object.
 	 */
 	Inspection forTrial() {
 		Inspection trial = new Inspection(false, Warnings.NONE, this.ignored);
@@ -84,7 +86,9 @@ final class Inspection {
 	}
 
 	/**
-	 * Begin to visit the properties of an object.
+	 * Record that the properties of an object are about to be visited, until the matching
+	 * {@link #close()}. In a trial write, refuse the object if it encloses the value on
+	 * trial.
 	 */
 	void open(Object value, Position position) {
 		for (int i = 0; i < this.outside; i++) {
@@ -217,9 +221,9 @@ final class Inspection {
 	}
 
 	/**
-	 * Convert a Jackson failure to a {@link ValueRefusedException}. The reason is that of
-	 * the innermost doubt whose position contains the position of the failure, or
-	 * {@code otherwise} if there is no such doubt.
+	 * Convert a Jackson failure to a {@link ValueRefusedException}. If the inspection has
+	 * recorded a {@link Doubt} for the failed part or for a part that encloses it, the
+	 * innermost such doubt provides the reason. If not, {@code otherwise} does.
 	 */
 	ValueRefusedException explain(RuntimeException failure, Position part, String typeName, Doubt otherwise) {
 		Position position = (failure instanceof JacksonException jackson) ? part.resolve(jackson) : part;

@@ -108,8 +108,8 @@ final class KeyModule extends SimpleModule {
 	}
 
 	/**
-	 * Return whether a type is a record with a compiler-generated {@code toString()},
-	 * which is recognized by being final.
+	 * Return whether a type is a record with a compiler-generated {@code toString()}. The
+	 * compiler declares that method {@code final}, which is how it is recognized.
 	 */
 	private static boolean hasGeneratedText(JavaType type) {
 		return type.isRecordType()
@@ -193,7 +193,8 @@ final class KeyModule extends SimpleModule {
 		}
 
 		/**
-		 * Return the position of the map, given the position at which Jackson has failed.
+		 * Return the position of the map that contains the refused key. Jackson reports
+		 * either the position of that map or the position of the key's entry in it.
 		 */
 		Position mapAt(Position position) {
 			boolean entry = position.step() == Position.Step.NAMED_ENTRY && this.name.equals(position.label());

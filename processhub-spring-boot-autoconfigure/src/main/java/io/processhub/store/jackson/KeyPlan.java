@@ -97,8 +97,9 @@ final class KeyPlan {
 
 	private boolean isReadBack(Object key, boolean releasedForm) {
 		if (key instanceof Collection || key instanceof Map || key instanceof Calendar || key instanceof JsonNode) {
-			// Always use a hint for these keys. Comparing with a copy proves nothing,
-			// because their equals method ignores their class, ordering or time zone
+			// Report these keys as not restorable from the property name, so that they
+			// always get a type hint. A trial round trip would prove nothing, because
+			// their equals method ignores their class, ordering or time zone
 			return false;
 		}
 		Object copy = this.mappers.copy(new LinkedHashMap<>(Map.of(key, 0)), this.singleton, releasedForm);

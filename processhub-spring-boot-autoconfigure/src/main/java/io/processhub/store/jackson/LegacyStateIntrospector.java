@@ -67,7 +67,9 @@ class LegacyStateIntrospector extends JacksonAnnotationIntrospector {
 			.filter((name) -> DataTypes.fields(owner)
 				.filter((field) -> isNamed(field, name))
 				.map((field) -> config.getTypeFactory().constructType(field.getGenericType()))
-				// On a property, the annotation usually breaks a reference cycle
+				// @JsonIgnoreProperties on a property, rather than on a class, usually
+				// breaks a reference cycle. In that case use the strict isData() check,
+				// not isStored(), which a subclass relaxes
 				.noneMatch((field) -> (annotated instanceof AnnotatedClass) ? isStored(config, field, owner)
 						: DataTypes.isData(config, field, owner)))
 			.collect(Collectors.toSet()));

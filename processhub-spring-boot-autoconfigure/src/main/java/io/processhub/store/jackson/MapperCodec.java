@@ -52,9 +52,10 @@ final class MapperCodec implements StoreCodec {
 	}
 
 	/**
-	 * Return whether to verify the ordering on this write. The check costs more than the
-	 * write, so it runs only on the 1st, 2nd, 4th, 8th and so on of those writes of each
-	 * type that contain a sorted container.
+	 * Return whether to verify on this write that sorted containers are still sorted when
+	 * they are read back. The check costs more than the write itself. The writes that
+	 * contain a sorted container are therefore counted per type, and only the 1st, 2nd,
+	 * 4th, 8th and so on is checked.
 	 */
 	private boolean isToBeChecked(Type type) {
 		return Integer.bitCount(this.checks.merge(type, 1, Integer::sum)) == 1;

@@ -64,8 +64,9 @@ final class Mappers {
 
 	/**
 	 * Create a builder with the settings that all mappers share.
-	 * @param fallbacks modules that take effect only after the modules on the class path,
-	 * because some of those, such as Kotlin's, reject what another module has changed
+	 * @param fallbacks modules that must take effect after the modules on the class path.
+	 * Some class path modules, such as Kotlin's, fail if another module has already
+	 * customized a type
 	 */
 	private static JsonMapper.Builder builder(AnnotationIntrospector annotations, JacksonModule... fallbacks) {
 		// Lift the length limits for numbers, strings and names, because every value that

@@ -8,10 +8,10 @@ package io.processhub.store.jackson;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * The strategy that ensures that the values of one run-time class survive a round trip in
- * one {@link TypeSlot}, that is, under one declared type. A plan is derived once from
- * Jackson's serializers and deserializers. The first value that uses it is read back and
- * compared, to confirm that the plan works.
+ * A strategy that makes sure that values survive a round trip through JSON. Each plan
+ * covers one combination of a run-time class and a declared type ({@link TypeSlot}), and
+ * is derived once from Jackson's serializers and deserializers. The first value that uses
+ * a plan is read back and compared, to confirm that the plan works.
  */
 abstract class Plan {
 
@@ -55,8 +55,8 @@ abstract class Plan {
 	}
 
 	/**
-	 * Return a plan that raises a doubt for every value, so that the value is read back
-	 * and is refused if the copy differs.
+	 * Return a plan that records the given {@link Doubt} for every value. Each value is
+	 * then read back when it is written, and is refused if the copy differs.
 	 */
 	static Plan doubting(Doubt doubt) {
 		return of((value, position, inspection) -> inspection.doubt(value, position, doubt));

@@ -62,8 +62,8 @@ final class Plans {
 	}
 
 	/**
-	 * Return the shape of a class, or {@code null} if Jackson does not write and read it
-	 * by its properties.
+	 * Return the description of a class's JSON properties, or {@code null} if Jackson
+	 * does not write and read the class property by property.
 	 */
 	@Nullable BeanShape shape(JavaType type) {
 		Optional<BeanShape> shape = this.shapes.get(type);
@@ -102,7 +102,8 @@ final class Plans {
 	}
 
 	/**
-	 * Return whether annotated methods can write and restore the transient fields.
+	 * Return whether Jackson writes any property of a class through a method. If so, the
+	 * class is assumed to save and restore its transient fields through its accessors.
 	 */
 	private boolean isRestoredByAccessors(Class<?> type) {
 		BeanShape shape = shape(this.mappers.current().constructType(type));
@@ -224,9 +225,9 @@ final class Plans {
 			Object inner = DataTypes.content(value);
 			Position inside = position.child(Position.Step.CONTENT, null, 0);
 			if (inner instanceof Optional || inner instanceof NullNode) {
-				// Add a hint for the content, because an empty inner Optional or a
-				// NullNode is written as null, which would be read as an empty outer
-				// reference
+				// An empty inner Optional or a NullNode is written as null, which would
+				// be read back as an empty outer Optional or AtomicReference. Add a type
+				// hint for the inner value to tell the two apart
 				inspection.hint(inside,
 						(content.type().isJavaLangObject()) ? null : content.type().getRawClass().getName());
 			}

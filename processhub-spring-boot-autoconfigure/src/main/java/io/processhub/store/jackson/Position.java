@@ -39,7 +39,8 @@ record Position(@Nullable Position parent, Step step, @Nullable Object label, in
 	}
 
 	/**
-	 * Return the position at which Jackson has failed.
+	 * Return the position of the part at which Jackson has failed, by appending the path
+	 * in the exception to this position.
 	 */
 	Position resolve(JacksonException failure) {
 		Position position = this;
@@ -52,7 +53,8 @@ record Position(@Nullable Position parent, Step step, @Nullable Object label, in
 	}
 
 	/**
-	 * Return the JSON pointer, with the extensions that {@link TypeHints} describes.
+	 * Return this position as a JSON pointer. Map keys, entries by index and the content
+	 * of an {@code Optional} use the extended syntax that {@link TypeHints} describes.
 	 */
 	String pointer() {
 		return (this.parent == null) ? "" : this.parent.pointer() + "/" + switch (this.step) {
@@ -77,7 +79,7 @@ record Position(@Nullable Position parent, Step step, @Nullable Object label, in
 	}
 
 	/**
-	 * Prepend this position to the path of a refusal.
+	 * Prepend this position to the property path that the given exception reports.
 	 */
 	ValueRefusedException locate(ValueRefusedException refusal) {
 		for (Position each = this; each != null; each = each.parent) {
@@ -86,8 +88,8 @@ record Position(@Nullable Position parent, Step step, @Nullable Object label, in
 				case ELEMENT -> refusal.inElement(each.index);
 				case NAMED_ENTRY, ENTRY, KEY -> refusal.inEntry(each.label);
 				default -> {
-					// Skip references and type id wrappers, which do not appear in the
-					// path
+					// The content of an Optional or AtomicReference, and Jackson's
+					// wrappers for type ids, add no step to the reported path
 				}
 			}
 		}
@@ -95,7 +97,7 @@ record Position(@Nullable Position parent, Step step, @Nullable Object label, in
 	}
 
 	/**
-	 * The ways in which a part is reached.
+	 * The kinds of step from an enclosing value to one of its parts.
 	 */
 	enum Step {
 

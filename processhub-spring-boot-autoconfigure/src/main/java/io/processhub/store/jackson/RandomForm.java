@@ -27,7 +27,8 @@ import java.util.Random;
 record RandomForm(long seed, double nextNextGaussian, boolean haveNextNextGaussian) {
 
 	/**
-	 * The size of the three fields and of the marker that ends the stream.
+	 * The number of bytes at the end of a serialized {@code Random} that hold its three
+	 * fields and the one-byte end marker.
 	 */
 	private static final int TAIL = 1 + Double.BYTES + Long.BYTES + 1;
 

@@ -56,8 +56,9 @@ final class ReadBackComparison {
 	private final Map<Object, Object> compared = new IdentityHashMap<>();
 
 	/**
-	 * The names in the {@code @JsonIgnoreProperties} of the property that is being
-	 * compared, such as back references. Those nested properties are not compared.
+	 * The names that {@code @JsonIgnoreProperties} lists on the property whose value is
+	 * being compared. The properties of that value with these names, typically back
+	 * references, are not compared.
 	 */
 	private Set<String> ignored = Set.of();
 
@@ -68,8 +69,8 @@ final class ReadBackComparison {
 
 	/**
 	 * Compare a part of the value with the corresponding part of the copy.
-	 * @param outer the doubt about the enclosing part, which explains a difference unless
-	 * this part has a doubt of its own
+	 * @param outer provides the reason and remedy for the exception, unless the
+	 * inspection has recorded a {@link Doubt} for this part itself
 	 * @throws ValueRefusedException if the two differ
 	 */
 	void compare(@Nullable Object value, @Nullable Object read, Position position, Doubt outer) {
@@ -263,9 +264,9 @@ final class ReadBackComparison {
 	}
 
 	/**
-	 * Compare the elements or entries of two containers regardless of their order. Each
-	 * is compared with the copy that has an equal key or, unless there is exactly one
-	 * such copy, with all remaining copies.
+	 * Compare the elements or entries of two containers regardless of their order. If
+	 * exactly one deserialized entry has a key equal to that of an original entry, the
+	 * two are compared. The remaining entries are paired by an {@link ElementMatcher}.
 	 */
 	private boolean hasSameParts(List<Part> parts, List<Part> copies, Doubt doubt) {
 		Map<@Nullable Object, List<Part>> byKey = new LinkedHashMap<>();
@@ -291,7 +292,8 @@ final class ReadBackComparison {
 	}
 
 	/**
-	 * An entry of a map, or an element as a key without a value.
+	 * An entry of a map, or an element of a collection. An element is held in
+	 * {@code key}, and has no {@code value}.
 	 */
 	private record Part(@Nullable Object key, @Nullable Object value, Position position) {
 

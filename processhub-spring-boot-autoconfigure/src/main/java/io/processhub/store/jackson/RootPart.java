@@ -100,9 +100,9 @@ final class RootPart {
 	}
 
 	/**
-	 * Wraps a top-level value whose class is a subtype of the declared type, so that it
-	 * is written as a field would be: by its run-time class, and without a type id
-	 * because the declared type has none.
+	 * Wraps a top-level value whose class is a subtype of the declared type. The wrapper
+	 * makes Jackson write the value as it would write a field of the declared type: with
+	 * the serializer of the run-time class, and without a type id.
 	 */
 	private record Subtype(Object value, JavaType type) implements JacksonSerializable {
 

@@ -54,8 +54,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The JDK classes that are stored as a single JSON value. If Jackson's JSON loses
- * information, such as the nanoseconds of a {@code Timestamp}, the exact value is stored
- * as the detail text of a {@link TypeHints type hint}.
+ * information, such as the nanoseconds of a {@code Timestamp}, the exact value is
+ * appended as text to the class name in a {@link TypeHints type hint}.
  */
 final class Scalars {
 
@@ -68,8 +68,9 @@ final class Scalars {
 	private static final List<Class<?>> ABSTRACT = List.of(ZoneId.class, Charset.class, Path.class);
 
 	/**
-	 * The start of the years 1583 to 9999, in which Jackson's calendar and ISO 8601
-	 * agree. A date outside that range is stored with a hint.
+	 * The start of the year 1583, in epoch milliseconds. Jackson's calendar and ISO 8601
+	 * agree only for the years 1583 to 9999, so a date outside that range is also stored
+	 * as milliseconds in a type hint.
 	 */
 	private static final long FIRST_DATE = -12_212_553_600_000L;
 
@@ -135,8 +136,9 @@ final class Scalars {
 	}
 
 	/**
-	 * Return whether Jackson deserializes a value with its original class without a type
-	 * hint, although the declared type is a supertype.
+	 * Return whether a value that is declared as one of its supertypes needs no type
+	 * hint, because Jackson chooses the same class by default. An example is a
+	 * {@code String} in a field of type {@code Object}.
 	 */
 	static boolean isNatural(Object value, Class<?> declared) {
 		if (declared == Object.class || declared == Serializable.class || declared == Number.class) {
@@ -146,7 +148,9 @@ final class Scalars {
 	}
 
 	/**
-	 * Return whether a value is a number that a JSON parser reads as the same class.
+	 * Return whether a value is a number whose class a JSON parser infers from its text.
+	 * For example, a small {@code Long} is not, because it is parsed as an
+	 * {@code Integer}.
 	 */
 	static boolean isNatural(Object value) {
 		return value instanceof Integer || (value instanceof Double number && Double.isFinite(number))
