@@ -34,8 +34,8 @@
  * tombstones.</li>
  * <li>A reminder must not bring back a process that was stopped while it was passivated.
  * If the activating node is lost before it takes the row, the next node recognizes the
- * activation by its incarnation: only activations by reminders have even
- * incarnations.</li>
+ * activation by its incarnation, a random number that distinguishes processes with the
+ * same id: only activations by reminders have even incarnations.</li>
  * <li>A failed operation is retried, unless the store throws a
  * {@code StoreRefusedException}, which fails the callers that wait for the operation. An
  * {@code EntryRefusedException} fails only the process that the store refuses, and

@@ -59,8 +59,8 @@ public interface DistributionStrategy {
 	}
 
 	/**
-	 * The assignment of processes to nodes for one view. Implementations must be
-	 * thread-safe, and fast because they are called for each process.
+	 * The assignment of processes to nodes for one {@link HubView}. Implementations must
+	 * be thread-safe. They must also be fast, because they are called for each process.
 	 */
 	@FunctionalInterface
 	interface Placement {

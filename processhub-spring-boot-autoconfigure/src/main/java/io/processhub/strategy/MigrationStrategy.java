@@ -47,9 +47,12 @@ public interface MigrationStrategy {
 
 		/**
 		 * Return whether the processes should be stopped before their new instances are
-		 * created, as in a cold swap. This is the case if this node is leaving and an
-		 * earlier attempt to move them was aborted, if they are replicated, or if they
-		 * have {@code CLUSTER} or {@code STORE} durability.
+		 * created, as in a cold swap. This is the case if any of the following applies:
+		 * <ul>
+		 * <li>This node is leaving, and an earlier attempt to move them was aborted.</li>
+		 * <li>They are replicated.</li>
+		 * <li>They have {@code CLUSTER} or {@code STORE} durability.</li>
+		 * </ul>
 		 * @return {@code true} if the processes should move without {@link #prepareThere}
 		 */
 		boolean isUrgent();

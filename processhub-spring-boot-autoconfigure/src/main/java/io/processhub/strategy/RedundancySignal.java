@@ -8,8 +8,9 @@ package io.processhub.strategy;
 import io.processhub.ProcessRole;
 
 /**
- * Selects the roles that an instance is notified of, after it has started and whenever
- * its role changes.
+ * Selects the roles (active, passive or both) that an instance of a replicated process is
+ * notified of. The notification is sent after the instance has started, and whenever its
+ * role changes.
  *
  * @since 0.1.0
  * @see io.processhub.process.RoleAware

@@ -63,13 +63,13 @@ public interface SynchronizationStrategy {
 	enum Channel {
 
 		/**
-		 * Messages to the nodes that {@link #relays} returns.
+		 * Changes are sent as messages to the nodes that {@link #relays} returns.
 		 */
 		MESSAGES,
 
 		/**
-		 * A Hazelcast replicated map, of which every member has a copy. Nodes whose
-		 * strategy uses another channel do not read the map.
+		 * Changes are written to a Hazelcast replicated map, of which every member has a
+		 * copy. Nodes whose strategy uses another channel do not read the map.
 		 */
 		REPLICATED_MAP
 

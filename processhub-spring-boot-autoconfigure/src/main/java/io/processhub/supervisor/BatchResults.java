@@ -25,7 +25,8 @@ final class BatchResults<V> {
 	private final CompletableFuture<Map<String, V>> outcome = new CompletableFuture<>();
 
 	/**
-	 * The number of outstanding results, plus one until the batch is sealed.
+	 * The number of outstanding results, plus one until {@link #seal()} is called, so
+	 * that the batch cannot complete while processes are still being added.
 	 */
 	private int pending = 1;
 

@@ -30,10 +30,11 @@ import io.processhub.work.GroupedTask;
  * flags} that identify the types of the handlers that wait for it, and two kinds of calls
  * may exceed the limit:
  * <ul>
- * <li>For a call that a handler of the same type has caused, handlers that wait for a
- * reply are not counted.</li>
- * <li>For a call from any other handler, handlers that have waited for at least 500 ms
- * are not counted, because a cycle can also lead through a busy process.</li>
+ * <li>If a handler of the same type waits for the call, directly or indirectly, handlers
+ * that wait for any reply do not count against the limit.</li>
+ * <li>If the call comes from any other handler, handlers that have waited for at least
+ * 500 ms do not count against the limit. This resolves deadlocks that the flags do not
+ * reveal, because they lead through a process that is busy with another message.</li>
  * </ul>
  */
 final class Bulkhead {
@@ -54,8 +55,9 @@ final class Bulkhead {
 	private final int limit;
 
 	/**
-	 * The flag that marks the calls which a handler of this process type has caused. It
-	 * is derived from the hash of the type name, so different types may share a flag.
+	 * The bit in {@code Envelope.callers()} that marks a call for which a handler of this
+	 * process type waits, directly or indirectly. It is derived from the hash of the type
+	 * name, so different types may share a bit.
 	 */
 	private final int flag;
 
@@ -64,12 +66,14 @@ final class Bulkhead {
 	private final Set<Cell> waiting = new LinkedHashSet<>();
 
 	/**
-	 * The waiting cells with a call that a handler of this type has caused.
+	 * The cells that wait for a permit and have a call in their mailbox for which a
+	 * handler of this process type waits, directly or indirectly.
 	 */
 	private final Set<Cell> calledByType = new LinkedHashSet<>();
 
 	/**
-	 * The waiting cells that have a call from any handler.
+	 * The cells that wait for a permit and have a call in their mailbox that a handler of
+	 * any process type has made.
 	 */
 	private final Set<Cell> calledByHandler = new LinkedHashSet<>();
 
@@ -218,7 +222,9 @@ final class Bulkhead {
 		}
 
 		/**
-		 * Record that the handler, or a callback of one of its calls, makes a call.
+		 * Record that the handler with this permit has made a call, either itself or in a
+		 * callback on an earlier reply. The handler counts as waiting until the reply
+		 * arrives, which may allow other cells to get a permit.
 		 */
 		void recordCall(Future<?> reply) {
 			synchronized (Bulkhead.this) {

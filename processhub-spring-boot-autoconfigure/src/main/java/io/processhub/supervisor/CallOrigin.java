@@ -48,7 +48,8 @@ public final class CallOrigin {
 	}
 
 	/**
-	 * Wrap an executor so that the calls which its tasks make have this origin.
+	 * Wrap an executor so that calls made by its tasks are attributed to the handlers of
+	 * this origin.
 	 * @param callbacks the executor for the callbacks of replies
 	 * @return the executor to use for the callbacks of a call with this origin
 	 */

@@ -43,7 +43,8 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Record that the current process has stopped waiting.
+	 * Record that the process whose code runs on the calling thread has stopped waiting
+	 * for other processes.
 	 */
 	public void endWait() {
 		this.context.waits.end();
@@ -148,7 +149,7 @@ public final class CallingProcesses {
 	}
 
 	/**
-	 * Return whether the given process is the current process of the calling thread.
+	 * Return whether the calling thread is running the code of the given process.
 	 */
 	public boolean isCurrentProcess(String id) {
 		Turn current = this.context.waits.currentTurn();

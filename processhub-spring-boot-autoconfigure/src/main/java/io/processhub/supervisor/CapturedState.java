@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.state.Snapshot;
 
 /**
- * The captured state of an instance that was suspended for a move, or that keeps running
- * after a checkpoint.
+ * The serialized state of an instance, captured either because its process is suspended
+ * for a move, or for a checkpoint while the instance keeps running.
  *
  * @param epoch the epoch of the instance
  * @param state the serialized state, or {@code null} if there is none
- * @param oversized the snapshot of a state that is too large for the directory, or
- * {@code null}; {@code state} is then the fallback in case the snapshot cannot be
- * delivered
+ * @param oversized the snapshot of a state that is too large for the directory and is
+ * sent directly to the next node, or {@code null}. If it is present, {@code state} is
+ * only the fallback in case that transfer fails
  */
 public record CapturedState(long epoch, byte @Nullable [] state, @Nullable Snapshot oversized) {
 

@@ -59,7 +59,9 @@ final class Cell extends StoppableCell {
 	private int lastActiveAt;
 
 	/**
-	 * Whether message handling is blocked until the process is stopped or replaced.
+	 * Whether message handling is blocked, because another instance took over the process
+	 * while this JVM was paused. The block lasts until the process is stopped or
+	 * replaced.
 	 */
 	private boolean blocked;
 
@@ -74,7 +76,7 @@ final class Cell extends StoppableCell {
 		super(stuck.context, stuck.descriptor(), null, Phase.SUSPENDED);
 	}
 
-	// Work
+	// Scheduling of turns, in which one thread at a time works on the cell
 
 	/**
 	 * Apply a change under the monitor, and schedule a turn if the cell has work
@@ -111,8 +113,8 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Claim a turn if the cell has work and no turn is in progress. Called under the
-	 * monitor.
+	 * Claim a {@link Turn}, the exclusive right to work on this cell, if the cell has
+	 * work and no turn is in progress. Called under the monitor.
 	 * @return the turn, which the caller must run or pass to {@link #submitTurn}, or
 	 * {@code null}
 	 */
@@ -194,8 +196,9 @@ final class Cell extends StoppableCell {
 		boolean leaving = running.crash() != null || running.isEnded() || suspendBatch() != null;
 		StatePersistence persistence = persistence();
 		if (persistence.isWriting() && (leaving || isEnding())) {
-			// Wait for the write in flight, because its outcome decides which state the
-			// next instance starts with
+			// The instance is about to end or be suspended. Wait until the save in flight
+			// has completed, because its outcome decides which state the next instance
+			// starts with
 			return Work.NONE;
 		}
 		if (running.crash() != null) {
@@ -270,7 +273,7 @@ final class Cell extends StoppableCell {
 				&& (persistence().isFlushing() || persistence().hasUnflushedChanges());
 	}
 
-	// Messages
+	// Delivery of messages to the mailbox
 
 	boolean isFull() {
 		return waiting() >= this.context.settings.mailboxCapacity();
@@ -366,7 +369,7 @@ final class Cell extends StoppableCell {
 		this.blocked = true;
 	}
 
-	// Starts
+	// Starting and resuming the process
 
 	/**
 	 * Mark the cell as queued for its start. Called once no earlier cell of the same
@@ -389,8 +392,8 @@ final class Cell extends StoppableCell {
 			}
 			leaveQueue();
 			if (this.turn != null) {
-				// Leave the start to the turn that has just suspended the process, which
-				// is still in progress
+				// The turn that suspended the process is still in progress, although the
+				// process has already been resumed. That turn will perform the start
 				return;
 			}
 			first = new Turn(this);
@@ -449,10 +452,11 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Adopt the epoch of an activation that has the same assignment token as this cell,
-	 * without restarting the instance. The replica number may change too, unless the
-	 * activation carries a handover state for the new replica.
-	 * @return whether the activation was adopted
+	 * Switch to the epoch of an activation without restarting the instance. This is
+	 * possible only if the activation is for the assignment that the cell already runs,
+	 * that is, if it has the same token. The replica number may change too, unless the
+	 * activation carries a state that the new replica would have to start with.
+	 * @return whether the cell has switched to the activation
 	 */
 	boolean raiseEpoch(Activation activation) {
 		List<Envelope> displaced = new ArrayList<>();
@@ -464,8 +468,8 @@ final class Cell extends StoppableCell {
 					|| isEnding() || suspendBatch() != null || (activation.handover() != null && other)) {
 				return false;
 			}
-			// Unblock message handling if the replica number changes, because the block
-			// applied only to the previous replica
+			// Resume message handling if the cell becomes another replica. It was blocked
+			// only because its previous replica had been taken over by another instance
 			this.blocked &= !other;
 			displaced.addAll(messagesForOthers(next));
 			assign(descriptor().withEpochOf(activation, next));
@@ -484,7 +488,7 @@ final class Cell extends StoppableCell {
 		return (next.number() != replica().number() && next.number() > 0) ? takeMessages(true) : List.of();
 	}
 
-	// Requests
+	// Requests that the process serves between two messages
 
 	/**
 	 * Ask the process, between two messages, whether it may move.
@@ -498,8 +502,8 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Invoke the callback that decides whether the process may move, and report the
-	 * decision. Called by the thread that has the turn.
+	 * Ask the instance whether it may move, and pass its decision to the callback that
+	 * was given to {@link #askMayMove}. Called by the thread that has the turn.
 	 */
 	void replyToMoveQuery() {
 		Consumer<Boolean> callback;
@@ -530,7 +534,7 @@ final class Cell extends StoppableCell {
 		});
 	}
 
-	// Queries
+	// Queries about the phase and the activity of the process
 
 	synchronized boolean isUp(long epoch) {
 		return phase() == Phase.UP && descriptor().epoch() == epoch;
@@ -565,8 +569,8 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
-	 * Return the batch that waits for the process to stop, if only the write of the final
-	 * state delays the stop.
+	 * Return the batch that waits for this process to stop, provided that the stop is
+	 * delayed only by the saving of the final state. Otherwise return {@code null}.
 	 */
 	@Nullable StopBatch batchAwaitingFinalWrite() {
 		Turn current = this.turn;

@@ -12,7 +12,8 @@ import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * Applies the activations of one start batch by creating, resuming or replacing cells.
+ * Carries out a batch of activations, which are requests to run a process on this node,
+ * by creating, resuming or replacing cells.
  */
 final class CellActivator {
 
@@ -94,9 +95,9 @@ final class CellActivator {
 	private boolean registerNew(Cell fresh) {
 		Cell before;
 		synchronized (fresh) {
-			// Hold the monitor, so that the new cell cannot be stopped before its
-			// predecessor has been looked up. A stop would replace the predecessor in the
-			// map of stopping cells
+			// Hold the monitor until the previous cell of the process has been looked up
+			// in context.stopping. Otherwise a concurrent stop of the new cell could
+			// overwrite that entry
 			if (this.context.cells.putIfAbsent(fresh.id, fresh) != null) {
 				return false;
 			}

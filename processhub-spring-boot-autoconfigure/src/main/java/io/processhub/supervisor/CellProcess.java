@@ -28,9 +28,9 @@ import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * The layer of a {@link Cell} that holds the assignment, the instance and the persistence
- * of the process. Guarded by the monitor of the cell, except for data that only the
- * thread with the turn uses.
+ * A superclass of {@link Cell} that holds the assignment, the instance and the
+ * persistence of the process. Guarded by the monitor of the cell, except for data that
+ * only the thread with the turn uses.
  */
 abstract sealed class CellProcess extends CellPhase implements CellHandle permits StoppableCell {
 
@@ -66,7 +66,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		return (Cell) this;
 	}
 
-	// The assignment
+	// The assignment: which process the cell runs, as which replica, and with which epoch
 
 	CellDescriptor descriptor() {
 		return this.descriptor;
@@ -113,7 +113,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		}
 	}
 
-	// The instance
+	// The current instance, and its start and restart
 
 	@Override
 	public @Nullable Instance instance() {
@@ -184,7 +184,8 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	}
 
 	/**
-	 * Reset the assignment, the restart history and the next start from an activation.
+	 * Prepare a suspended cell for a new start: take the assignment and the initial state
+	 * from the activation, and reset the restart history.
 	 */
 	void resetFrom(Activation activation, StartBatch batch) {
 		assert Thread.holdsLock(this);
@@ -257,7 +258,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		return (this.restarts != null) ? this.restarts : new RestartHistory(this.descriptor.restarts());
 	}
 
-	// State
+	// Persistence, reminders and snapshots
 
 	StatePersistence persistence() {
 		return this.persistence;

@@ -46,8 +46,9 @@ final class CellStop {
 	}
 
 	/**
-	 * Cancel a pending suspension so that the process keeps running. This is not possible
-	 * once the instance has been closed, as happens to a background process.
+	 * Cancel a pending suspension so that the process keeps running. Does nothing if the
+	 * instance has already been closed. A background process is always closed, that is,
+	 * its loop is interrupted, as soon as its suspension is requested.
 	 * @param batch the batch that has requested the suspension
 	 */
 	static void cancelSuspension(Cell cell, StopBatch batch) {
@@ -121,7 +122,8 @@ final class CellStop {
 				return false;
 			}
 			if (starting != null) {
-				// Detach the start batch, because a cancelled start must not report to it
+				// Detach the StartBatch from the cell, so that it gets only one result:
+				// cancelStart() reports the failure itself
 				cell.takeStartBatch();
 			}
 			cell.addTerminationCallback(batch.expect());

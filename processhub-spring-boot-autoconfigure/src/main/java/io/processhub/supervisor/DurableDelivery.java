@@ -29,8 +29,9 @@ public final class DurableDelivery implements Envelope {
 	private @Nullable Content content;
 
 	/**
-	 * The pending removal of this message from the store, or {@code null} unless the
-	 * removal is committed together with the state of the process.
+	 * The removal of this message from the store, which is committed together with the
+	 * state of the process. It is {@code null} before the handler is invoked, and for a
+	 * process whose state is not committed to the store.
 	 */
 	private volatile @Nullable PendingMessage pending;
 

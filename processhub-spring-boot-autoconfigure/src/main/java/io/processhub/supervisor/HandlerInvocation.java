@@ -38,7 +38,8 @@ import io.processhub.work.WorkerFuture;
 final class HandlerInvocation {
 
 	/**
-	 * The maximum number of handlers that run nested on the thread of a caller.
+	 * The maximum nesting depth of handlers on one thread. Handlers nest when one calls
+	 * an idle local process, whose handler then runs on the same thread.
 	 */
 	static final int MAX_NESTING = 8;
 
@@ -79,9 +80,8 @@ final class HandlerInvocation {
 	}
 
 	/**
-	 * Handle the current message of the turn. If the calling thread is that of the sender
-	 * and the handler is not known to be quick, the message is passed on to a worker
-	 * instead.
+	 * Handle the current message of the turn. On the sender's thread, only a handler that
+	 * has recently been fast is invoked; otherwise the message is passed on to a worker.
 	 * @return the outcome, or {@code null} if the message was put back into the mailbox
 	 * or its handler completes asynchronously, in which case the caller must not use the
 	 * turn any more
@@ -146,8 +146,9 @@ final class HandlerInvocation {
 			return Outcome.dropped(this.envelope);
 		}
 		MethodStatistics method = this.cell.load.statisticsOf(message);
-		// Drop expired calls, except for a request to merge a state after a network
-		// partition, because that state exists nowhere else
+		// Drop a call whose reply would be too late. Never drop a request to merge the
+		// state from the other side of a network partition, because that state exists
+		// nowhere else
 		if (!(message instanceof StateOffer.OtherState)
 				&& this.cell.load.isTooLate(this.envelope, startedAt, method.recentNanos())) {
 			return Outcome.undeliverable(this.context, this.cell.id, this.envelope,
@@ -257,12 +258,14 @@ final class HandlerInvocation {
 	 * returned completes.
 	 */
 	private void await(CompletionStage<?> stage) {
-		// The stage may depend on the buffered messages, so send them now
+		// Send the messages that the handler has buffered so far, because the stage might
+		// not complete until they have been delivered
 		this.turn.flushMessages();
 		this.turn.observeAsync(this.observation);
 		if (stage instanceof WorkerFuture<?> future) {
-			// Record the wait for this process only. Processes whose turns enclose this
-			// one on the same thread continue when this method returns
+			// For deadlock detection, record only this process as waiting. A caller that
+			// runs this handler on its own thread is not blocked, because it continues
+			// when this method returns
 			this.turn.callingTurn(null);
 			future.onWaitBegin();
 		}
@@ -344,9 +347,10 @@ final class HandlerInvocation {
 	}
 
 	/**
-	 * Buffer the output of the handler until the state has been persisted, if the
-	 * durability mode requires that.
-	 * @return the outcome to reply with now
+	 * Hold back the reply and the messages that the handler has sent until the state has
+	 * been persisted, if the durability mode requires that.
+	 * @return the outcome to reply with now, which is {@code DROPPED} if the reply is
+	 * held back
 	 */
 	private Outcome persist(Outcome handled) {
 		Outcome outcome = (this.context.listener.verifiesSerialization() ? verify(handled) : handled)

@@ -37,8 +37,11 @@ final class HandlerOutput implements MessageOutput {
 	}
 
 	/**
-	 * Send the messages of the handler, unless the output has been buffered.
-	 * @return the outcome to reply with now
+	 * Send the messages that the handler has sent, unless they are held back together
+	 * with the reply until the state has been persisted.
+	 * @param buffered whether they are held back, to be sent later by {@link #release()}
+	 * @return the outcome to reply with now, which is {@code DROPPED} if the reply is
+	 * held back
 	 */
 	Outcome proceed(boolean buffered) {
 		if (buffered) {

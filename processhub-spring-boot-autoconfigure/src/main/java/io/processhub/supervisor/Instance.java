@@ -117,7 +117,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Adopt the role of a replica, and schedule a notification if the replica needs one.
+	 * Switch to the role (active or passive) of the given replica. If the role changes
+	 * and the replica is to be notified of it, mark that notification as pending.
 	 */
 	void role(Replica replica) {
 		if (this.role != replica.role()) {
@@ -160,9 +161,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return whether the next snapshot is also checked for parts of the state that
-	 * serialization loses. Only the 1st, 2nd, 4th, 8th and so on are, because the check
-	 * takes as long as persisting the snapshot.
+	 * Count a snapshot, and return whether to also check it for parts of the state that
+	 * serialization loses. The check takes as long as persisting the snapshot, so it is
+	 * applied only to the 1st, 2nd, 4th, 8th snapshot and so on.
 	 */
 	boolean isThoroughCheckDue() {
 		synchronized (this.cell) {
@@ -213,7 +214,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Start the timeout after which a loop that does not return is abandoned.
+	 * Start the timeout for the interrupted loop of a background process, after which the
+	 * loop is abandoned if it has not returned.
 	 */
 	private void startLoopTimeout(boolean looping) {
 		if (looping && this.loop != null) {
@@ -270,7 +272,8 @@ final class Instance implements ProcessContext, InstanceHandle {
 		}
 	}
 
-	// Called under the monitor of the cell
+	// The caller of hasSubscribers(), close(), loop() and loopEnded() must hold the
+	// cell's monitor
 
 	boolean hasSubscribers() {
 		return this.streams != null && !this.streams.isEmpty();
@@ -354,17 +357,17 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Give up an incomplete reversal, so that the target continues with the changes that
-	 * could not be reverted.
+	 * Give up reverting the state after a rollback. The application's object continues
+	 * with the changes that could not be reverted, and snapshots contain them again.
 	 */
 	void cancelReversal() {
 		this.reversal = null;
 	}
 
 	/**
-	 * Request a new instance if a rollback could not revert the state of the target,
-	 * unless this instance ends anyway. Called when the handler and its AOP advice have
-	 * returned.
+	 * Request a new instance if a rollback could not revert the state of the
+	 * application's object, unless this instance ends anyway. Called when the handler and
+	 * its AOP advice have returned.
 	 */
 	void completeReversal() {
 		if (this.reversal != null) {
@@ -406,9 +409,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Return the reversal that could not be applied to the target after a rollback, or
-	 * {@code null} if there is none. While it exists, snapshots contain its state instead
-	 * of the state of the target.
+	 * Return the failed attempt to revert the application's object after a rollback, or
+	 * {@code null} if there is none. While it exists, snapshots contain the earlier state
+	 * that it holds, instead of the actual state of the object.
 	 */
 	@Nullable Reversal incompleteReversal() {
 		return this.reversal;
@@ -447,7 +450,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		return this.ended;
 	}
 
-	// ProcessContext
+	// Implementation of ProcessContext, which the application's object calls
 
 	@Override
 	public String id() {
@@ -580,8 +583,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 	public void stop() {
 		boolean[] looping = new boolean[1];
 		this.cell.change(() -> {
-			// Clear the rollback flag unless the instance has crashed, so that a stop
-			// after a rollback ends the process instead of replacing the instance
+			// The rolledBack flag would cause a new instance to be started, but stop()
+			// must end the process, so clear the flag. Keep it if the instance has
+			// crashed
 			this.rolledBack &= this.crash != null;
 			if (this.cell.instance() != this || this.closed) {
 				return false;

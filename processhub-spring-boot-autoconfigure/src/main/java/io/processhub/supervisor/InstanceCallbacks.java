@@ -88,8 +88,8 @@ final class InstanceCallbacks {
 
 	/**
 	 * Check on the first instance of a type that its state can be serialized and read
-	 * back. A failed check prevents the start only if the replies of the process wait for
-	 * persistence. For other processes it is logged.
+	 * back. If the process sends its replies only after its state has been persisted, a
+	 * failed check prevents the start. For other processes the failure is only logged.
 	 */
 	private static void verifyFirstInstance(Instance instance, ProcessType type) {
 		SupervisorContext context = instance.cell().context;

@@ -47,8 +47,9 @@ final class InstanceDeactivation {
 			}
 			closed = this.instance == null || this.instance.isClosed();
 			if (this.instance != null && this.instance.isRunnable()) {
-				// Close the instance here too, because its loop may have started after
-				// the suspension was requested
+				// Close a background process again to interrupt its loop. The request to
+				// suspend it closes it too, but the loop may have started after that
+				// request
 				this.instance.close();
 			}
 		}
@@ -110,9 +111,10 @@ final class InstanceDeactivation {
 	}
 
 	/**
-	 * Destroy an instance that is closed and cannot continue. If its state cannot be
-	 * serialized and the move can be postponed, the state is passed to a new instance on
-	 * this node.
+	 * Suspend a process whose instance cannot continue, because its timers or its loop
+	 * have already been stopped, and destroy that instance. If the state cannot be
+	 * serialized and the move can be postponed, the process restarts on this node with
+	 * that state instead.
 	 */
 	private void releaseClosed(Instance closed, StopBatch batch) {
 		closed.endStreams(false);
@@ -122,9 +124,10 @@ final class InstanceDeactivation {
 			release(closed, batch, snapshot, null);
 			return;
 		}
-		// Pass an unserializable state on by reference, unless the process is
-		// write-through (CLUSTER or STORE) and restarts from its last persisted state
-		// anyway
+		// The state could not be serialized. Keep the state object if the move can be
+		// postponed, or if the state is merely too large and can be sent directly.
+		// CLUSTER and STORE processes do not need it, because they restart from their
+		// last persisted state
 		boolean oversized = batch.acceptsOversized() && SizeLimitException.isCauseOf(capture.failure());
 		RetainedState retained = ((batch.canPostpone() || oversized) && !this.persistence.gatesOutput())
 				? RetainedState.of(closed, capture.reason()) : null;
@@ -216,8 +219,8 @@ final class InstanceDeactivation {
 		if (released) {
 			this.cell.context.stateMonitor.forget(this.cell.id);
 		}
-		// Read the epoch first, because a suspended process may be resumed with another
-		// epoch at any time
+		// Read the epoch before endSuspending(), because from then on the process may be
+		// resumed with another epoch at any time
 		CapturedState captured = new CapturedState(this.cell.epoch(), SnapshotFormat.write(snapshot), oversized);
 		if (this.cell.endSuspending(batch, true, released)) {
 			batch.suspended(this.cell.id, captured);
@@ -245,8 +248,9 @@ final class InstanceDeactivation {
 	}
 
 	/**
-	 * Keep the state of a process that is stopped by a network partition, or that was
-	 * fenced and can merge its state into the surviving instance.
+	 * Keep the state of a stopping process on this node, in two cases: this side of a
+	 * network partition has lost its quorum, or another instance has replaced this one
+	 * and the process can merge the two states ({@code ConflictAware}).
 	 */
 	private void retainUnmergedState(StopReason reason) {
 

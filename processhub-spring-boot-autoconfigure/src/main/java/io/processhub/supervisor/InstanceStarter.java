@@ -73,8 +73,8 @@ final class InstanceStarter {
 			}
 		}
 		if (lost) {
-			// Only destroy the instance: the cell was abandoned during the start, and its
-			// batch has already been notified
+			// The cell was abandoned while the instance was starting, and its StartBatch
+			// already has the result. Destroy the instance without reporting again
 			InstanceCallbacks.destroy(instance, this.cell.type());
 		}
 		else if (error != null) {
@@ -139,8 +139,8 @@ final class InstanceStarter {
 			return;
 		}
 		if (batch.isOnTrial() || unreadable) {
-			// Fence the cell so that its messages are forwarded to the instance that runs
-			// instead
+			// The process continues elsewhere. Mark the cell as fenced, so that its
+			// waiting messages are forwarded there instead of failing
 			this.cell.fence();
 		}
 		boolean ended = CellFinalizer.terminate(this.cell, false, null);

@@ -124,9 +124,9 @@ public final class InstanceStreams {
 	}
 
 	/**
-	 * Arrange for the items of a stream to be {@linkplain Stream#mark() marked} when the
-	 * current handler has returned, and to be released once the resulting state has been
-	 * persisted. The items may have been emitted on any thread.
+	 * Arrange for the buffered items of a stream to be sent to its subscriber once the
+	 * state has been persisted. This covers the items that have been emitted, on any
+	 * thread, by the time the current handler returns (see {@link Stream#mark()}).
 	 */
 	public void releaseWhenPersisted(Stream stream) {
 		this.cell.change(() -> {
@@ -178,8 +178,9 @@ public final class InstanceStreams {
 	public interface Stream {
 
 		/**
-		 * Mark the items that have been emitted so far.
-		 * @return an action that releases the marked items to the subscriber
+		 * Remember which items have been emitted so far, so that they can be sent to the
+		 * subscriber once the current state has been persisted.
+		 * @return an action that releases these items to the subscriber
 		 */
 		Runnable mark();
 

@@ -16,7 +16,7 @@ import io.processhub.observation.ProcessMonitor;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * The layer of a {@link Cell} that queues the messages of the process. Guarded by the
+ * A superclass of {@link Cell} that queues the messages of the process. Guarded by the
  * monitor of the cell.
  */
 abstract class Mailbox {
@@ -50,7 +50,7 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Return the monitor that records how long messages wait.
+	 * Return the metrics recorder for the time that messages wait in the mailbox.
 	 */
 	abstract ProcessMonitor monitor();
 
@@ -174,8 +174,8 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Remove all messages, and return them except for the {@linkplain Tick ticks}, which
-	 * are meaningless to another instance.
+	 * Remove all messages, and return them except for the {@linkplain Tick ticks}
+	 * (timers, reminders and stream tasks), which are meaningless to another instance.
 	 */
 	final List<Envelope> takeMessages() {
 		return takeMessages(false);
@@ -186,7 +186,8 @@ abstract class Mailbox {
 	}
 
 	/**
-	 * Remove and return all messages other than {@linkplain Tick ticks}.
+	 * Remove and return all messages other than {@linkplain Tick ticks} (timers,
+	 * reminders and stream tasks).
 	 * @param keepTicks whether ticks stay in the mailbox rather than being dropped
 	 */
 	final List<Envelope> takeMessages(boolean keepTicks) {

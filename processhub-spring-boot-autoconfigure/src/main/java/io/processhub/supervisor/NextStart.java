@@ -123,16 +123,18 @@ final class NextStart {
 	}
 
 	/**
-	 * Return whether the state comes from an instance that has ended and has yet to be
-	 * restored successfully. Until then, it must not overwrite the last checkpoint.
+	 * Return whether the state was taken from an instance that has ended, and no new
+	 * instance has restored it yet. Such a state may be unreadable, so it must not
+	 * overwrite the last checkpoint.
 	 */
 	boolean isUnverified() {
 		return this.origin == Origin.ENDED;
 	}
 
 	/**
-	 * Return whether the state was loaded from the process store or the replicated
-	 * register, and is therefore newer than any {@link UnmergedState} on this node.
+	 * Return whether the state was loaded from the process store or from its replicas in
+	 * the cluster ({@code engine.replication}). Such a state is newer than any
+	 * {@link UnmergedState} on this node.
 	 */
 	boolean isLoaded() {
 		return this.origin == Origin.LOADED;
@@ -163,8 +165,9 @@ final class NextStart {
 			return false;
 		}
 		if (read) {
-			// Treat the state as verified, unless it is passed by reference. The snapshot
-			// then lacks the state, and must not overwrite the last checkpoint
+			// The instance has restored the state, so it may now overwrite the last
+			// checkpoint. The exception is a state that is held in 'retained', because
+			// the serialized snapshot does not contain it
 			this.origin = (this.retained != null) ? Origin.ENDED : Origin.SAVED;
 		}
 		else if (error instanceof UnreadableStateException && ++this.restoreFailures >= MAX_RESTORE_ATTEMPTS) {
@@ -199,8 +202,8 @@ final class NextStart {
 		SAVED,
 
 		/**
-		 * The state was loaded from the process store or from the replicated register of
-		 * the process.
+		 * The state was loaded from the process store or from its replicas in the cluster
+		 * ({@code engine.replication}).
 		 */
 		LOADED,
 

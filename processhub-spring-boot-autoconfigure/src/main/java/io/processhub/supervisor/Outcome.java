@@ -41,8 +41,9 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 			return new Outcome(Kind.HANDLED, envelope, value, null);
 		}
 		try {
-			// isDone() may throw UnsupportedOperationException, because the result of
-			// minimalCompletionStage() is a CompletableFuture too
+			// The stage that minimalCompletionStage() returns is a CompletableFuture too,
+			// but its isDone() throws UnsupportedOperationException, which is caught
+			// below
 			if (!(value instanceof CompletableFuture<?> future && future.isDone())) {
 				return new Outcome(Kind.PENDING, envelope, value, null);
 			}
@@ -178,8 +179,8 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 		UNDELIVERABLE,
 
 		/**
-		 * There is nothing to report, because the message was skipped or its output is
-		 * buffered.
+		 * There is nothing to report now, because the message was skipped or its reply is
+		 * held back until the state has been persisted.
 		 */
 		DROPPED
 

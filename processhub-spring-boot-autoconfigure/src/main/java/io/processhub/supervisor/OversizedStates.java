@@ -29,7 +29,8 @@ public final class OversizedStates {
 	private static final int MAX_GROWTH = 512 << 20;
 
 	/**
-	 * How long a staged state is kept for a process that does not start on this node.
+	 * How long a state that another node has sent is kept if its process does not start
+	 * on this node.
 	 */
 	private static final Duration RETENTION = Duration.ofMinutes(2);
 
@@ -65,7 +66,8 @@ public final class OversizedStates {
 	}
 
 	/**
-	 * Serialize a state with the handover limit. Runs application code.
+	 * Serialize a state with the size limit raised to {@link #handoverLimit()}. Runs
+	 * application code.
 	 */
 	StateCapture capture(Cell cell, RetainedState retained) {
 		this.serializing.acquireUninterruptibly();
@@ -84,7 +86,8 @@ public final class OversizedStates {
 	}
 
 	/**
-	 * Return the size of the staged states, except for that of one process.
+	 * Return the total size in bytes of the received states that wait for their processes
+	 * to start, not counting the state of the given process.
 	 */
 	public synchronized long stagedBytesExcept(String id) {
 		return this.staged.entrySet()
@@ -115,7 +118,8 @@ public final class OversizedStates {
 	}
 
 	/**
-	 * Remove and return the snapshot that has been staged for an assignment.
+	 * Remove and return the snapshot that {@link #stage} has kept for the assignment with
+	 * the given token, or {@code null} if there is none.
 	 */
 	synchronized @Nullable Snapshot take(String id, long token) {
 		Staged entry = this.staged.get(id);

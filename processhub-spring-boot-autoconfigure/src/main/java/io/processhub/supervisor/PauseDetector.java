@@ -86,9 +86,9 @@ final class PauseDetector implements Runnable {
 	}
 
 	/**
-	 * Return whether the wall clock has advanced while the monotonic clock has not. The
-	 * check is made twice, because a thread may be descheduled between reading the two
-	 * clocks.
+	 * Return whether the machine was suspended, which shows as a wall clock that has
+	 * advanced while the monotonic clock has not. The check is made twice, because a
+	 * thread that is descheduled between reading the two clocks sees the same effect.
 	 */
 	private boolean isSuspended(long now) {
 		return clockOffset(now) - this.clockOffset > PAUSE_THRESHOLD.toMillis()

@@ -132,8 +132,9 @@ final class PreparedInstances {
 						? keep(fresh, task.batch.retention) : fresh;
 			}
 			else if (error == null) {
-				// Count the task as done without an instance, which is then created when
-				// its process starts
+				// The factory has created no instance in advance, or the batch has
+				// already ended. This is not a failure: the instance is created when its
+				// process starts
 				task.batch.done(task.id);
 			}
 		}

@@ -118,11 +118,10 @@ public final class ProcessStates {
 	}
 
 	/**
-	 * Return the state that stopped instances have left on this node, by process id.
-	 * These instances were stopped because this side of a network partition has no
-	 * quorum, or they were fenced and their state can be merged into the surviving
-	 * instance. A process that starts again under the same assignment continues with this
-	 * state.
+	 * Return the state that stopped instances have left on this node, by process id. An
+	 * instance leaves its state if this side of a network partition has no quorum. It
+	 * also does so if another instance has replaced it and can merge that state. A
+	 * process that starts again under the same assignment continues with this state.
 	 */
 	public Map<String, UnmergedState> unmergedStates() {
 		return new TreeMap<>(this.context.unmergedStates);

@@ -133,10 +133,10 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Start processes like {@link #start(Collection, boolean)}, but on trial. A process
-	 * that fails to start during the trial is not restarted here, because it continues on
-	 * another node. Its messages are passed to the listener.
-	 * @param trial the duration of the trial
+	 * Start processes like {@link #start(Collection, boolean)}, but with a trial period.
+	 * A process that fails to start within that period is not restarted here, because it
+	 * continues on another node. Its messages are passed to the listener for forwarding.
+	 * @param trial the duration of the trial period
 	 * @param confirm whether a process that is not up at the end of the trial is stopped
 	 * and reported as failed; otherwise its start continues, and a later failure is
 	 * handled like a crash
@@ -378,8 +378,9 @@ public final class ProcessSupervisor {
 
 	/**
 	 * Pause processes like {@link #pause(Collection, boolean, Duration)}.
-	 * @param refusals the callback as for {@link #suspendWithState}, or {@code null} to
-	 * suspend background processes even if that loses their state
+	 * @param refusals receives the id and the reason for each process that is not paused
+	 * because its state cannot be serialized. If {@code null}, background processes are
+	 * suspended even if that loses their state
 	 */
 	public CompletionStage<Map<String, CapturedState>> pause(Collection<String> ids, boolean withState,
 			Duration timeout, @Nullable BiConsumer<String, String> refusals) {
@@ -604,9 +605,10 @@ public final class ProcessSupervisor {
 
 	/**
 	 * Return the stop reason for an instance whose process no longer has a directory
-	 * entry. For a process that supports passivation, the reason is {@code FENCED} rather
-	 * than {@code STOPPED}: the entry may be missing because another instance was
-	 * passivated, in which case the process and its state still exist.
+	 * entry. This is normally {@code STOPPED}, but {@code FENCED} for a process that
+	 * supports passivation. The entry of such a process may be missing only because
+	 * another instance was passivated, in which case the process and its state still
+	 * exist.
 	 */
 	public StopReason stopReasonWithoutEntry(String id) {
 		Cell cell = this.context.cells.get(id);

@@ -11,9 +11,9 @@ import io.processhub.logging.SafeLog;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * The specific instance of a process for which durable messages are read from the store.
- * Those messages are never delivered to another instance, whose state may already reflect
- * some of them or lack earlier ones.
+ * Identifies the instance of a process for which durable messages have been read from the
+ * store. They are never delivered to another instance, because its state may already
+ * include some of them, or may lack the effects of earlier messages.
  */
 public final class Recipient {
 

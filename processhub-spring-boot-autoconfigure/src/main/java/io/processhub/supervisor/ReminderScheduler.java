@@ -117,7 +117,8 @@ final class ReminderScheduler implements Runnable {
 		return due;
 	}
 
-	// Called under the monitor of the cell
+	// The caller of reminders(), restore(), change(), start(), close() and markDequeued()
+	// must hold the cell's monitor
 
 	Reminders reminders() {
 		return this.reminders;

@@ -16,8 +16,8 @@ import org.springframework.data.domain.SliceImpl;
 import org.springframework.data.domain.Sort;
 
 /**
- * The stored forms of Spring Data's paging types. This class is loaded only if Spring
- * Data is present.
+ * The records that are stored in place of Spring Data's paging types, such as
+ * {@code Page} and {@code Sort}. This class is loaded only if Spring Data is present.
  */
 final class SpringDataSurrogates {
 

@@ -30,18 +30,19 @@ import tools.jackson.databind.introspect.VisibilityChecker;
 import org.springframework.util.StringUtils;
 
 /**
- * The annotation introspector for the current format. Like its superclass, it disregards
- * Jackson annotations that hide parts of a value. It also disregards those that format a
- * value for the web and may lose data, such as a date without its time or a masked card
- * number.
+ * Decides which Jackson annotations apply to a stored value. Like its superclass, which
+ * serves the JSON of the first release, it disregards annotations that hide parts of a
+ * value. It also disregards those that format a value for web responses and may lose
+ * data, such as a date without its time or a masked card number.
  */
 class StateIntrospector extends LegacyStateIntrospector {
 
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * The annotations of a getter that affect only web output, unless a setter reads the
-	 * value back. Other Jackson annotations determine how the field is read.
+	 * The Jackson annotations that a getter may have and still be ignored as mere
+	 * formatting for web responses. A getter with any other Jackson annotation is not
+	 * ignored, because such annotations determine how the field is deserialized.
 	 */
 	private static final Set<Class<?>> WEB_ONLY_ANNOTATIONS = Set.of(JsonProperty.class, JsonGetter.class,
 			JsonFormat.class, JsonInclude.class, JsonView.class);
@@ -54,8 +55,10 @@ class StateIntrospector extends LegacyStateIntrospector {
 	}
 
 	/**
-	 * Return whether a getter provides a web representation under the name of a field,
-	 * with no annotated setter to convert it back.
+	 * Return whether a getter only formats a field for web responses: it has the field's
+	 * name and type, and no Jackson annotations except {@link #WEB_ONLY_ANNOTATIONS}.
+	 * Always {@code false} if its class declares a setter with {@code @JsonProperty} or
+	 * {@code @JsonSetter}, even one for another property.
 	 */
 	private static boolean isWebOnlyGetter(AnnotatedMethod getter, PropertyName name) {
 		String property = name(getter, name);
@@ -98,9 +101,9 @@ class StateIntrospector extends LegacyStateIntrospector {
 	}
 
 	/**
-	 * Return the given custom serializer, or {@code null} if it is declared on a property
-	 * that has no custom deserializer, and is therefore assumed to be meant for web
-	 * output. A serializer that is declared on a class is always returned.
+	 * Return the given custom serializer, or {@code null} to ignore it. A serializer on a
+	 * property without {@code @JsonDeserialize} is ignored, because it is assumed to be
+	 * meant for web responses only. A serializer on a class is always returned.
 	 */
 	private @Nullable Object unlessWebOnly(Annotated annotated, @Nullable Object serializer) {
 		return (annotated instanceof AnnotatedMember && !annotated.hasAnnotation(JsonDeserialize.class)) ? null

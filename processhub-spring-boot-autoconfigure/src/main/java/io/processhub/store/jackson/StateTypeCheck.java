@@ -117,8 +117,8 @@ final class StateTypeCheck {
 			return this.plans.mappers().modules().reads(type);
 		}
 		catch (RuntimeException ex) {
-			// Assume that no module reads the type. The modules cannot be created yet if
-			// one of them depends on a hub
+			// The application's Jackson modules cannot be created yet if one of them
+			// depends on a hub. Assume that none of them deserializes the type
 			return false;
 		}
 	}

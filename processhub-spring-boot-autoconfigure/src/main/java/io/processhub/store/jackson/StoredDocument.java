@@ -14,21 +14,28 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.store.NamedValues;
 
 /**
- * The format of the default codec: the JSON, followed by flags that are encoded as white
- * space. Earlier releases and SQL functions ignore that white space.
+ * A value as the default codec stores it: the JSON, followed by flags that are encoded as
+ * white space. Earlier releases and SQL functions ignore that white space.
  * <p>
- * The flags are, in this order: a carriage return if there are {@link TypeHints}, a tab
- * if enums with labels were written by name, a space for {@link NamedValues}, and a line
- * feed, which only the first release did not write. The hints are the last member of the
- * JSON, named {@code @types}. If the JSON has no place for a further member, they precede
- * the flags, with each byte encoded as four characters of white space.
+ * The flags are, in this order:
+ * <ul>
+ * <li>a carriage return if there are {@link TypeHints}</li>
+ * <li>a tab if enums were written by name although their {@code toString()} differs</li>
+ * <li>a space if the JSON is an object of {@link NamedValues}</li>
+ * <li>a line feed, which every release but the first writes</li>
+ * </ul>
+ * <p>
+ * The hints are the last member of the JSON object, named {@code @types}. If no member
+ * can be added to the JSON, they precede the flags instead, with each byte encoded as
+ * four characters of white space.
  *
  * @param json the JSON without the hints; white space may follow it
  * @param hints the JSON of the hints, or {@code null} if there are none
  * @param hintsAsMember whether the hints are a member of the JSON
- * @param enumNames whether enums were written by name although they have labels
+ * @param enumNames whether enums were written by name rather than with {@code toString()}
  * @param named whether the JSON is an object of {@link NamedValues}
- * @param firstRelease whether the annotations for the web were applied
+ * @param firstRelease whether the first release wrote the JSON, and therefore applied
+ * formatting annotations that are now ignored
  */
 record StoredDocument(byte[] json, byte @Nullable [] hints, boolean hintsAsMember, boolean enumNames, boolean named,
 		boolean firstRelease) {
@@ -46,7 +53,8 @@ record StoredDocument(byte[] json, byte @Nullable [] hints, boolean hintsAsMembe
 	private static final byte[] MEMBER = "\"@types\":{".getBytes(StandardCharsets.US_ASCII);
 
 	byte[] toBytes() {
-		// Only the suffix is buffered, so that a large document is copied once
+		// Collect only the hints and flags in this buffer, so that the JSON, which may be
+		// large, is copied only once
 		ByteArrayOutputStream out = new ByteArrayOutputStream(4);
 		int length = this.json.length;
 		if (this.hints != null && this.hintsAsMember) {

@@ -27,8 +27,9 @@ import tools.jackson.databind.ser.Serializers;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
 /**
- * Writes and reads the classes that have a {@link Surrogate}, and lets every generic
- * class be written with the type arguments of its field.
+ * Jackson module that stores library classes such as Spring Data's {@code Page} as
+ * records (see {@link Surrogate}). It also makes Jackson use the declared type arguments
+ * of a field when it serializes any generic class.
  */
 final class SurrogateModule extends SimpleModule {
 
@@ -43,7 +44,7 @@ final class SurrogateModule extends SimpleModule {
 	}
 
 	/**
-	 * Writes the surrogate.
+	 * Provides serializers that convert a value to its surrogate record and write that.
 	 */
 	private static final class Writers implements Serializers {
 
@@ -68,7 +69,7 @@ final class SurrogateModule extends SimpleModule {
 	}
 
 	/**
-	 * Reads the surrogate.
+	 * Provides deserializers that read a surrogate record and convert it to the value.
 	 */
 	private static final class Readers implements Deserializers {
 

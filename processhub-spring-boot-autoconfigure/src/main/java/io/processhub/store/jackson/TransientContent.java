@@ -26,8 +26,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the classes whose content is in transient fields that only their own Java
- * serialization writes, such as the multimaps of Guava.
+ * Finds classes that keep their data in transient fields and write it with custom Java
+ * serialization, such as the multimaps of Guava. JSON would lose that data.
  */
 final class TransientContent {
 
@@ -35,8 +35,8 @@ final class TransientContent {
 	}
 
 	/**
-	 * Return a plan that refuses the values of a class whose transient fields have
-	 * content, and otherwise applies another plan.
+	 * Wrap a plan so that it refuses a value if one of the value's transient fields is
+	 * set. All other values are passed to the given plan.
 	 */
 	static Plan guard(Class<?> type, Plan plan) {
 		List<Field> fields = DataTypes.allFields(type)
@@ -89,7 +89,9 @@ final class TransientContent {
 	}
 
 	/**
-	 * Detects a call that writes to the stream, or that passes the stream on.
+	 * Scans the bytecode of {@code writeObject} for a sign that it writes more than the
+	 * default fields: a call on the stream other than {@code defaultWriteObject}, or a
+	 * call that passes the stream to another method.
 	 */
 	private static final class StreamUse extends MethodVisitor {
 

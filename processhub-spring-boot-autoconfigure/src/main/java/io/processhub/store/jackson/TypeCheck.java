@@ -66,7 +66,8 @@ final class TypeCheck {
 					ex);
 		}
 		catch (RuntimeException ex) {
-			// Only the sample JSON was rejected, so real values may be readable
+			// Ignore this failure: it shows only that the made-up JSON does not fit the
+			// type, not that real values are unreadable
 		}
 	}
 

@@ -36,14 +36,14 @@ final class TypeHints {
 	static final String NULL = "null";
 
 	/**
-	 * The hint for a collection or map whose elements must be added to the container that
-	 * the owning object creates.
+	 * The hint for a collection or map that is not deserialized as a new container. Its
+	 * elements are instead added to the container with which its field is initialized.
 	 */
 	static final String FILL = "fill";
 
 	/**
-	 * The detail in the hint of a part that was written with the application's Jackson
-	 * modules.
+	 * The word that follows the class name in the hint of a part that was written with
+	 * the application's Jackson modules.
 	 */
 	static final String MODULE = "module";
 
@@ -90,7 +90,8 @@ final class TypeHints {
 	}
 
 	/**
-	 * The hints of a part and of the parts within it.
+	 * A node in the tree of hints: the hint for one part of the value, such as a property
+	 * or an element, and the nodes for the parts nested in it.
 	 */
 	static final class Node {
 

@@ -16,8 +16,8 @@ import io.processhub.store.NamedValues;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Logs a warning if a round trip changes a value in a way that is too minor to refuse the
- * value. Each warning is logged once for each path within a type.
+ * Logs a warning if a value will differ slightly when it is read back, but not enough to
+ * refuse it. Each warning is logged once for each property path within a type.
  */
 final class Warnings {
 

@@ -23,10 +23,10 @@ import io.processhub.store.StateSave;
 import io.processhub.store.jdbc.StateRows.Row;
 
 /**
- * Remembers the saves that the database has acknowledged most recently, in order to log
- * an error if a row later lacks such a save. That happens when a standby database is
- * promoted before it has received the last commits, so remembering a limited number of
- * saves is enough to notice the loss.
+ * Remembers the saves that the database has acknowledged most recently, and logs an error
+ * if a row later lacks such a save. That happens when a standby database is promoted
+ * before it has received the last commits. Because the newest commits are the ones that
+ * get lost, remembering a limited number of saves is enough.
  */
 final class AcknowledgedSaves {
 
@@ -69,7 +69,8 @@ final class AcknowledgedSaves {
 	}
 
 	/**
-	 * Remember a save in a transaction of the application once it has been committed.
+	 * Remember a save that is part of an application's transaction, but only once that
+	 * transaction has committed.
 	 */
 	void addIfCommitted(String hub, StateSave save, CompletionStage<Boolean> outcome) {
 		outcome.thenAccept((committed) -> {

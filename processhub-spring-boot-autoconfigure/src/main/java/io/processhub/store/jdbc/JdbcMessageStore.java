@@ -35,9 +35,9 @@ import io.processhub.store.UncertainCommitException;
 final class JdbcMessageStore implements MessageStore {
 
 	/**
-	 * The start of the phase condition in a statement for a single row. Adding 0 prevents
-	 * a database with stale statistics from using the queue index instead of the primary
-	 * key.
+	 * The start of the condition on {@code PHASE} in a statement that selects a row by
+	 * its primary key. Adding 0 prevents a database with stale statistics from using an
+	 * index on {@code PHASE} instead of the primary key.
 	 */
 	private static final String AND_PHASE = " AND PHASE + 0 ";
 

@@ -92,9 +92,10 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	}
 
 	/**
-	 * Distinguishes a connection with a transaction from one that Spring merely keeps
-	 * bound until a transaction on another database has ended. It extends a transaction
-	 * manager because the methods for that check are protected.
+	 * Checks whether a data source has a transaction of its own on this thread. A bound
+	 * connection does not prove that, because Spring also keeps a connection bound until
+	 * a transaction on another database has ended. This class extends a transaction
+	 * manager only to reach the protected methods that the check needs.
 	 */
 	private static final class Inspector extends DataSourceTransactionManager {
 
@@ -103,9 +104,9 @@ final class JdbcMessageTransaction implements MessageTransaction {
 		}
 
 		boolean hasTransaction() {
-			// isExistingTransaction() misses a JPA transaction, whose connection holder
-			// is not marked as active. Recognize it by a bound holder that is not
-			// synchronized
+			// isExistingTransaction() misses a JPA transaction, because its
+			// ConnectionHolder is not marked as active. Recognize JPA by a holder that is
+			// bound to the thread but not marked as synchronized with a transaction
 			return isExistingTransaction(doGetTransaction()) || (TransactionSynchronizationManager
 				.getResource(obtainDataSource()) instanceof ConnectionHolder holder
 					&& !holder.isSynchronizedWithTransaction());

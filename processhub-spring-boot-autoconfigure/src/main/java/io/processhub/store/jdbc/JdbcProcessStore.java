@@ -56,7 +56,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	private static final int[] PHASES = { RUNNING, PASSIVATED, REMOVED };
 
 	/**
-	 * The number of slots that one statement queries.
+	 * The maximum number of directory slots whose highest epochs one statement queries.
 	 */
 	private static final int SLOTS_PER_QUERY = 16;
 

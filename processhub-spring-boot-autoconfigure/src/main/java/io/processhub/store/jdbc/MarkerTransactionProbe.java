@@ -36,7 +36,8 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 	final String id = TransactionMarkers.nextId();
 
 	/**
-	 * The write count that the marker row has unless the database has rolled back.
+	 * The write count that the marker row is expected to contain, or {@code NO_MARKER}. A
+	 * lower count in the row reveals a rollback.
 	 */
 	private long writes = NO_MARKER;
 
@@ -71,16 +72,17 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 	abstract boolean increment(long writes) throws SQLException;
 
 	/**
-	 * Record whatever {@link #hasRolledBackToSavepoint()} needs later. Called before the
-	 * marker is inserted in the middle of a transaction, when the application may already
-	 * have set a savepoint.
+	 * Record the baseline that {@link #hasRolledBackToSavepoint()} later compares with.
+	 * Called before the marker is inserted in the middle of a transaction, when the
+	 * application may already have set a savepoint.
 	 */
 	void watchSavepoints() throws SQLException {
 	}
 
 	/**
-	 * Return whether the rollback that has undone all uncommitted changes to the marker
-	 * was a rollback to a savepoint, rather than of the whole transaction.
+	 * Return whether a detected rollback went only to a savepoint, rather than ending the
+	 * whole transaction. Called when all uncommitted changes to the marker row are gone,
+	 * so that the row cannot distinguish the two cases.
 	 */
 	abstract boolean hasRolledBackToSavepoint() throws SQLException;
 
@@ -149,8 +151,8 @@ abstract class MarkerTransactionProbe implements TransactionProbe {
 		if (found == null) {
 			return !this.markedAtBegin && hasRolledBackToSavepoint();
 		}
-		// If the marker's write count differs from the committed one, uncommitted writes
-		// remain, so the transaction was not rolled back completely
+		// Compare with the write count that other connections see. If it differs, this
+		// transaction still has uncommitted writes, so it was not rolled back completely
 		return !found.equals(this.markers.findCommitted(this.id)) || hasRolledBackToSavepoint();
 	}
 

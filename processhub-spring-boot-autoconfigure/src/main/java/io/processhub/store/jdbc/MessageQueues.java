@@ -27,8 +27,8 @@ import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
 
 /**
- * Reads the messages of processes. Each statement scans one short range of one index in
- * index order, regardless of the size of the table.
+ * Reads the durable messages of processes from the message table. Each statement scans
+ * one short range of one index in index order, regardless of the size of the table.
  */
 final class MessageQueues {
 

@@ -43,13 +43,13 @@ final class MessageRows {
 	static final int FAILED = 2;
 
 	/**
-	 * The phase of a handled message, which is kept for its idempotency key until
-	 * {@code DUE_AT}.
+	 * The phase of a handled message. Its row is kept until {@code DUE_AT}, so that
+	 * another message with the same idempotency key is recognized as a duplicate.
 	 */
 	static final int HANDLED = 3;
 
 	/**
-	 * The format of {@code BODY}.
+	 * The version of the format of the {@code BODY} column, stored with each message.
 	 */
 	private static final int FORMAT = 1;
 
@@ -63,8 +63,10 @@ final class MessageRows {
 	}
 
 	/**
-	 * Save state, and apply the message changes of the saves that were accepted.
-	 * @return whether each commit was accepted
+	 * Save the state of processes, and in the same transaction insert the messages that
+	 * they have sent and remove those that they have handled. A commit is skipped
+	 * entirely unless its process is running under the same epoch according to its row.
+	 * @return for each commit, whether it was accepted
 	 */
 	List<Boolean> save(JdbcTemplate jdbc, String hub, List<StateCommit> commits) {
 		Map<String, StateRows.Row> rows = this.states.lock(jdbc, hub,
@@ -127,7 +129,8 @@ final class MessageRows {
 				+ ((message.key() != null) ? Objects.requireNonNullElse(skipDuplicateClause(jdbc), "") : "");
 		KeyHolder keys = new GeneratedKeyHolder();
 		try {
-			// The column name is in lower case because the PostgreSQL driver quotes it
+			// Name the generated column "id" in lower case, because the PostgreSQL driver
+			// quotes the name, which makes it case-sensitive
 			jdbc.update((connection) -> {
 				PreparedStatement insert = connection.prepareStatement(statement, new String[] { "id" });
 				new ArgumentPreparedStatementSetter(values(hub, message)).setValues(insert);

@@ -54,7 +54,8 @@ final class MysqlTransactionProbe extends MarkerTransactionProbe {
 	/**
 	 * Confirm a reported rollback only if the connection still has its original session.
 	 * A driver with failover silently reconnects after it has lost the reply to
-	 * {@code COMMIT}, and the new session is recognized by never having inserted a row.
+	 * {@code COMMIT}, so the transaction may have committed. A new session is recognized
+	 * by its {@code Com_insert} counter, which is still 0.
 	 */
 	@Override
 	public boolean confirmsRollback(TransactionOutcome reported) throws SQLException {

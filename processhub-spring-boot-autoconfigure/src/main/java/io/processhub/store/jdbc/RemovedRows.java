@@ -23,7 +23,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 final class RemovedRows {
 
 	/**
-	 * The offset in milliseconds, which is almost nine thousand years.
+	 * The offset that is added to the removal time in {@code WAKE_AT}, in milliseconds.
+	 * It amounts to almost nine thousand years.
 	 */
 	private static final long WAKE_AT_OFFSET = 1L << 48;
 

@@ -65,8 +65,9 @@ record RollbackCounters(long savepointStatements, long partialRollbacks, long fu
 	}
 
 	/**
-	 * Return a copy that already counts one more rollback to a savepoint. Used for a
-	 * rollback that Spring has reported, so that only unreported ones are detected later.
+	 * Return a copy that counts one more {@code ROLLBACK TO SAVEPOINT} statement. Used
+	 * when Spring reports such a rollback, so that a later comparison with the session's
+	 * counters detects only the rollbacks that Spring did not report.
 	 */
 	RollbackCounters withKnownSavepointRollback() {
 		return new RollbackCounters(this.savepointStatements + 1, this.partialRollbacks, this.fullRollbacks,
@@ -74,8 +75,9 @@ record RollbackCounters(long savepointStatements, long partialRollbacks, long fu
 	}
 
 	/**
-	 * Return whether the session has rolled back to a savepoint since these counters were
-	 * read, and cannot have lost its transaction in a conflict.
+	 * Return whether the session has rolled back to a savepoint, and only to a savepoint,
+	 * since these counters were read. The result is {@code false} if a conflict such as a
+	 * deadlock may have rolled back the whole transaction.
 	 */
 	boolean showSavepointRollbackOnly(Connection connection) throws SQLException {
 		RollbackCounters now = read(connection);

@@ -82,8 +82,9 @@ final class SilentRollbackGuard implements TransactionSynchronization {
 	}
 
 	/**
-	 * Check whether the database has already rolled the transaction back. If the check
-	 * fails, also roll back the statements that have run since.
+	 * Check whether the database has already rolled the transaction back. If so, or if
+	 * the check itself fails, roll back the connection, to discard any statements that
+	 * have run since.
 	 */
 	void check() {
 		this.checked = true;
@@ -91,8 +92,9 @@ final class SilentRollbackGuard implements TransactionSynchronization {
 			this.probe.verify();
 		}
 		catch (SQLException | RuntimeException ex) {
-			// Roll back here, because a transaction manager commits the connection even
-			// if it is marked as rollback-only at this point
+			// Roll back the connection directly. Marking the transaction as rollback-only
+			// is not enough this late, because its manager would still commit the
+			// connection
 			if (discardChanges()) {
 				this.cause = ex;
 			}
@@ -126,7 +128,8 @@ final class SilentRollbackGuard implements TransactionSynchronization {
 	}
 
 	/**
-	 * Return the failure of the check, or {@code null} if it has not failed.
+	 * Return the exception with which {@link #check()} has detected a rollback, or
+	 * {@code null} if it has detected none.
 	 */
 	@Nullable Exception cause() {
 		return this.cause;

@@ -104,8 +104,9 @@ final class StateRows {
 
 	/**
 	 * Save state.
-	 * @param checked whether to detect rows that have lost acknowledged saves. Such a row
-	 * is read, which logs the loss, before it is overwritten
+	 * @param checked whether to leave a row unchanged at first if its revision is below
+	 * the last acknowledged one. Such a row has lost a save: it is read, which logs the
+	 * loss, and is overwritten in a second attempt
 	 */
 	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
 			boolean checked) {

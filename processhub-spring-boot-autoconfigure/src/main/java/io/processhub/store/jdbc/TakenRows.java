@@ -30,7 +30,8 @@ import io.processhub.store.jdbc.StateRows.Row;
 final class TakenRows {
 
 	/**
-	 * The format version of the columns that are opaque to the database.
+	 * The value of the {@code FORMAT} column: the version of the format in which a row
+	 * holds serialized data, such as the spec and the state.
 	 */
 	private static final int FORMAT = 1;
 
@@ -53,7 +54,8 @@ final class TakenRows {
 	}
 
 	/**
-	 * Take rows within the current transaction.
+	 * Take ownership of rows within the current transaction: write the new epoch and node
+	 * to each row, and read its state.
 	 * @param requests the requests, sorted by process id
 	 * @return the results by process id
 	 */
@@ -61,10 +63,11 @@ final class TakenRows {
 		long now = this.clock.millis();
 		this.states.verify(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList());
 		Map<String, StateSave> copies = newerCopies(hub, requests);
-		// If the epoch stays the same, keep the revision, because only the revision can
-		// then reject a late save. Otherwise negate it, which marks the state as saved
-		// under an earlier epoch. REVISION is assigned before EPOCH, because MySQL would
-		// otherwise compare with the new epoch
+		// If the epoch changes, negate the revision, which marks the state as saved under
+		// an earlier epoch. If the epoch stays the same, keep the revision: a delayed
+		// save then passes the epoch check, and only its revision can reject it. REVISION
+		// must precede EPOCH in the SET clause, because MySQL would otherwise compare
+		// with the new epoch
 		this.jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNNING
 						+ ", REVISION = CASE WHEN EPOCH = ? THEN REVISION ELSE -ABS(REVISION) END, "
@@ -152,8 +155,8 @@ final class TakenRows {
 	}
 
 	/**
-	 * Return the backup copies in the requests that are newer than the state in their
-	 * rows.
+	 * Return the states that the cluster has kept while the database was unavailable
+	 * ({@code TakeRequest.copy()}), except those that their rows have caught up with.
 	 */
 	private Map<String, StateSave> newerCopies(String hub, List<TakeRequest> requests) {
 		Map<String, StateSave> copies = new TreeMap<>();

@@ -16,10 +16,10 @@ import java.util.UUID;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Tombstones for removed incarnations whose row now belongs to another process with the
- * same id. One side of a network partition may have missed the removal, and must not
- * bring the old incarnation back. Each tombstone is a separate row with an id that no
- * process can have.
+ * Remembers removed processes whose row has been reused by a new process with the same
+ * id, that is, by another incarnation. One side of a network partition may have missed
+ * the removal, and must not bring the old incarnation back. Each tombstone is a separate
+ * row with an id that no process can have.
  */
 final class Tombstones {
 

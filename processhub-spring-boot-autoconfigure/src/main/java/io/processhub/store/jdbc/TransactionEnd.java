@@ -16,8 +16,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Reports whether the writes that are made from a certain point on in the current Spring
- * transaction are committed.
+ * Reports whether writes in the current Spring transaction end up committed. Each
+ * instance stands for the writes at the point where it was registered, so a rollback to
+ * an earlier savepoint counts as a rollback even if the transaction commits.
  *
  * @since 0.1.0
  */
@@ -26,8 +27,8 @@ public final class TransactionEnd implements TransactionSynchronization {
 	private final CompletableFuture<Boolean> committed = new CompletableFuture<>();
 
 	/**
-	 * The savepoints that were set after the writes. A rollback to one of them does not
-	 * undo the writes.
+	 * The savepoints that were set after this synchronization was registered. A rollback
+	 * to one of them does not undo the writes that it reports on.
 	 */
 	private final Set<Object> later = Collections.newSetFromMap(new IdentityHashMap<>());
 

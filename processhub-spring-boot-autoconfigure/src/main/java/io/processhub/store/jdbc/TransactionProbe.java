@@ -16,8 +16,8 @@ import java.sql.SQLException;
 interface TransactionProbe {
 
 	/**
-	 * Observe a transaction that has just begun. A failure is reported by
-	 * {@link #verify()}.
+	 * Start observing a transaction that has just begun. If that fails, the exception is
+	 * thrown later, by {@link #verify()}.
 	 */
 	default void begin() {
 	}

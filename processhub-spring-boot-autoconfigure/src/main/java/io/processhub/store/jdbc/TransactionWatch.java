@@ -24,12 +24,15 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.Assert;
 
 /**
- * Determines the outcome of an application's transaction in the database, which can
+ * Determines the real outcome of an application's transaction in the database, which can
  * differ from the one that its transaction manager reports. The database may have
  * {@link SilentRollbackGuard rolled back silently}. Conversely, a manager reports a
  * rollback after most failures of a commit, even if only the reply to {@code COMMIT} was
- * lost. A rollback therefore counts only if the database confirms it, and has not
- * implicitly committed any write of the store before.
+ * lost.
+ * <p>
+ * A reported rollback is therefore trusted only if the database confirms it. The outcome
+ * is unknown without that confirmation, and also if an implicit commit, such as one
+ * caused by DDL, has already committed writes of the store.
  */
 final class TransactionWatch implements TransactionSynchronization {
 
@@ -206,8 +209,8 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private boolean isRolledBack(TransactionOutcome reported) throws SQLException {
 		if (this.connection.isClosed()) {
-			// Hibernate may release the connection when the transaction ends, so it
-			// cannot be probed. Trust a reported rollback if no commit was requested and
+			// The connection cannot be probed any more, for example because Hibernate has
+			// released it. Trust a reported rollback only if no commit was requested and
 			// the physical connection is still open
 			return reported == TransactionOutcome.ROLLED_BACK && !this.silentRollback.isCommitRequested()
 					&& !this.driverConnection.isClosed();

@@ -46,8 +46,8 @@ public final class Guided implements DistributionStrategy {
 		private final Map<String, HubNode> nodes = new HashMap<>();
 
 		/**
-		 * Fallback for processes without a mapping, which were started before the hub
-		 * switched to this strategy.
+		 * The placement for processes whose caller has named no node, because they were
+		 * started before the hub switched to this strategy.
 		 */
 		private final Placement unguided;
 

@@ -163,8 +163,8 @@ public final class LoadBalanced implements LoadAwareStrategy {
 			shares.put(view.targets().get(i), (int) room[i]);
 			rest -= (int) room[i];
 		}
-		// Give the rounding remainder to the nodes that exceed their share the most, so
-		// that fewer processes move
+		// The shares were rounded down. Add the remainder to the nodes that currently
+		// exceed their share the most, so that fewer processes have to move
 		List<HubNode> fullest = new ArrayList<>(view.targets());
 		fullest.sort(Comparator.comparingInt((node) -> shares.getOrDefault(node, 0) - load(loads, node).processes()));
 		for (int i = 0; i < rest; i++) {

@@ -15,8 +15,8 @@ import io.processhub.strategy.PartitionToleranceStrategy;
 
 /**
  * Partition tolerance strategy that requires a percentage of the recently present nodes.
- * Nodes that are lost together count as missing. Nodes that leave one at a time, with
- * enough time in between, do not.
+ * Nodes that are lost within {@code thresholdTime} count as missing together. If nodes
+ * are lost one at a time, at longer intervals, the earlier losses are forgotten.
  *
  * @param quorumSize the required percentage of nodes
  * @param thresholdTime the time window within which node losses count as one event
