@@ -98,9 +98,10 @@ final class ReminderTick implements Tick {
 	}
 
 	/**
-	 * Schedule a retry of the failed reminder. No retry is scheduled if the handler has
-	 * itself set or cancelled the reminder, unless the changes of the handler are
-	 * discarded.
+	 * Schedule a retry of the failed reminder. If the handler has set or cancelled this
+	 * reminder itself, that change stands and there is no retry. The retry is still
+	 * scheduled if the handler's changes will be discarded, as after a crash of a
+	 * {@code CLUSTER} or {@code STORE} process.
 	 */
 	private void scheduleRetry() {
 		if (!this.cell.persistence().isDiscardingChanges() && this.cell.reminders().get(this.name) != this.next) {

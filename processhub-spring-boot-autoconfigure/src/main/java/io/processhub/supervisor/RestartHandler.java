@@ -21,8 +21,8 @@ import io.processhub.time.Backoff;
 
 /**
  * Cleans up after an instance that has crashed or ended by itself, and then restarts or
- * terminates the process according to its restart policy. Used by the thread that has the
- * turn.
+ * terminates the process according to its restart policy. Used only by the thread that
+ * holds the cell's {@code Turn}.
  */
 final class RestartHandler {
 
@@ -54,8 +54,8 @@ final class RestartHandler {
 		keepState(crash);
 		InstanceCallbacks.destroy(this.instance, this.cell.type());
 		if (this.instance.isRolledBack()) {
-			// Restart immediately: the failed message has its own backoff and attempt
-			// limit, and other messages are handled in the meantime
+			// Restart without a backoff after a rollback. The failed message has its own
+			// retry delay and attempt limit, and must not delay the other messages
 			restart(this.cell.restartHistory(), Duration.ZERO);
 		}
 		else {
@@ -104,8 +104,9 @@ final class RestartHandler {
 	}
 
 	/**
-	 * Capture the state of the ended instance for the next instance, unless the
-	 * durability mode restarts from the last persisted snapshot.
+	 * Capture the state of the ended instance so that the next instance can continue with
+	 * it. {@code CLUSTER} and {@code STORE} processes capture nothing, because they
+	 * restart from their last persisted snapshot.
 	 */
 	private void keepState(@Nullable Throwable crash) {
 		if (!shouldRestart(crash)) {
@@ -197,7 +198,8 @@ final class RestartHandler {
 	}
 
 	/**
-	 * Log a crash. A stack trace is logged as a warning only if the cause is new.
+	 * Log a crash. Repetitions of the same crash are logged at debug level, apart from
+	 * one warning when the backoff reaches its maximum.
 	 */
 	private void log(RestartHistory restarts, Throwable crash, Duration delay) {
 		Backoff backoff = this.context.settings.backoff();
@@ -234,7 +236,8 @@ final class RestartHandler {
 	 */
 	private void restartFromCheckpoint(RestartHistory restarts, Duration delay) {
 		this.context.retainedRestarts.add(this.cell.id, restarts);
-		// Fence the cell so that its messages are forwarded to the next instance
+		// Mark the cell as fenced (replaced by another instance), so that its queued
+		// messages are forwarded to the next instance
 		this.cell.fence();
 		CellFinalizer.terminate(this.cell, false,
 				(listener) -> listener.stateLost(this.cell.id, this.cell.epoch(), delay));

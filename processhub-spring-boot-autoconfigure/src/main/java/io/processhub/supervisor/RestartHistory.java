@@ -17,13 +17,13 @@ import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * The restart history of one process, which enforces the restart limit and computes the
- * backoff. Used by the thread that has the turn.
+ * backoff. Used only by the thread that holds the cell's {@code Turn}.
  */
 final class RestartHistory {
 
 	/**
-	 * The time after a restart, in nanoseconds, within which a crash always counts as
-	 * consecutive.
+	 * The minimum uptime in nanoseconds. If an instance crashes sooner, its restart
+	 * counts as consecutive even if it has handled messages successfully.
 	 */
 	private static final long MIN_UPTIME = Duration.ofMillis(100).toNanos();
 
@@ -35,9 +35,10 @@ final class RestartHistory {
 	private static final Duration MAX_BACKOFF_AFTER_MESSAGE = Duration.ofSeconds(1);
 
 	/**
-	 * The window in which crashes count as one incident. Identical crashes within it are
-	 * logged with a single stack trace, and a crash counts as consecutive if no message
-	 * has succeeded since the last restart.
+	 * The time, in nanoseconds, for which crashes are treated as one incident. Identical
+	 * crashes within this time are logged with a single stack trace. If an instance
+	 * crashes within this time without having handled a message successfully, its restart
+	 * counts as consecutive.
 	 */
 	private static final long INCIDENT_WINDOW = Duration.ofMinutes(1).toNanos();
 
@@ -95,10 +96,11 @@ final class RestartHistory {
 	}
 
 	/**
-	 * Return the backoff for the restart that was just counted. It grows with the number
-	 * of restarts within the window or the number of consecutive restarts, whichever is
-	 * higher. Consecutive restarts count even outside the window, because they suggest
-	 * that a dependency of the process is unavailable.
+	 * Return the backoff for the restart that {@link #admit} has just counted. The
+	 * backoff grows with the number of restarts within the restart window, or with the
+	 * number of consecutive restarts if that is higher. Consecutive restarts count even
+	 * outside the window, because they suggest that a dependency of the process is
+	 * unavailable.
 	 * @param random a random number from 0 to 1 for the jitter
 	 * @param causedByMessage whether the crash was caused by a message other than a
 	 * timer's
@@ -118,9 +120,10 @@ final class RestartHistory {
 	}
 
 	/**
-	 * Return whether the stack trace of a crash should be logged. This is the case if the
-	 * cause differs from the previous one, or if the crash is not a consecutive one and
-	 * the last stack trace was logged long ago.
+	 * Return whether the stack trace of a crash should be logged. It is logged if the
+	 * exception class or the top stack frame differs from the previous crash. An
+	 * identical one is logged again only at the start of a new series of consecutive
+	 * crashes, and at most once per {@link #INCIDENT_WINDOW}.
 	 */
 	boolean shouldLogStackTrace(Throwable crash) {
 		StackTraceElement[] stack = crash.getStackTrace();
@@ -155,8 +158,8 @@ final class RestartHistory {
 	}
 
 	/**
-	 * Return whether the last restart was due so long ago that the next one would not
-	 * count as consecutive.
+	 * Return whether this history can be discarded, because more than
+	 * {@link #INCIDENT_WINDOW} has passed since the last restart was due.
 	 */
 	boolean isExpired(long nowNanos) {
 		return nowNanos - this.due > INCIDENT_WINDOW;

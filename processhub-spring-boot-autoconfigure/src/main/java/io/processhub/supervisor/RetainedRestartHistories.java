@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the restart history of processes that the listener restarts from a checkpoint in
- * a new cell, so that their backoff keeps growing as it does for ordinary restarts.
- * Thread-safe.
+ * Carries the restart history of a process over to its next cell. A process that has lost
+ * its state is restarted from its last checkpoint in a new cell, which would otherwise
+ * reset its backoff. Thread-safe.
  */
 final class RetainedRestartHistories {
 

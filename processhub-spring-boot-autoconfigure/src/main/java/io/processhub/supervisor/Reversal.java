@@ -33,7 +33,8 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 		@Nullable Snapshot abandoned) {
 
 	/**
-	 * Revert the target of an instance, if its state has changed.
+	 * Try to restore an earlier state in the application's object of a running instance.
+	 * Nothing is restored if the object already has that state.
 	 */
 	static Reversal apply(Instance instance, @Nullable EncodedState state) {
 		Snapshot current = capture(instance);
@@ -41,9 +42,9 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 			return new Reversal(state, true, false, null);
 		}
 		if (state != null && restoreFields(instance, state)) {
-			// Require a new instance if the target has a started() callback, because
-			// anything that the callback has derived from the state still refers to the
-			// old objects
+			// A ProcessLifecycle needs a new instance even though its fields are
+			// restored: anything that its started() callback derived from the state still
+			// refers to the objects that were just replaced
 			return new Reversal(state, true, instance.target() instanceof ProcessLifecycle, null);
 		}
 		return new Reversal(state, false, true, current);
@@ -68,17 +69,19 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 	}
 
 	/**
-	 * Return whether the target may have been changed since an incomplete reversal.
-	 * @param current the result of {@link #capture}
+	 * Return whether the application's object may have changed since this reversal failed
+	 * to restore it.
+	 * @param current the current state of the object, from {@link #capture}
 	 */
 	boolean isOutdatedBy(@Nullable Snapshot current) {
 		return this.abandoned == null || !this.abandoned.equals(current);
 	}
 
 	/**
-	 * Return whether later changes have undone or overwritten all of the rolled-back
-	 * changes that this incomplete reversal has left in the target.
-	 * @param current the result of {@link #capture}
+	 * Return whether the application's object is now free of rolled-back changes. An
+	 * incomplete reversal leaves such changes in the object, but later code may have
+	 * undone or overwritten all of them.
+	 * @param current the current state of the object, from {@link #capture}
 	 */
 	boolean isSupersededBy(@Nullable Snapshot current, Instance instance) {
 		JsonStateSerializer json = instance.cell().type().states().json();
@@ -93,7 +96,8 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 	}
 
 	/**
-	 * Return the state of the target, or {@code null} if it cannot be serialized.
+	 * Return the state that the application's object actually has, or {@code null} if it
+	 * cannot be serialized.
 	 */
 	static @Nullable Snapshot capture(Instance instance) {
 		try {

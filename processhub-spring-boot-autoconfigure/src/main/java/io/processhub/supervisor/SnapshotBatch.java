@@ -18,7 +18,8 @@ import io.processhub.supervisor.persistence.SaveStatistics;
 import io.processhub.time.HubScheduler;
 
 /**
- * A batch of snapshots of processes that keep running.
+ * Collects snapshots of several processes for a checkpoint, without stopping the
+ * processes.
  */
 final class SnapshotBatch {
 
@@ -73,7 +74,7 @@ final class SnapshotBatch {
 
 	/**
 	 * Take the snapshot of a process between two of its messages. Called by the thread
-	 * that has the turn.
+	 * that holds the cell's {@code Turn}.
 	 */
 	static void copy(Cell cell) {
 		long epoch;
@@ -85,8 +86,8 @@ final class SnapshotBatch {
 		if (copies == null) {
 			return;
 		}
-		// Reserve the size of the previous snapshot in advance, so that concurrent
-		// snapshots respect the limit
+		// Count the size of the previous snapshot as an estimate before serializing, so
+		// that concurrent snapshots do not all pass the MAX_BYTES check
 		SaveStatistics last = cell.persistence().saved();
 		int expected = (last != null) ? last.size() : 0;
 		if (copies.bytes.getAndAdd(expected) >= MAX_BYTES) {

@@ -33,9 +33,11 @@ final class StartBatch {
 	}
 
 	/**
-	 * Create a batch whose caller holds on to the state of each process until that
-	 * process is up.
-	 * @param restartOnFailure whether a process that fails to start is restarted
+	 * Create a batch for a caller that keeps its own copy of each initial state until the
+	 * process is up. A process that cannot restore its state is therefore reported as
+	 * failed, and never restarted.
+	 * @param restartOnFailure whether a process is restarted after any other start
+	 * failure
 	 */
 	static StartBatch ofKeptStates(boolean restartOnFailure) {
 		return new StartBatch(restartOnFailure, false, true);
@@ -57,8 +59,9 @@ final class StartBatch {
 	}
 
 	/**
-	 * Return whether the caller of the start still holds the state of the processes. A
-	 * failure to restore a state is then reported to the caller instead of retried.
+	 * Return whether the code that requested the start keeps its own copy of each initial
+	 * state. If so, a failure to restore a state is reported to that code instead of
+	 * being retried.
 	 */
 	boolean isStateKept() {
 		return this.stateKept;
@@ -83,7 +86,8 @@ final class StartBatch {
 	}
 
 	/**
-	 * Count down one process that has no failure to report.
+	 * Record that the batch need no longer wait for one of its processes, and that there
+	 * is no failure to report for it.
 	 */
 	void started() {
 		this.failures.skip();

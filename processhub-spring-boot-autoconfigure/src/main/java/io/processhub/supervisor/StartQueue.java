@@ -24,11 +24,14 @@ import io.processhub.work.GroupedTask;
 import io.processhub.work.Worker;
 
 /**
- * Starts cells on the workers, with a limit on the number of concurrent starts. A starter
- * task yields its worker after a short time slice. A start that is blocked on a request
- * to a hub does not count towards the limit, because it may be waiting for the start of
- * another process. If all starts hang, a few processes of each other type are started
- * outside the limit.
+ * Starts cells on the workers, with a limit on the number of concurrent starts. Each
+ * {@code StarterTask} starts queued cells for a short time slice, and then yields its
+ * worker.
+ * <p>
+ * A start that is blocked on a request to a hub does not count towards the limit, because
+ * it may be waiting for the start of another process. If all running starts hang, a few
+ * processes per type are started outside the limit, so that one type cannot block the
+ * others.
  */
 final class StartQueue {
 
@@ -39,8 +42,8 @@ final class StartQueue {
 	private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/**
-	 * A cell may bypass the limit only while its process type has fewer than this number
-	 * of starts in progress.
+	 * When all running starts hang, queued cells are started outside the concurrency
+	 * limit until their process type has this many starts in progress.
 	 */
 	private static final int MAX_BYPASSING_STARTS = 4;
 
@@ -55,7 +58,8 @@ final class StartQueue {
 	private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
 	/**
-	 * The cells that are being started outside the limit.
+	 * The cells that are being started outside the concurrency limit, because the other
+	 * starts hang.
 	 */
 	private final Set<Cell> bypassing = ConcurrentHashMap.newKeySet();
 
@@ -120,8 +124,8 @@ final class StartQueue {
 	}
 
 	/**
-	 * Free the start slot that an abandoned cell occupies, so that a new starter task can
-	 * replace the stuck one.
+	 * Stop counting the start of an abandoned cell towards the concurrency limit, so that
+	 * a new starter task can replace the one that is stuck in that start.
 	 */
 	void abandoned(Cell cell) {
 		this.bypassing.remove(cell);

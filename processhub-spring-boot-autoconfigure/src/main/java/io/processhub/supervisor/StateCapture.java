@@ -24,7 +24,8 @@ import io.processhub.value.ValueRefusedException;
 record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 
 	/**
-	 * Serialize the state of an instance. Called by the thread that has the turn.
+	 * Serialize the state of an instance. Called by the thread that holds the cell's
+	 * {@code Turn}.
 	 * @param readBack whether the state is also deserialized, to prove that this works
 	 */
 	static StateCapture of(Instance instance, boolean readBack) {

@@ -32,8 +32,8 @@ final class StateSerializationMonitor {
 	private static final Duration RECHECK_DELAY = Duration.ofSeconds(5);
 
 	/**
-	 * The minimum interval between two measurements of a state, as a multiple of the
-	 * duration of a measurement.
+	 * Limits the cost of measuring the heap size of an oversized state: the next periodic
+	 * measurement waits this many times as long as the last one took.
 	 */
 	private static final int MEASUREMENT_INTERVAL_FACTOR = 10;
 
@@ -67,8 +67,8 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * Serialize the state of an instance that keeps running, and record the result.
-	 * Called by the thread that has the turn.
+	 * Serialize the state of an instance that keeps running, and record whether that
+	 * succeeded. Called by the thread that holds the cell's {@code Turn}.
 	 * @param readBack whether the state must also be deserialized
 	 */
 	StateCapture capture(Instance instance, boolean readBack) {
@@ -93,9 +93,11 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * Measure the heap size of an oversized state.
-	 * @param suspect the handler method that has just run, which is refused from now on
-	 * if the state has grown since the last measurement, or {@code null}
+	 * Measure the heap size of a state that is too large for a snapshot. Once such states
+	 * have together reached the growth limit, also record which handler methods enlarge
+	 * the state, so that they can be {@linkplain #isRefused refused}.
+	 * @param suspect the handler method to which any growth since the last measurement is
+	 * attributed, or {@code null} if there is none
 	 */
 	private void measure(Instance instance, @Nullable MethodStatistics suspect) {
 		try {
@@ -107,16 +109,17 @@ final class StateSerializationMonitor {
 					Measurement last = this.oversized.get(instance.id());
 					Map<MethodStatistics, Boolean> enlarging = new HashMap<>();
 					if (last != null && isAtGrowthLimit()) {
-						// Assume growth once the size has reached the memory limit,
-						// because the measurement stops at that limit
+						// ObjectSize stops counting at the memory limit, so growth beyond
+						// it cannot be seen. Assume that a state of that size has grown
 						boolean grown = size > last.size() || size >= this.context.memory.limit();
 						enlarging.putAll(last.enlarging());
 						if (suspect != null) {
 							enlarging.put(suspect, grown);
 						}
 						else if (grown) {
-							// The state has grown through a method that was recorded as
-							// not enlarging it, so check all such methods again
+							// The state has grown, although no method is known to be
+							// responsible. Forget which methods seemed harmless, so that
+							// each is measured again after its next call
 							enlarging.values().removeIf((enlarges) -> !enlarges);
 						}
 					}
@@ -126,16 +129,17 @@ final class StateSerializationMonitor {
 			}
 		}
 		catch (RuntimeException ex) {
-			// Application code has thrown. Drop the measurement, and leave it to the next
-			// capture to report the failure
+			// Application code threw while the state was being read. Drop the
+			// measurement; the next call of capture() reports the failure
 			this.oversized.remove(instance.id());
 		}
 	}
 
 	/**
-	 * Return whether messages for a handler method are refused, because the method has
-	 * enlarged an oversized state that must stay small enough to be handed over. Methods
-	 * that read or shrink the state remain available.
+	 * Return whether messages for a handler method are refused because the method has
+	 * enlarged a state that is already too large for a snapshot. This applies only while
+	 * such states together are at the growth limit, which keeps them small enough to be
+	 * handed over at shutdown. Methods that read or shrink the state remain available.
 	 */
 	boolean isRefused(String id, MethodStatistics method) {
 		Measurement last = this.oversized.isEmpty() ? null : this.oversized.get(id);
@@ -167,7 +171,9 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * Check the state after a handler that may have changed it.
+	 * Check that the state is still serializable after a handler that may have changed
+	 * it. A state that is known to fail is checked again after a delay; other states are
+	 * only sampled.
 	 */
 	void afterChange(Instance instance, @Nullable MethodStatistics method) {
 		Cell cell = instance.cell();
@@ -181,7 +187,8 @@ final class StateSerializationMonitor {
 			}
 			recheckLater(instance);
 		}
-		// Sample the state of processes that never write it. Do so only for @ProcessState
+		// With Durability.NONE, a serialization problem would only show when the process
+		// moves or restarts, so serialize a sample now. Do so only for @ProcessState
 		// fields, because handoverState() may have side effects
 		else if (!cell.persistence().writesState() && cell.type().states().access() != null && isSampled(cell.type())
 				&& !instance.isRunnable()) {
@@ -275,13 +282,13 @@ final class StateSerializationMonitor {
 	}
 
 	/**
-	 * The measured heap size of an oversized state.
+	 * The measured heap size of a state that is too large for a snapshot.
 	 *
 	 * @param size the size in bytes
 	 * @param nextAt the earliest time at which a change of the state causes another
 	 * measurement
-	 * @param enlarging whether a method has enlarged the state, for each method that has
-	 * been checked since the growth limit was reached
+	 * @param enlarging whether each measured handler method has enlarged the state;
+	 * filled only while the oversized states of this node are at their growth limit
 	 */
 	private record Measurement(long size, long nextAt, Map<MethodStatistics, Boolean> enlarging) {
 

@@ -75,8 +75,9 @@ final class StopBatch {
 	}
 
 	/**
-	 * Declare that the caller sends oversized states to the next owner itself, so that
-	 * they must be captured. Called before any process is added.
+	 * Make this batch capture even states that exceed the size limit of the directory,
+	 * because the caller sends them directly to the next owner. Called before any process
+	 * is added.
 	 */
 	StopBatch acceptingOversized() {
 		this.acceptsOversized = true;
@@ -104,8 +105,9 @@ final class StopBatch {
 	}
 
 	/**
-	 * Return whether instances are closed as soon as the suspension is requested, without
-	 * first checking that their state can be serialized.
+	 * Return whether the timers of an instance are cancelled as soon as its suspension is
+	 * requested. This is the case if the instance will be destroyed in any case, and so
+	 * can neither be resumed nor keep running.
 	 */
 	boolean closesImmediately() {
 		return this.retention == Retention.STATE && !canPostpone();
@@ -131,8 +133,8 @@ final class StopBatch {
 	}
 
 	/**
-	 * Register a cell whose shutdown timeout starts when the batch is sealed. Called by
-	 * the thread that has created the batch.
+	 * Register a cell whose shutdown timeout starts when {@link #seal()} is called.
+	 * Called by the thread that has created the batch.
 	 */
 	void enforceTimeout(Cell cell) {
 		this.cellsByTimeout.computeIfAbsent(cell.shutdownMillis(), (timeout) -> new ArrayList<>()).add(cell);
@@ -143,8 +145,8 @@ final class StopBatch {
 	}
 
 	/**
-	 * Count down a process that was not suspended, because it has terminated or keeps
-	 * running.
+	 * Stop waiting for one process that was not suspended, because it has terminated or
+	 * keeps running.
 	 */
 	void skip() {
 		this.suspended.skip();
@@ -231,8 +233,9 @@ final class StopBatch {
 		STATE,
 
 		/**
-		 * The instance is kept and can be resumed. The loop of a background process has
-		 * to end, so only its state is kept.
+		 * The instance is kept and can be resumed. A background process
+		 * ({@code HubRunnable}) is the exception: its thread has to end, so only its
+		 * state is kept.
 		 */
 		INSTANCE,
 

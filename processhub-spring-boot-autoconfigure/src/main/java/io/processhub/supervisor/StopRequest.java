@@ -21,7 +21,8 @@ import io.processhub.StopReason;
 record StopRequest(StopReason reason, @Nullable StopBatch batch, @Nullable Cell successor, boolean wasUp) {
 
 	/**
-	 * The request for a cell whose process and messages go to another instance.
+	 * The request for a fenced cell: another instance takes over the process, and the
+	 * queued messages are forwarded to it.
 	 */
 	static final StopRequest FENCED = new StopRequest(StopReason.FENCED, null, null, false);
 

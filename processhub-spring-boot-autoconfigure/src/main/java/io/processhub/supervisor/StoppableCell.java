@@ -15,7 +15,7 @@ import io.processhub.supervisor.definition.CellDescriptor;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
- * The layer of a {@link Cell} that tracks requests to suspend or stop the process.
+ * The superclass of {@link Cell} that tracks requests to suspend or stop the process.
  * Guarded by the monitor of the cell.
  */
 abstract sealed class StoppableCell extends CellProcess permits Cell {
@@ -122,7 +122,8 @@ abstract sealed class StoppableCell extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Create the successor of this cell, which got stuck while it was being suspended.
+	 * Create a new cell to replace this one, whose instance got stuck while it was being
+	 * suspended. The new cell takes over the queued messages.
 	 */
 	Cell replaceStuck() {
 		assert Thread.holdsLock(this);
@@ -134,10 +135,10 @@ abstract sealed class StoppableCell extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Move the cell to its final phase. A message may have been put back into the mailbox
-	 * after the other messages were transferred to the successor. Such a message is
-	 * transferred here, because the successor may start as soon as this cell has
-	 * terminated.
+	 * Move the cell to the phase {@code GONE}, and pass any remaining messages to the
+	 * cell that replaces it. That successor has already taken over the mailbox, but a
+	 * message may have been put back since. Such a message must be transferred now,
+	 * because the successor may start as soon as this cell has terminated.
 	 */
 	void markTerminated() {
 		assert Thread.holdsLock(this);
@@ -164,8 +165,8 @@ abstract sealed class StoppableCell extends CellProcess permits Cell {
 	}
 
 	/**
-	 * Insert messages that were put back in the predecessor cell at the head of the
-	 * mailbox.
+	 * Insert the remaining messages of the cell that this one replaces at the head of the
+	 * mailbox, because they are older than the messages that are already queued.
 	 * @return {@code false} if this cell has terminated too
 	 */
 	private synchronized boolean inheritFirst(List<Envelope> messages) {

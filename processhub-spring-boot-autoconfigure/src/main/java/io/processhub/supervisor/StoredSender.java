@@ -45,8 +45,8 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Return whether a transaction on this thread belongs to the handler rather than to
-	 * its caller.
+	 * Return whether a transaction that is open on this thread belongs to the handler. If
+	 * the handler runs on the thread of its caller, the transaction may be the caller's.
 	 */
 	public boolean ownsTransactions() {
 		return !this.instance.cell().isOnCallersThread() || this.commits.isInHandlerTransaction();
@@ -67,8 +67,9 @@ public final class StoredSender {
 				if (turn == null || turn.current() != handled) {
 					return null;
 				}
-				// A turn without a thread is waiting for the future that the handler has
-				// returned, so the turn itself identifies the wait
+				// A turn has no thread while it waits for the future that the handler
+				// returned. Return the turn itself in that case, because it stays the
+				// same object during that wait
 				Thread thread = turn.thread();
 				return (thread != null) ? Worker.waitForFuture(thread) : turn;
 			}
@@ -76,7 +77,7 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Include a change in the next commit of the state.
+	 * Commit a sent or handled durable message together with the next write of the state.
 	 * @return a stage that completes with whether the change is known to be committed
 	 */
 	public CompletionStage<Boolean> include(MessageChange change) {
@@ -84,7 +85,8 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Record that a message is about to be sent in a transaction.
+	 * Prepare for a durable message that is about to be sent in a transaction. If that
+	 * transaction is declared on the handler method, the state is committed in it too.
 	 */
 	public void join(MessageTransaction transaction) {
 		String name = transaction.name();

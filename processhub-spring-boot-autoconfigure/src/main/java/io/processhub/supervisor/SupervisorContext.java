@@ -78,8 +78,9 @@ final class SupervisorContext {
 	final ConcurrentMap<String, Cell> stopping = new ConcurrentHashMap<>();
 
 	/**
-	 * The state of instances that were stopped by a network partition or fenced, by
-	 * process id.
+	 * The state of instances that were stopped by a network partition or replaced by a
+	 * newer instance, by process id. It is kept so that it can be resumed or merged
+	 * later.
 	 */
 	final ConcurrentMap<String, UnmergedState> unmergedStates = new ConcurrentHashMap<>();
 
@@ -183,8 +184,8 @@ final class SupervisorContext {
 			executeLater(task);
 		}
 		catch (RuntimeException | Error ex) {
-			// Retry later here too, because the JVM has probably run out of threads or
-			// memory
+			// Treat this like a rejection and retry later, because the JVM has probably
+			// run out of threads or memory
 			this.rejected.warn(() -> "Hub '%s': failed to submit a task to the workers, retrying".formatted(this.hub),
 					ex);
 			executeLater(task);
@@ -196,8 +197,9 @@ final class SupervisorContext {
 	}
 
 	/**
-	 * Return the number of handlers that run nested on the calling thread, as a mutable
-	 * array with one element.
+	 * Return the calling thread's count of nested handlers, which arise when a call is
+	 * handled on the thread of its caller. The caller updates the count in the single
+	 * element of the array.
 	 */
 	int[] nesting() {
 		return this.nesting.get();
@@ -232,8 +234,8 @@ final class SupervisorContext {
 	 * Unregister a terminated cell.
 	 */
 	void remove(Cell cell) {
-		// Leave the entry in place if there is a successor, which replaces the entry or
-		// has already done so
+		// If a new cell replaces this one, leave the entry in 'cells' alone: the new cell
+		// overwrites it, or has already done so
 		if (!cell.hasSuccessor()) {
 			this.cells.remove(cell.id, cell);
 			if (!this.cells.containsKey(cell.id)) {

@@ -14,8 +14,9 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * The callbacks through which a supervisor reports events that no caller has requested,
- * and obtains services from the engine. Called on worker threads; must not block.
+ * The callbacks from a supervisor to the engine. The supervisor uses them to report
+ * events that happen on their own, such as crashes, and to obtain services such as the
+ * state writer. Called on worker threads; must not block.
  */
 public interface SupervisorListener {
 
@@ -79,8 +80,8 @@ public interface SupervisorListener {
 	void displaced(String id, List<Envelope> messages);
 
 	/**
-	 * Called when a fenced instance has stopped and has left a state that can be merged
-	 * into the instance that replaced it.
+	 * Called when an instance has stopped because another one has replaced it (fencing),
+	 * and this node has kept its state so that it can be merged into the new instance.
 	 * @see ProcessStates#unmergedStates()
 	 */
 	void unmergedStateRetained(String id);

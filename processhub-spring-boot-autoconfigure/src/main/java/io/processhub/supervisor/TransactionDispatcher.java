@@ -43,8 +43,9 @@ final class TransactionDispatcher implements TransactionListener {
 		Instance instance = turn.cell().requiredInstance();
 		boolean redelivered = HandlerInvocation.isRedelivered(turn.current());
 		if (instance.incompleteReversal() == null) {
-			// Treat a read-only handler like any other if it handles a durable message or
-			// a reminder, whose removal must be part of the commit
+			// A read-only handler normally writes no snapshot in its transaction. It must
+			// write one for a durable message or a reminder ('redelivered'), because the
+			// commit has to record that message as handled
 			if (turn.isHandlerReadOnly() && !redelivered) {
 				commits.beforeReadOnlyHandlerTransaction(instance);
 			}
@@ -53,17 +54,19 @@ final class TransactionDispatcher implements TransactionListener {
 			}
 			return;
 		}
-		// An AOP advice is retrying the handler, but the state of the failed attempt
-		// could not be reverted. Reject the retry where atomicity is required, and
-		// otherwise warn
+		// An AOP advice is retrying the handler, but the object still has the changes of
+		// the rolled-back attempt. Allow the retry, with a warning, only for a
+		// HandoverAware state, and only if no durable message, reminder or checkpoint
+		// relies on the transaction
 		Assert.state(!redelivered && !commits.isAtomicityRequested() && turn.cell().type().states().access() == null,
 				() -> this.context.describe(instance.id(), "a rollback cannot restore a HandoverAware state in place, "
 						+ "so the handler cannot be retried; retry the call, or use @ProcessState fields"));
 		this.context.unreverted.warn(() -> this.context.describe(instance.id(),
 				"its handler is retried with the changes of the attempt that was rolled back, because a HandoverAware "
 						+ "state cannot be restored in place; use @ProcessState fields, or retry the call"));
-		// Must precede cancelReversal(): the new transaction has to capture the state
-		// from before the failed attempt, so that a second rollback restores that state
+		// Keep this order. Until cancelReversal(), the instance reports its state from
+		// before the failed attempt, and the new transaction must capture that state to
+		// restore it on a second rollback
 		commits.beforeHandlerTransaction(instance);
 		instance.cancelReversal();
 	}

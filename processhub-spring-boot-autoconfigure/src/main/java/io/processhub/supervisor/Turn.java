@@ -45,13 +45,14 @@ final class Turn implements GroupedTask {
 	private boolean interrupted;
 
 	/**
-	 * Whether a sender is handling its own message on its own thread.
+	 * Whether the current message is being handled on the thread of its sender rather
+	 * than on a worker.
 	 */
 	private volatile boolean onCallersThread;
 
 	/**
-	 * The turn of the calling process if this turn runs nested on the same thread. That
-	 * turn continues when this one returns.
+	 * The turn of the calling process, if that process runs this turn directly on its own
+	 * thread. The calling turn continues when this one returns.
 	 */
 	private @Nullable Turn callingTurn;
 
@@ -61,7 +62,8 @@ final class Turn implements GroupedTask {
 	private @Nullable Envelope current;
 
 	/**
-	 * The observation of a message whose handler has returned an incomplete stage.
+	 * The observation (metrics and tracing) of the current message while the future that
+	 * its handler returned is still pending.
 	 */
 	private HubObservation asyncObservation = HubObservation.NONE;
 
@@ -112,7 +114,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Publish the method that is being handled, for diagnostics on other threads.
+	 * Record the handler method that is running and its start time, so that other threads
+	 * can read them for diagnostics.
 	 */
 	void method(@Nullable MethodStatistics method, long began) {
 		this.methodStartedAt = began;
@@ -256,8 +259,9 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Start the process. Any further work is passed to another worker, because the
-	 * calling thread has more processes to start.
+	 * Start the process on the calling thread. Any further work, such as queued messages,
+	 * is passed to another worker, because this thread belongs to the {@code StartQueue}
+	 * and has more processes to start.
 	 */
 	void start() {
 		run(() -> {
@@ -393,8 +397,9 @@ final class Turn implements GroupedTask {
 			if (work == Work.LOST) {
 				return work;
 			}
-			// beginMessage() returns null if the mailbox held only ticks of cancelled
-			// timers, or if no bulkhead permit is available
+			// Even for HANDLE, beginMessage() may return null: the mailbox held only
+			// messages of cancelled timers, or the process type is at its concurrency
+			// limit (bulkhead)
 			this.current = (work == Work.HANDLE) ? this.cell.beginMessage() : null;
 			if (work != Work.HANDLE && this.cell.load.bulkhead != null) {
 				this.cell.load.bulkhead.release(this.cell);
@@ -431,7 +436,8 @@ final class Turn implements GroupedTask {
 	}
 
 	/**
-	 * Detach the calling thread, but keep the turn.
+	 * Detach the calling thread while the future that the handler returned is pending.
+	 * The turn is not released, so the cell handles no other message meanwhile.
 	 * @return {@code false} if the cell has terminated, so that the turn is lost
 	 */
 	boolean park() {

@@ -18,8 +18,8 @@ import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
- * The backlog, the bulkhead and the handler statistics of one process type on this node.
- * Thread-safe.
+ * The number of queued messages, the concurrency limit (bulkhead) and the handler
+ * statistics of one process type on this node. Thread-safe.
  */
 final class TypeLoad {
 
@@ -67,11 +67,12 @@ final class TypeLoad {
 	}
 
 	/**
-	 * Return whether a call is not worth handling any more.
+	 * Return whether a call should be dropped because its reply would miss the deadline.
 	 * <p>
-	 * Under sustained overload, the oldest call that has not expired is always close to
-	 * its deadline, so every reply would be late. While calls of the type miss their
-	 * deadlines and there is a backlog, a call is therefore dropped a little earlier.
+	 * Dropping only expired calls is not enough. Under sustained overload, the next call
+	 * in a mailbox is always close to its deadline, so every reply would be late. A call
+	 * is therefore dropped shortly before its deadline if the type has a backlog and has
+	 * recently missed a deadline.
 	 * @param handlerNanos the expected duration of the handler
 	 */
 	boolean isTooLate(Envelope call, long now, long handlerNanos) {

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The wait-for graph of the processes on this node, which detects a local deadlock as
- * soon as it forms. A wait is only recorded once a thread is about to park for it, or a
- * handler has returned its future. This class also tracks the current turn of each
- * thread.
+ * soon as it forms. A call is not recorded when it is made, but only when a thread is
+ * about to block on its future, or a handler returns that future. This class also tracks
+ * the current {@code Turn} of each thread.
  */
 final class WaitGraph {
 
@@ -74,8 +74,9 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Record that the current process of the calling thread waits for other processes.
-	 * The wait also applies to the processes of the enclosing turns.
+	 * Record that the process that runs on the calling thread waits for other processes.
+	 * If it runs on the thread of a calling process, that process is recorded as waiting
+	 * too, and so on up the call chain.
 	 * @param starts whether it waits for their start rather than for their replies
 	 * @param abort aborts the wait if it later turns out to be part of a deadlock
 	 * @return {@code false} if the wait would deadlock, in which case it is not recorded
@@ -100,8 +101,9 @@ final class WaitGraph {
 		Set<String> seen = new HashSet<>();
 		Deque<String> open = new ArrayDeque<>();
 		for (String id : wait.ids()) {
-			// If the wait is for a start, follow only other processes that are still
-			// starting, because only those can delay it
+			// A wait for replies depends on all of the awaited processes. A wait for
+			// their start depends only on those that are still starting, and not on those
+			// that run on this thread
 			if (!wait.starts() || (!isInTurnOf(id, currentTurn) && this.isStarting.test(id))) {
 				open.add(id);
 			}
@@ -128,7 +130,8 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Record that the processes of the calling thread have stopped waiting.
+	 * Record that the wait from {@link #begin} has ended, for the process that runs on
+	 * the calling thread and for its callers on the same thread.
 	 */
 	void end() {
 		for (Turn turn = this.currentTurn.get()[0]; turn != null; turn = turn.callingTurn()) {
@@ -144,8 +147,8 @@ final class WaitGraph {
 	}
 
 	/**
-	 * Return the ongoing waits. Processes whose turns are nested on one thread share the
-	 * same wait.
+	 * Return the ongoing waits. A wait appears more than once if it blocks a chain of
+	 * processes that have called each other on the same thread.
 	 */
 	Collection<ProcessWait> all() {
 		return this.waits.values();

@@ -21,8 +21,8 @@ import io.processhub.store.StoreTransaction;
 import io.processhub.store.jdbc.TransactionEnd;
 
 /**
- * Joins the application's current transaction, on any database, and applies the changes
- * to the in-memory store when that transaction commits.
+ * Joins the application's current transaction, whichever database it uses. Changes to the
+ * in-memory store are deferred until that transaction commits.
  */
 final class InMemoryTransaction implements StoreTransaction, MessageTransaction {
 

@@ -12,8 +12,9 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /**
- * Runs the {@link TestWatch} during each test method, resets the hubs afterwards, and
- * fails the test if a value could not be serialized.
+ * Resets the hubs after each test method, and fails the test if a value could not be
+ * serialized. During the method, it runs the {@link TestWatch}, which advances manual
+ * time if the test would otherwise block forever.
  */
 final class ProcessHubTestExecutionListener extends AbstractTestExecutionListener {
 

@@ -38,7 +38,7 @@ final class TestWatch {
 	/**
 	 * Create a new {@code TestWatch}.
 	 * @param hangTimeout how long to wait for a busy handler before assuming that it
-	 * hangs, as a {@link Duration}
+	 * hangs and advancing the time
 	 */
 	TestWatch(ManualTime time, TaskTracker work, Duration hangTimeout) {
 		this.time = time;

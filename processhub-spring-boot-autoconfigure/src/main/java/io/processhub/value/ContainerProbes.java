@@ -36,8 +36,9 @@ public final class ContainerProbes {
 	private static final int CACHE_SIZE = 1024;
 
 	/**
-	 * Large maps that are known to be in insertion order, so that the map of a state is
-	 * not cloned for every save.
+	 * A cache of large maps that are known to be in insertion order. Detecting the order
+	 * requires a clone of the map, which would otherwise be made on every save of a
+	 * state.
 	 */
 	private static final AtomicReferenceArray<@Nullable WeakReference<Object>> INSERTION_ORDERED = new AtomicReferenceArray<>(
 			CACHE_SIZE);
@@ -83,8 +84,9 @@ public final class ContainerProbes {
 		if (field instanceof Collection || field instanceof Map) {
 			return field;
 		}
-		// The inner container is serialized as a proxy object and cannot be obtained, so
-		// build an equivalent one from the elements
+		// Java serialization has replaced the wrapped container with a serialization
+		// proxy, which hides the original. Build an equivalent container from the
+		// elements
 		if (wrapper instanceof Map<?, ?> map) {
 			return new LinkedHashMap<>(map);
 		}
@@ -112,8 +114,8 @@ public final class ContainerProbes {
 	}
 
 	/**
-	 * Serializes one object without the objects that it refers to, and discards the
-	 * bytes.
+	 * Reveals the first field and the enum type of a JDK container by serializing it. The
+	 * objects that it refers to are not serialized, and the bytes are discarded.
 	 */
 	private static final class FieldRecorder extends ObjectOutputStream {
 

@@ -17,9 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /**
- * Unwraps the unmodifiable and the checked views of {@link Collections}. The codecs do
- * not restore the view itself, but they preserve those behaviors of the underlying
- * container that show through the view, such as its comparator.
+ * Unwraps the unmodifiable and the checked views of {@link Collections} for
+ * serialization. A view is not read back as a view. Serializing the container inside it
+ * preserves the behavior that the view had from that container, such as its comparator.
  */
 public final class ContainerViews {
 

@@ -28,9 +28,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A behavior that the JDK adds to another collection or map, such as synchronization. The
- * codec between nodes and the codec of the store serialize such a container as the name
- * of the constant and the inner container, so the constants must not be renamed.
+ * A behavior that the JDK adds to another collection or map, such as synchronization.
+ * Such a container is serialized as the name of the constant plus the inner container,
+ * both between nodes and in the store. The constants must therefore not be renamed.
  */
 public enum ContainerWrapper {
 
@@ -87,8 +87,9 @@ public enum ContainerWrapper {
 	LIFO_QUEUE(new ArrayDeque<>(), (inner) -> Collections.asLifoQueue((Deque<?>) inner)),
 
 	/**
-	 * The result of {@link Collections#unmodifiableCollection}. In contrast to a list, it
-	 * is only equal to itself, which matters if it is part of a key.
+	 * The result of {@link Collections#unmodifiableCollection}. It must not be read back
+	 * as a plain list: it compares by identity rather than by its elements, which matters
+	 * if it is part of a map key.
 	 */
 	UNMODIFIABLE_COLLECTION(new ArrayList<>(), (inner) -> Collections.unmodifiableCollection((Collection<?>) inner)),
 

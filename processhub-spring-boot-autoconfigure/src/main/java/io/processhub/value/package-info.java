@@ -4,8 +4,9 @@
  */
 
 /**
- * The contract that the codec between nodes and the codec of the store share: a value is
- * read back with its class, content and ordering, or is refused when it is written.
+ * The rules that apply both to values sent between nodes and to values saved in the
+ * store: a value is either read back with the same class, content and ordering, or is
+ * refused when it is written.
  */
 @NullMarked
 package io.processhub.value;

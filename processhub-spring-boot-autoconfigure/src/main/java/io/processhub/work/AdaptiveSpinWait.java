@@ -22,8 +22,9 @@ import java.util.function.LongSupplier;
 public final class AdaptiveSpinWait {
 
 	/**
-	 * While spinning is off, one in this many waits is a trial. Trials are rare enough
-	 * not to affect the 99th percentile of the latency.
+	 * While spinning is switched off, one in this many waits spins anyway, to find out
+	 * whether spinning has become worthwhile. These trials are rare enough not to affect
+	 * the 99th percentile of the latency.
 	 */
 	static final int TRIAL_INTERVAL = 256;
 
@@ -48,14 +49,16 @@ public final class AdaptiveSpinWait {
 	private final LongSupplier timedYield;
 
 	/**
-	 * The score that decides whether to spin. Spinning is on while it is positive.
-	 * Otherwise each wait decrements it until the next trial is due.
+	 * The score that decides whether to spin. Spinning is on while the score is positive.
+	 * Otherwise each wait decrements it, and one wait spins again after
+	 * {@link #TRIAL_INTERVAL} waits.
 	 */
 	private int credit = 1;
 
 	/**
-	 * The number of times that a spinning thread was descheduled for a long time. It
-	 * ensures that a delay which affects many threads at once is penalized only once.
+	 * The number of times that a spinning thread was descheduled for a long time. A
+	 * thread skips its {@link #DESCHEDULED_PENALTY} if this number changed while it was
+	 * spinning, so a pause that hits many threads at once reduces the credit only once.
 	 */
 	private int deschedulings;
 

@@ -50,7 +50,8 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	private final AtomicReference<@Nullable Object> waiter = new AtomicReference<>();
 
 	/**
-	 * The thread that makes the request, until this future is published.
+	 * The thread that makes the request, or {@code null} once {@link #submitted()} has
+	 * been called.
 	 */
 	private @Nullable Thread requestingThread = Thread.currentThread();
 
@@ -64,9 +65,9 @@ public class ReplyFuture<T extends @Nullable Object> extends WorkerFuture<T> {
 	}
 
 	/**
-	 * Mark the request as submitted. Until then, a reply on the requesting thread
-	 * completes this future immediately. Must be called before this future is exposed to
-	 * user code.
+	 * Mark the request as submitted. Must be called before this future is exposed to user
+	 * code. Until then it has no dependent stages of the user, so a reply that arrives on
+	 * the requesting thread completes it directly instead of through a worker.
 	 * @return this future
 	 */
 	public final CompletableFuture<T> submitted() {

@@ -37,8 +37,8 @@ final class ReserveThreads {
 	private final Map<Object, WorkerPool> pools = new IdentityHashMap<>();
 
 	/**
-	 * The groups that already occupy their share of the threads, or {@code null} unless
-	 * the pool is saturated.
+	 * The groups that get no reserve threads, because they already occupy at least a
+	 * quarter of the main pool. This is {@code null} while the pool is not saturated.
 	 */
 	private volatile @Nullable Set<Object> served;
 

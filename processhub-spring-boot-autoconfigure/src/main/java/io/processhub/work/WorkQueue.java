@@ -58,7 +58,8 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 				&& this.searching.compareAndSet(false, true)) {
 			ParkedThread parked = this.parkedThreads.pollFirst();
 			if (parked != null) {
-				// The unparked thread takes over the role of the searcher
+				// Leave 'searching' set: the unparked thread polls for the task and
+				// clears the flag in search()
 				parked.wake();
 				return;
 			}
@@ -96,7 +97,8 @@ final class WorkQueue extends LinkedTransferQueue<Runnable> {
 	}
 
 	/**
-	 * Poll and spin for a task as the searcher, and then give up that role.
+	 * Poll for a task, and spin briefly if there is none. The {@code searching} flag must
+	 * have been set for the calling thread, and is cleared here.
 	 * @return the task, or {@code null} if the thread should park
 	 */
 	private @Nullable Runnable search() {

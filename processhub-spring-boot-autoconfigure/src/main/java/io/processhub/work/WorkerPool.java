@@ -140,8 +140,8 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	protected void beforeExecute(Thread thread, Runnable task) {
 		Worker.nextTask(ReserveThreads.groupOf(task));
 		this.clear.run();
-		// Check here too: threads are woken one at a time, so congestion may show only
-		// after the last task of a burst was submitted
+		// The check in execute() is not enough. Idle threads are woken one at a time, so
+		// all threads may become busy only after the last task of a burst was submitted
 		scheduleCheckIfCongested();
 	}
 

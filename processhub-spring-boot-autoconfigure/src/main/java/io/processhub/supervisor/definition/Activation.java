@@ -47,8 +47,9 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	}
 
 	/**
-	 * Return a copy with a state that was loaded from the process store or from the
-	 * replicated register of the process.
+	 * Return a copy with a state that is known to be the newest, because it was loaded
+	 * from the process store or from the quorum-replicated copy of a {@code CLUSTER}
+	 * process.
 	 * @param handover the serialized state, or {@code null} if there is none
 	 */
 	public Activation withLoadedState(byte @Nullable [] handover) {
@@ -82,14 +83,16 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 	public enum StateSource {
 
 		/**
-		 * The state comes from the previous instance or from the directory. A state that
-		 * an instance has left on this node under the same assignment takes precedence.
+		 * The state comes from the previous instance or from the directory. It is ignored
+		 * if this node has kept the state of an earlier instance with the same
+		 * assignment.
 		 */
 		HANDOVER,
 
 		/**
-		 * The state comes from the process store or the replicated register, and is known
-		 * to be the newest.
+		 * The state is known to be the newest. It comes from the process store, or from
+		 * the quorum-replicated copy of a {@code CLUSTER} process (see
+		 * {@code engine.replication}).
 		 */
 		LOADED,
 

@@ -75,7 +75,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	}
 
 	/**
-	 * Return a copy whose quick handlers may run on the thread of a caller.
+	 * Return a copy that allows a handler to run on the thread of its caller, provided
+	 * that the handler has recently taken less than 0.1 ms.
 	 */
 	public ProcessType withCallerRuns() {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,

@@ -86,8 +86,8 @@ public final class DeclaredCollections {
 		if (raw.isInstance(collection) && allMatchType(collection, elements)) {
 			return collection;
 		}
-		// Request a List if the declared type is Collection, for which the factory would
-		// create a set and drop duplicates
+		// Ask for a List if the declared type is Collection. CollectionFactory would
+		// otherwise create a Set, which drops duplicates
 		Collection<@Nullable Object> converted = CollectionFactory
 			.createCollection((raw != Collection.class) ? raw : List.class, elements.resolve(), collection.size());
 		collection.forEach((each) -> converted.add(convert(each, elements)));

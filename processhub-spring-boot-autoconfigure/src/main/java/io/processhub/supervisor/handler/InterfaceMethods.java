@@ -83,8 +83,9 @@ final class InterfaceMethods {
 	}
 
 	/**
-	 * Return the methods that clients call. Callback interfaces of frameworks are left
-	 * out, as are default methods that run at the caller.
+	 * Return the methods that a client proxy sends to the process. This excludes the
+	 * interfaces of the JDK and of frameworks. It also excludes default methods that the
+	 * process class does not override, because those run on the caller's side.
 	 */
 	Stream<Method> clientMethods() {
 		return this.interfaces.values()

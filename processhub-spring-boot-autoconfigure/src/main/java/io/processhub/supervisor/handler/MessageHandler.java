@@ -22,14 +22,15 @@ public final class MessageHandler {
 	private static final long QUICK_NANOS = 100_000;
 
 	/**
-	 * The number of consecutive quick invocations after which a slow one counts as an
-	 * outlier. The thread of such an invocation may just have been descheduled, so the
-	 * next invocation is likely to be quick again.
+	 * After this many consecutive quick invocations, a slow one is treated as an outlier,
+	 * and its duration is capped at {@link #OUTLIER_CAP_NANOS}. Its thread may just have
+	 * been descheduled, so the next invocation is likely to be quick again.
 	 */
 	private static final int QUICK_STREAK = 32;
 
 	/**
-	 * The maximum duration with which an outlier enters the average.
+	 * The cap on the duration of an unusually slow invocation (see {@link #QUICK_STREAK})
+	 * when it is added to the average execution time.
 	 */
 	private static final long OUTLIER_CAP_NANOS = 3 * QUICK_NANOS;
 
@@ -76,7 +77,8 @@ public final class MessageHandler {
 	}
 
 	/**
-	 * Return a copy without a recorded execution time, which is therefore not quick.
+	 * Return a copy without a recorded execution time. The copy does not run on the
+	 * thread of a caller until it has been measured as quick.
 	 */
 	MessageHandler copy() {
 		return new MessageHandler(this.invoker, this.readOnly, this.asynchronous, this.overflow, this.method);

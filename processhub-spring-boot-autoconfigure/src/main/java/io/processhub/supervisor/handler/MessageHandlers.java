@@ -42,9 +42,10 @@ public interface MessageHandlers {
 	}
 
 	/**
-	 * Return the message to pass to a handler. If the message is an invocation through an
-	 * interface that the process does not implement, and a handler accepts its single
-	 * argument, the result may be that argument.
+	 * Return the message to pass to a handler, which is usually the given one. A client
+	 * may also call a one-argument method of an interface that the process does not
+	 * implement. If a handler accepts that argument, the argument is returned as the
+	 * message.
 	 */
 	default Object unwrap(Object message) {
 		return message;

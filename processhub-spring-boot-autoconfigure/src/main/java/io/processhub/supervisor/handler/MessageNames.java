@@ -30,7 +30,7 @@ public final class MessageNames {
 	}
 
 	/**
-	 * A message that is not named after its class.
+	 * A message that provides its own name, to be used instead of its class name.
 	 */
 	public interface Named {
 

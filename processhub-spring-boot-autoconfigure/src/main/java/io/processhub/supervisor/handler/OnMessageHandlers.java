@@ -100,8 +100,9 @@ public final class OnMessageHandlers implements MessageHandlers {
 			}
 		}
 		called.forEach((messageType, candidates) -> {
-			// Use an interface method for plain messages only if no other one takes the
-			// same type. Ambiguous methods can only be called through a client
+			// An @OnMessage method of a client interface also handles plain messages of
+			// its parameter type. If several such methods take the same type, none does,
+			// and they can only be called through a client
 			if (candidates.size() == 1) {
 				methods.putIfAbsent(messageType, candidates.get(0));
 			}

@@ -6,7 +6,8 @@
 package io.processhub.supervisor.persistence;
 
 /**
- * The directory assignment that an instance runs under.
+ * Identifies the directory's assignment of a process to the node on which an instance
+ * runs.
  *
  * @param epoch the epoch, which is the fencing token
  * @param token the token of the request that made the assignment, or 0 if it is unknown

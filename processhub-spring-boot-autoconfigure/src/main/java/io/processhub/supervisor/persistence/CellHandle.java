@@ -74,7 +74,8 @@ public interface CellHandle {
 	void update(Runnable change);
 
 	/**
-	 * Retry calls on the next instance, whose deduplication table shows whether they were
+	 * Retry calls whose changes may or may not have been persisted. They go to the next
+	 * instance of the process, whose deduplication table shows whether they were already
 	 * applied. The calls fail if no instance follows.
 	 */
 	void retryElsewhere(List<MessageOutput> calls);

@@ -26,8 +26,9 @@ final class CheckpointFuture extends ReplyFuture<@Nullable Void> {
 	}
 
 	/**
-	 * Record that this future completes only when the transaction of the calling thread
-	 * ends, so that this thread must not wait for it.
+	 * Record that the checkpoint is part of the calling thread's transaction. This future
+	 * then completes only when the transaction ends, so it fails instead of deadlocking
+	 * if that thread waits for it.
 	 */
 	void joinTransaction() {
 		this.committer = Thread.currentThread();

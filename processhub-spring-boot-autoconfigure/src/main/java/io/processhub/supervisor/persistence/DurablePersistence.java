@@ -18,8 +18,8 @@ import io.processhub.state.Snapshot;
  */
 abstract sealed class DurablePersistence extends StatePersistence permits PeriodicPersistence, WriteThroughPersistence {
 
-	// Keep these as separate fields rather than a SaveStatistics, to avoid one more
-	// object per process
+	// The save statistics. They are separate fields rather than a SaveStatistics, to
+	// avoid one more object per process
 
 	private long saves;
 

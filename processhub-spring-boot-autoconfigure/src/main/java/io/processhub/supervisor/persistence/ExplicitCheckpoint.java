@@ -38,7 +38,9 @@ final class ExplicitCheckpoint {
 	private long sequence;
 
 	/**
-	 * The last buffered output whose changes the snapshot includes.
+	 * The output of the last message that was handled, but not yet flushed, when the
+	 * snapshot was taken. The snapshot includes the changes of all messages up to that
+	 * one.
 	 */
 	private @Nullable MessageOutput lastOutput;
 
@@ -55,8 +57,8 @@ final class ExplicitCheckpoint {
 	}
 
 	void start(CheckpointFuture result) {
-		// Do not join a transaction that belongs to the caller of the handler, because it
-		// commits only after the reply
+		// If the handler runs on its caller's thread, an open transaction may be the
+		// caller's. Do not join that one, because it commits only after the reply
 		StoreCommits commits = this.persistence.storeCommits();
 		boolean ownsTransactions = commits != null
 				&& (!this.cell.isOnCallersThread() || commits.isInHandlerTransaction());
@@ -134,9 +136,9 @@ final class ExplicitCheckpoint {
 	}
 
 	/**
-	 * Crash the instance, because it is unknown whether the transaction has committed, so
-	 * that its state may differ from the stored one. The state writer has already fenced
-	 * the process.
+	 * Crash the instance because it is unknown whether the transaction has committed. The
+	 * state in memory may therefore differ from the stored one. The state writer has
+	 * already fenced the process.
 	 */
 	void onUnknownOutcome(Throwable cause) {
 		commits().onUnknownOutcome();
@@ -148,8 +150,9 @@ final class ExplicitCheckpoint {
 	}
 
 	/**
-	 * Return whether the process has written a later snapshot, as it may after the
-	 * rollback of a nested transaction.
+	 * Return whether a later snapshot has been taken since this one, in which case a
+	 * rollback of this one need not crash the instance. This can happen with a nested
+	 * transaction.
 	 */
 	private boolean isSuperseded() {
 		synchronized (this.cell) {

@@ -18,10 +18,12 @@ import io.processhub.state.Snapshot;
 /**
  * Makes the state of a {@code STORE} process part of a read-write transaction that is
  * declared on its handler. The snapshot is written just before the commit. A rollback
- * reverts state and reminders to their values at the start of the transaction, which
- * keeps the changes of earlier messages even if those have not been persisted yet.
+ * reverts state and reminders to their values at the start of the transaction. The
+ * changes of earlier messages therefore survive it, even if they have not been persisted
+ * yet.
  * <p>
- * Methods are called by the thread that has the turn, except for {@link #onPersisted}.
+ * Except for {@link #onPersisted}, methods are called by the thread that holds the cell's
+ * {@code Turn}.
  */
 final class HandlerTransaction {
 
@@ -44,7 +46,8 @@ final class HandlerTransaction {
 	private @Nullable StateTransaction transaction;
 
 	/**
-	 * The failure to join the transaction, which must prevent the commit.
+	 * The exception from {@link #join}, if any. {@link #write()} throws it to prevent the
+	 * commit.
 	 */
 	private @Nullable RuntimeException failure;
 
@@ -58,8 +61,9 @@ final class HandlerTransaction {
 	private @Nullable Object returnValue;
 
 	/**
-	 * The snapshot that was taken after a rollback and its listeners, to detect later
-	 * changes. {@link #before} cannot be used for that, because a restored state may
+	 * The state when the rollback and its event listeners had finished. It is the
+	 * baseline for detecting later changes, such as those of an AOP advice.
+	 * {@link #before} cannot serve as the baseline, because a restored state may
 	 * serialize its elements in a different order.
 	 */
 	private @Nullable Snapshot afterRollback;
@@ -107,8 +111,8 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Note the value that the caller receives if the transaction commits. A snapshot that
-	 * includes the reply need not be written again after the commit.
+	 * Record the return value of the handler before the commit, so that the snapshot can
+	 * include it for call deduplication. This saves a second write after the commit.
 	 */
 	void onReturn(@Nullable Object value) {
 		this.returned = true;
@@ -142,16 +146,16 @@ final class HandlerTransaction {
 			return RecordedReply.of(this.cell.persistenceContext().codec().encode(this.returnValue));
 		}
 		catch (RuntimeException | Error ex) {
-			// Ignore the failure here, because it recurs and is reported to the caller
-			// when the reply is sent
+			// The reply cannot be serialized. Record none; the same failure occurs when
+			// the reply is sent, and is reported to the caller then
 			return null;
 		}
 	}
 
 	/**
-	 * Return whether the state need not be written, because the process has been stopped
-	 * permanently, perhaps by this handler, and no pending durable message depends on the
-	 * state. The transaction then commits only the changes of the application.
+	 * Return whether the transaction can commit without a snapshot. This is the case if
+	 * the process has been stopped permanently, perhaps by this handler, and no durable
+	 * message is waiting to be committed with the state.
 	 */
 	private boolean isStateObsolete() {
 		synchronized (this.cell) {
@@ -173,8 +177,9 @@ final class HandlerTransaction {
 			written.onUnknownOutcome(unknown);
 		}
 		else {
-			// Treat an unknown outcome as a rollback too if no snapshot was written,
-			// because the write precedes every commit
+			// Either the transaction rolled back, or its outcome is unknown and no
+			// snapshot was written. The latter is a rollback too, because the snapshot is
+			// always written before the commit
 			onRollback();
 		}
 	}
@@ -200,11 +205,14 @@ final class HandlerTransaction {
 	 * Return the result of the transaction, once the handler and its AOP advice have
 	 * ended.
 	 * <p>
-	 * An advice may have changed the state after a rollback. Those changes are undone as
-	 * well if the message will be redelivered, or if they cannot be separated from the
-	 * changes that were rolled back. The message is not redelivered if an advice has
-	 * acted as a fallback, which means that it has changed the state and returned
-	 * normally. Changes by a listener of the rollback do not count as a fallback.
+	 * After a rollback, an advice may have changed the state again. Its changes are kept,
+	 * except in two cases: the message will be redelivered, or the changes cannot be
+	 * separated from those that were rolled back.
+	 * <p>
+	 * A durable message or a reminder is redelivered after a rollback, unless an advice
+	 * has acted as a fallback by changing the state and returning normally. Changes that
+	 * a transactional event listener makes during the rollback do not count as a
+	 * fallback.
 	 */
 	TransactionResult finish(boolean redelivered, boolean failed, boolean asynchronous) {
 		if (!this.rolledBack) {
@@ -222,10 +230,11 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Replace the instance after the rollback of an asynchronous handler. If the commit
-	 * has failed, the caller gets an exception instead of the stage that the handler has
-	 * returned. That stage cannot be awaited, so its callbacks could change the fields of
-	 * this instance at any time.
+	 * Replace the instance after the transaction of an asynchronous handler has rolled
+	 * back, because reverting its fields is not enough. When a commit fails, the
+	 * transaction proxy throws instead of returning the handler's future. The hub then
+	 * cannot wait for that future, whose callbacks could still change the fields at any
+	 * time.
 	 */
 	private TransactionResult abandonInstance(boolean redelivered) {
 		boolean discarded = redelivered || hasChangedSinceRollback();
@@ -248,8 +257,8 @@ final class HandlerTransaction {
 	}
 
 	private void onRollback() {
-		// Wait for the writes in flight first, because a checkpoint outside the
-		// transaction may still replace the snapshot to restore
+		// Wait for the writes in flight before reading 'before': a checkpoint outside
+		// this transaction updates that field when it completes
 		this.persistence.awaitWrites();
 		Snapshot target = this.before;
 		List<PendingMessage> undone = new ArrayList<>(this.commits.pending());
@@ -264,8 +273,9 @@ final class HandlerTransaction {
 	}
 
 	/**
-	 * Record a snapshot that was persisted outside this transaction, or in an inner one.
-	 * A rollback then restores that snapshot, because it cannot undo it.
+	 * Record a checkpoint that was persisted independently of this transaction, either
+	 * outside any transaction or in an inner one. A rollback cannot undo that checkpoint,
+	 * so it restores this snapshot instead of the state at the start of the transaction.
 	 */
 	void onPersisted(Snapshot snapshot) {
 		this.before = snapshot;

@@ -60,9 +60,10 @@ public interface InstanceHandle {
 	@Nullable Snapshot captureActualState();
 
 	/**
-	 * Keep the changes that were made after {@link #revertTo}. Must not be called under
-	 * the monitor of the cell.
-	 * @return {@code false} if that would also keep changes that could not be reverted
+	 * Keep the changes that were made after {@link #revertTo}, for example by an AOP
+	 * advice. Must not be called under the monitor of the cell.
+	 * @return {@code false} if the changes cannot be kept, because they are mixed with
+	 * rolled-back changes that {@link #revertTo} could not undo
 	 */
 	boolean keepChangesSinceReversal();
 

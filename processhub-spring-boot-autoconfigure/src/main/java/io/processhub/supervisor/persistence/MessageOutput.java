@@ -45,7 +45,8 @@ public interface MessageOutput {
 	@Nullable Throwable error();
 
 	/**
-	 * Return the number of sent messages that have not been released.
+	 * Return the number of messages that the handler has sent and that are still held
+	 * back in this output.
 	 */
 	int sentMessages();
 
@@ -58,12 +59,14 @@ public interface MessageOutput {
 	void discardSentMessages();
 
 	/**
-	 * Release the sent messages and the reply. Does not throw.
+	 * Send the held-back messages, and then the reply or the acknowledgement. Does not
+	 * throw.
 	 */
 	void release();
 
 	/**
-	 * Fail a call, or leave a durable message in the store. Does not throw.
+	 * Report a failure instead of the result. A call fails with the given error, and a
+	 * durable message stays in the store to be redelivered. Does not throw.
 	 */
 	void fail(Throwable error);
 

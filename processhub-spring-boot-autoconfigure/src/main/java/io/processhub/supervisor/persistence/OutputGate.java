@@ -61,29 +61,31 @@ final class OutputGate {
 	private int snapshotSize;
 
 	/**
-	 * Whether the cell has terminated. Output that an abandoned handler produces
-	 * afterwards is not charged to the memory budget.
+	 * Whether the cell has terminated. A handler that did not stop in time may still
+	 * produce output afterwards, which must not be charged to the memory budget.
 	 */
 	private boolean closed;
 
 	private final CellHandle cell;
 
 	/**
-	 * The last output in {@link #unflushed} whose changes an explicit checkpoint has
-	 * persisted.
+	 * Marks how much of {@link #unflushed} can be released even after a crash: an
+	 * explicit checkpoint has persisted the changes of all messages up to and including
+	 * this one.
 	 */
 	private @Nullable MessageOutput lastPersistedOutput;
 
 	/**
-	 * Whether the next flush must at least confirm the ownership, because
-	 * {@link #unflushed} has a reply or a sent message of a handler that is not
-	 * read-only.
+	 * Whether the next flush must confirm that the instance still owns the process, even
+	 * if it has nothing to write. Set when a handler that is not read-only replies to a
+	 * call or sends a message.
 	 */
 	private boolean confirmationDue;
 
 	/**
-	 * Whether every serialization of the state since the flush in flight began has been
-	 * equal to the persisted state.
+	 * Whether the state has equaled {@link #persisted} each time it was serialized since
+	 * the current flush began. Once it has differed, {@link #compare} is no longer
+	 * needed.
 	 */
 	private boolean unchanged;
 
@@ -113,16 +115,16 @@ final class OutputGate {
 	private boolean writeRequested;
 
 	/**
-	 * The sequence number of the latest snapshot at the time when {@link #writeRequested}
-	 * was set.
+	 * The value of {@link #lastSequence} when {@link #writeRequested} was set. Only a
+	 * snapshot with a higher number satisfies that request.
 	 */
 	private long writeRequestSequence;
 
 	/**
 	 * The number of messages that may have changed the state since it was last
-	 * serialized. After two or more, even an equal state is written, because their
-	 * changes may have cancelled each other out and the calls must still be recorded as
-	 * handled.
+	 * serialized. If there are two or more, the state is written even if it equals the
+	 * persisted one. Their changes may have cancelled each other out, and the calls must
+	 * still be recorded in the deduplication table.
 	 */
 	private int changes;
 
@@ -140,13 +142,14 @@ final class OutputGate {
 	private boolean flushAcknowledged;
 
 	/**
-	 * The number of explicit checkpoints and crash confirmations in flight.
+	 * The number of requests in flight outside a flush: explicit checkpoints, and the
+	 * ownership confirmations for {@link #crashReplies}.
 	 */
 	private int explicitWritesInFlight;
 
 	/**
-	 * The reason why the last flush has failed permanently. It is kept until the turn
-	 * crashes the instance with it.
+	 * The reason why the last flush has failed permanently. It is kept until the cell
+	 * attempts its next flush, which crashes the instance with this cause.
 	 */
 	private @Nullable Throwable refusal;
 
@@ -163,8 +166,9 @@ final class OutputGate {
 		this.persisted = snapshot.state();
 		this.persistedKnown = stored || (this.persistedKnown && this.restarting);
 		this.restarting = false;
-		// Request a flush unless the snapshot is empty or known to be persisted, because
-		// a state that has just been handed over is not persisted anywhere yet
+		// A state that was just handed over by another node is not persisted anywhere
+		// yet, so flush it. Skip the flush if the snapshot is empty or known to be
+		// persisted
 		this.flushRequested = this.writeRequested
 				|| ((snapshot.state() != null || !snapshot.reminders().isEmpty()) && !this.persistedKnown);
 		this.persistedReminders.begin(snapshot.reminders());
@@ -174,7 +178,7 @@ final class OutputGate {
 		return this.calls;
 	}
 
-	// Output
+	// Buffering and removing the output of handlers
 
 	/**
 	 * Return the number of buffered replies, acknowledgements and sent messages.
@@ -217,8 +221,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Record that an explicit checkpoint has persisted the changes behind all buffered
-	 * output up to and including the given one.
+	 * Record that an explicit checkpoint has persisted the changes of all buffered
+	 * messages, up to and including the one with the given output.
 	 */
 	void markPersisted(@Nullable MessageOutput last) {
 		if (this.unflushed.indexOf(last) > this.unflushed.indexOf(this.lastPersistedOutput)) {
@@ -261,10 +265,10 @@ final class OutputGate {
 	}
 
 	/**
-	 * Buffer the output of a handler whose transaction has committed the state and the
-	 * reply. The commit has confirmed the ownership and has persisted the changes of all
-	 * earlier messages, so the next flush accesses the store only if something has
-	 * changed since the commit.
+	 * Buffer the output of a handler whose transaction has already committed the state
+	 * and the reply. That commit has persisted the changes of all earlier messages, and
+	 * has confirmed that the instance owns the process. The next flush therefore accesses
+	 * the store only if something has changed since the commit.
 	 */
 	void holdCommitted(MessageOutput output) {
 		this.writeRequested &= this.writeRequestSequence >= this.persistedSequence;
@@ -329,7 +333,7 @@ final class OutputGate {
 		return outputs;
 	}
 
-	// Flushes
+	// Requesting, beginning and completing a flush
 
 	void requestFlush() {
 		this.flushRequested = true;
@@ -357,9 +361,9 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether the state must be serialized before the next message is handled,
-	 * either to begin a flush or, while a flush is in flight, to {@linkplain #compare
-	 * compare} it with the persisted state.
+	 * Return whether the state must be serialized before the next message is handled.
+	 * Usually that begins a flush. If a flush is already in flight, the state is only
+	 * {@linkplain #compare compared} with the persisted one.
 	 */
 	boolean isSerializationDue() {
 		return this.flushRequested && (!this.flushInFlight || (this.unchanged && this.changes == 1));
@@ -388,7 +392,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether the next flush has to confirm the ownership if it writes nothing.
+	 * Return whether the next flush must confirm that the instance still owns the
+	 * process, in case it has nothing to write.
 	 */
 	boolean isConfirmationDue() {
 		return this.confirmationDue;
@@ -453,7 +458,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether the instance is about to crash because a flush was refused.
+	 * Return whether the instance is about to crash because a flush has failed
+	 * permanently.
 	 */
 	boolean isRefused() {
 		return this.refusal != null;
@@ -476,7 +482,8 @@ final class OutputGate {
 	}
 
 	/**
-	 * Return whether a flush or an explicit write is in flight.
+	 * Return whether a flush, an explicit checkpoint or an ownership confirmation is in
+	 * flight.
 	 */
 	boolean isWriting() {
 		return this.flushInFlight || this.explicitWritesInFlight > 0;
@@ -506,7 +513,7 @@ final class OutputGate {
 		}
 	}
 
-	// Restarts
+	// The snapshot from which a crashed process restarts
 
 	/**
 	 * Return the snapshot that the next instance starts from.

@@ -15,8 +15,9 @@ import io.processhub.state.Reminders;
 
 /**
  * The reminders that the next instance starts with after a crash. These are the reminders
- * of the last persisted snapshot, with overrides for those that would cause the same
- * crash again. Guarded by the monitor of the cell.
+ * of the last persisted snapshot, except that a reminder whose handler has failed is
+ * overridden, for example by its retry. It would otherwise fire again immediately and
+ * cause the same crash. Guarded by the monitor of the cell.
  */
 final class PersistedReminders {
 

@@ -16,12 +16,11 @@ import io.processhub.state.Reminder;
 import io.processhub.state.Snapshot;
 
 /**
- * Persists the state of one process according to its durability mode. The default
- * implementations describe a mode in which the instance holds the authoritative state and
- * no reply waits for a write.
+ * Persists the state of one process according to its durability mode. With the default
+ * implementations, the state in memory is authoritative and no reply waits for a write.
  * <p>
- * Methods are called by the thread that has the turn, without the monitor of the cell,
- * unless their section or their documentation says otherwise.
+ * Unless a method or its section says otherwise, it is called by the thread that holds
+ * the cell's {@code Turn}, and without the monitor of the cell.
  */
 public abstract sealed class StatePersistence permits VolatilePersistence, DurablePersistence {
 
@@ -51,7 +50,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 		return !settings.isStored();
 	}
 
-	// Messages
+	// Callbacks before and after the handling of a message
 
 	/**
 	 * Return the recorded reply to a call that has already been applied to the state.
@@ -63,9 +62,9 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Buffer the output of a duplicate call, whose reply {@link #findReply} has found, if
-	 * the durability mode requires that.
-	 * @return whether the output has been buffered, and is released later
+	 * Hold back the recorded reply to a duplicate call (see {@link #findReply}) if the
+	 * durability mode requires the state to be persisted first.
+	 * @return whether the reply is held back and will be sent later
 	 */
 	public boolean afterDuplicate(MessageOutput output) {
 		return false;
@@ -90,9 +89,10 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Buffer the output of a handler, if the durability mode requires that.
+	 * Hold back the reply and the sent messages of a handler if the durability mode
+	 * requires the state to be persisted first.
 	 * @param readOnly whether the handler leaves the state unchanged
-	 * @return whether the output has been buffered, and is released later
+	 * @return whether the output is held back and will be sent later
 	 */
 	public boolean afterMessage(MessageOutput output, boolean readOnly) {
 		return false;
@@ -104,7 +104,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	public void onStateChanged() {
 	}
 
-	// Writes
+	// Writing the state and the reminders
 
 	/**
 	 * Return whether the state is serialized while the process runs, and not only when it
@@ -115,8 +115,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Write the state because the process has asked for it. Also called by the thread of
-	 * a background process.
+	 * Write the state because the process has called {@code ProcessContext.checkpoint()}.
+	 * A background process calls this on its own thread.
 	 * @return completes when the state would survive the loss of this node
 	 */
 	public abstract CompletableFuture<Void> checkpoint(InstanceHandle instance);
@@ -158,7 +158,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 		return null;
 	}
 
-	// The end of an instance
+	// Snapshots and callbacks for an instance that crashes, stops or moves
 
 	/**
 	 * Create a snapshot from a state, the current reminders and, if the durability mode
@@ -171,7 +171,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Fail the output that depends on the state of a crashed instance.
+	 * Fail the held-back replies whose state changes are lost because the instance has
+	 * crashed.
 	 */
 	public void onCrash(InstanceHandle instance) {
 	}
@@ -188,7 +189,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return the snapshot to hand over for a process that waits for its restart.
+	 * Return the snapshot to hand over when a process moves while it is waiting to be
+	 * restarted, and so has no instance.
 	 * @param pending the snapshot that its next instance was to start with
 	 */
 	public Snapshot stateForHandover(Snapshot pending) {
@@ -212,19 +214,23 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Release or fail all buffered output, because the cell has ended. Thread-safe.
-	 * @param regular whether the process was meant to end, so that its state is obsolete
+	 * Send or fail all held-back replies and messages, because the cell has terminated.
+	 * Thread-safe.
+	 * @param regular whether the process was stopped permanently or ended normally, so
+	 * that its state no longer needs to be persisted
 	 */
 	public void onStop(boolean regular) {
 	}
 
-	// Called under the monitor of the cell, by any thread
+	// All methods from here to the end of the class may be called by any thread, which
+	// must hold the monitor of the cell
 
 	/**
 	 * Initialize the persistence from the snapshot that a new instance starts with.
 	 */
 	public void onStart(Snapshot snapshot) {
-		// If the snapshot has only state, keep the reminders of the previous instance
+		// A snapshot without reminders and handled calls leaves the cell's current
+		// reminders in place
 		if (!snapshot.isStateOnly()) {
 			this.cell.restoreReminders(snapshot.reminders());
 		}

@@ -20,8 +20,8 @@ import io.processhub.state.Snapshot;
 public interface StateWriter {
 
 	/**
-	 * Return whether snapshots can be written, which requires that each process has a
-	 * single instance.
+	 * Return whether this writer can write snapshots. It cannot if processes run as
+	 * several replicas.
 	 */
 	default boolean isAvailable() {
 		return true;
@@ -60,9 +60,9 @@ public interface StateWriter {
 	}
 
 	/**
-	 * Return whether committing a snapshot in a transaction makes it available to every
-	 * node that may run the process next. If not, because some nodes do not use the store
-	 * for this type, it has to be {@linkplain #write written} as well.
+	 * Return whether a snapshot that is committed in a transaction is visible to every
+	 * node that may run the process next. It is not if some nodes do not use the store
+	 * for this process type. The snapshot must then also be passed to {@link #write}.
 	 */
 	default boolean isTransactionSufficient() {
 		return true;

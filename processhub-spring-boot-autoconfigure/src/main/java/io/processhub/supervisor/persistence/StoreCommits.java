@@ -40,8 +40,8 @@ public final class StoreCommits {
 	private volatile @Nullable HandlerTransaction transaction;
 
 	/**
-	 * The instance whose read-only handler runs in a transaction that does not include
-	 * the state so far, or {@code null}.
+	 * The instance whose read-only handler is running in a transaction, or {@code null}.
+	 * The state is added to that transaction only if the handler sends a durable message.
 	 */
 	private volatile @Nullable InstanceHandle unjoined;
 
@@ -55,8 +55,8 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Commit the change of a durable message with the next snapshot, even if the state is
-	 * unchanged.
+	 * Commit a sent or handled durable message with the next snapshot, which is then
+	 * written even if the state is unchanged.
 	 */
 	public PendingMessage include(MessageChange change) {
 		PendingMessage message = new PendingMessage(change);
@@ -71,7 +71,8 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Leave a change out of the next snapshot, unless it has been committed already.
+	 * Undo {@link #include}, so that the message is not committed with the next snapshot.
+	 * Has no effect if it has been committed already.
 	 */
 	public void exclude(PendingMessage message) {
 		settle(List.of(message), false);
@@ -97,10 +98,10 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Wait for the writes in flight before the thread that has the turn begins a
-	 * transaction. At isolation levels above READ COMMITTED, the transaction could not
-	 * update the row of the process if such a write changed it after the transaction
-	 * began. No further flush starts until the handler has returned.
+	 * Wait for the state writes in flight before a handler begins a transaction. If such
+	 * a write changed the row of the process after the transaction began, the transaction
+	 * could not update that row at isolation levels above READ COMMITTED. No further
+	 * flush starts until the handler has returned.
 	 */
 	public void beforeTransaction() {
 		this.persistence.awaitWrites();
@@ -141,7 +142,8 @@ public final class StoreCommits {
 
 	/**
 	 * Prepare for a durable message that is sent in the transaction around the handler.
-	 * Messages that were sent earlier are written first, to keep their order.
+	 * If earlier sent messages are still waiting for a commit, write them in this
+	 * transaction now, so that they stay ahead of the new one.
 	 */
 	public void beforeSendInHandlerTransaction() {
 		this.atomicityRequested = true;
@@ -193,8 +195,8 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Return whether the current handler has a transaction of its own around it, even if
-	 * the handler runs on the thread of its caller.
+	 * Return whether a transaction that is declared on the current handler is open. On a
+	 * caller's thread, this distinguishes the handler's transaction from the caller's.
 	 */
 	public boolean isInHandlerTransaction() {
 		HandlerTransaction current = this.transaction;
@@ -210,8 +212,9 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Return whether the current handler has tied its state to a transaction explicitly,
-	 * with a checkpoint or a durable message.
+	 * Return whether the current handler relies on its state being committed atomically
+	 * with a transaction, because it has taken a checkpoint or sent a durable message in
+	 * that transaction.
 	 */
 	public boolean isAtomicityRequested() {
 		return this.atomicityRequested;

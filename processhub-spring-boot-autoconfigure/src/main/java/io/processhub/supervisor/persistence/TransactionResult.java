@@ -28,8 +28,9 @@ public enum TransactionResult {
 	ROLLED_BACK,
 
 	/**
-	 * The transaction has rolled back, and so have changes that an advice or a listener
-	 * made afterwards. The message must fail, even if the handler has returned.
+	 * The transaction has rolled back, and any state changes that an AOP advice or an
+	 * event listener made afterwards have been reverted too. The message must fail, even
+	 * if the handler has returned normally.
 	 */
 	DISCARDED,
 

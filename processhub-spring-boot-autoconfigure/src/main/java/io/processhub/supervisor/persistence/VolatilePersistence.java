@@ -26,8 +26,9 @@ final class VolatilePersistence extends StatePersistence {
 	@Override
 	public void onStart(Snapshot snapshot) {
 		super.onStart(snapshot);
-		// The directory still holds the handover state with the reminders. Write the
-		// reminders again without it, or a failover would restore that stale state
+		// After a move, the directory holds one snapshot with both the handed-over state
+		// and the reminders. Overwrite it with the reminders alone, or a later failover
+		// would restore that stale state
 		this.remindersChanged |= snapshot.state() != null && !this.cell.reminders().isEmpty();
 	}
 

@@ -46,13 +46,15 @@ final class WriteThroughPersistence extends DurablePersistence {
 	private final boolean stored;
 
 	/**
-	 * Created when a stored process first uses a durable message or a transaction.
+	 * Tracks the durable messages and transactions of a {@code STORE} process. Created on
+	 * first use.
 	 */
 	private volatile @Nullable StoreCommits commits;
 
 	/**
 	 * Whether the store has accepted a snapshot in a transaction of the current handler.
-	 * The write confirms the ownership, whether or not the transaction commits.
+	 * That proves that the instance still owns the process, even if the transaction later
+	 * rolls back.
 	 */
 	private volatile boolean ownershipConfirmed;
 
@@ -62,8 +64,9 @@ final class WriteThroughPersistence extends DurablePersistence {
 	private boolean committed;
 
 	/**
-	 * The reply to the current call in the last snapshot that was taken for a checkpoint
-	 * or a transaction. Guarded by the monitor of the cell.
+	 * The reply to the current call, if it was included in the last snapshot for a
+	 * checkpoint or a transaction. If the actual reply is the same, it need not be
+	 * written again. Guarded by the monitor of the cell.
 	 */
 	private @Nullable RecordedReply recordedReply;
 
@@ -83,12 +86,13 @@ final class WriteThroughPersistence extends DurablePersistence {
 		this.gate.begin(snapshot, this.stored);
 	}
 
-	// Messages
+	// Callbacks before and after the handling of a message
 
 	@Override
 	public boolean acceptsMessage(boolean durable) {
-		// Delay a durable message while an earlier message has unflushed changes. If its
-		// handler failed, the instance would restart and lose those changes
+		// Delay a durable message until the changes of the previous message are being
+		// flushed. A failure of the durable message would restart the instance and lose
+		// those changes
 		return !this.gate.isFull() && !(durable && this.gate.isLastAtRisk());
 	}
 
@@ -145,8 +149,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 				if (!this.committed) {
 					output.discardSentMessages();
 				}
-				// The handler has returned normally but its changes are lost, so buffer
-				// the output until the crash fails it
+				// The instance has crashed, so a normal reply must not be sent: its state
+				// changes are lost. Buffer it, and onCrash() fails the message
 				boolean lost = instance != null && output.error() == null && !instance.isRunnable();
 				if (lost) {
 					this.gate.hold(output, false);
@@ -186,10 +190,10 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	/**
-	 * Buffer the reply to a call whose exception has crashed the instance, until it is
-	 * confirmed that the instance still owns the process. No state is written for such a
-	 * call, but the instance may have been replaced and have thrown only because its
-	 * state was stale.
+	 * Hold back the error reply of a call that has crashed the instance, until it is
+	 * confirmed that the instance still owns the process. If another instance has
+	 * replaced this one, the handler may have thrown only because its state was stale. A
+	 * separate confirmation is needed because no state is written for such a call.
 	 * @return {@code false} if the instance has not crashed, or is a background process
 	 */
 	private boolean holdCrashReply(MessageOutput output) {
@@ -229,13 +233,13 @@ final class WriteThroughPersistence extends DurablePersistence {
 				.of((value != null) ? value : this.cell.persistenceContext().codec().encode(output.value()));
 		}
 		catch (RuntimeException | Error ex) {
-			// Ignore the failure here, because it recurs and is reported to the caller
-			// when the reply is sent
+			// The reply cannot be serialized. Record the call without it; the same
+			// failure occurs when the reply is sent, and is reported to the caller then
 			return RecordedReply.notKept();
 		}
 	}
 
-	// Writes
+	// Writing the state: flushes and explicit checkpoints
 
 	@Override
 	public void flush(InstanceHandle instance) {
@@ -304,7 +308,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 		synchronized (this.cell) {
 			released = this.gate.acknowledge(state);
 		}
-		// Release first: a stop or a move must not complete before the replies are sent
+		// Send the replies before ending the flush. A stop or a move waits for that end,
+		// and must not complete before they are sent
 		released.forEach(MessageOutput::release);
 		this.cell.update(this.gate::endFlush);
 	}
@@ -340,9 +345,10 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	/**
-	 * Take a snapshot in which the current call counts as handled. Called under the
-	 * monitor of the cell.
-	 * @param reply the reply, or {@code null} if the next flush has to record it
+	 * Take a snapshot whose deduplication table already lists the current call as
+	 * handled. Called under the monitor of the cell.
+	 * @param reply the reply to record for the call, or {@code null} if it is not known
+	 * yet and the next flush has to record it
 	 */
 	Snapshot snapshotWithCurrentCall(@Nullable EncodedState state, @Nullable RecordedReply reply) {
 		long callId = this.cell.currentCallId();
@@ -353,8 +359,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 		this.gate.requestWrite();
 		this.gate.calls().add(callId, (reply != null) ? reply : RecordedReply.notKept(), this.gate.size());
 		Snapshot snapshot = snapshot(state);
-		// Remove the reply from the in-memory table again, because it is valid only if
-		// the snapshot is committed
+		// Keep the reply in the snapshot only, and clear it in the live deduplication
+		// table, because it becomes valid only if the snapshot is committed
 		this.gate.calls().add(callId, RecordedReply.notKept(), this.gate.size());
 		return snapshot;
 	}
@@ -394,16 +400,16 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 * @return {@code false} after a timeout or an interrupt
 	 */
 	boolean awaitWrites() {
-		// Register the wait as a request, so that the pool can add a thread while this
-		// one is blocked
+		// Count this wait as a request to a hub, so that the WorkerPool adds a thread
+		// while this one is blocked
 		Worker.Requests request = Worker.request();
 		HubScheduler scheduler = this.cell.persistenceContext().scheduler();
 		long deadline = scheduler.nanoTime() + WRITE_TIMEOUT.toNanos();
 		try {
 			synchronized (this.cell) {
 				long remaining = WRITE_TIMEOUT.toMillis();
-				// Stop waiting when the cell is ending, because the write of a fenced
-				// instance never completes
+				// Do not wait once a stop has been requested: if another instance has
+				// replaced this one, its write never completes
 				while (this.gate.isWriting() && !this.cell.isEnding() && remaining > 0) {
 					this.cell.wait(Math.min(remaining, POLL_MILLIS));
 					remaining = (deadline - scheduler.nanoTime()) / 1_000_000;
@@ -482,7 +488,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 		this.gate.replaceReminder(name, next);
 	}
 
-	// The end of an instance
+	// Callbacks for an instance that crashes, stops or moves
 
 	@Override
 	public void onCrash(InstanceHandle instance) {
@@ -532,16 +538,17 @@ final class WriteThroughPersistence extends DurablePersistence {
 		}
 		List<PendingMessage> messages = pendingMessages();
 		settle(messages, false);
-		// The state is obsolete after a regular stop, so replies can be sent, unless they
-		// would imply that the pending durable messages were committed
+		// A process that has ended permanently no longer needs its state, so send the
+		// buffered replies without a write. Do not if durable messages were just
+		// discarded, because a reply would imply that they were committed
 		if (regular && messages.isEmpty()) {
 			buffered.forEach(MessageOutput::release);
 			return;
 		}
 		if (regular) {
-			// Count a failed attempt for the durable messages. Otherwise one whose
-			// handler stops its own process would be redelivered and start the process
-			// endlessly
+			// Count a failed attempt for each durable message. Otherwise a message whose
+			// handler stops the process would be redelivered, and start the process
+			// again, forever
 			countFailedAttempts(buffered, unavailable(
 					"it was stopped before its state was saved; a handler ends its own process with ProcessContext.stop",
 					null));
@@ -565,7 +572,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 		return this.cell.persistenceContext().unavailable(this.cell.id(), reason, cause);
 	}
 
-	// The status of the gate
+	// Methods that mostly delegate to the OutputGate
 
 	@Override
 	public void onSnapshotLost(boolean up) {
