@@ -68,8 +68,9 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("failed", this.hub.failed())
 			.withDetail("locked", this.hub.isRebalancing())
 			.withDetail("partitioned", partitioned);
-		// Report state that cannot be handed over as a detail only. A DOWN status could
-		// get the node restarted, and exactly that state would be lost.
+		// Report unserializable or unreadable process state as a detail, not as DOWN.
+		// DOWN could get the node restarted, which would lose exactly the state that
+		// cannot be handed over to another node.
 		StateProblems problems = this.hub.stateProblems();
 		if (problems.count() > 0) {
 			builder.withDetail("stateProblems", Map.of("unserializable", problems.unserializable(), "unreadable",

@@ -269,9 +269,9 @@ public final class HookDispatcher extends HookHandlers {
 		private final @Nullable CompletableFuture<Void> end;
 
 		/**
-		 * The action that continues with the next event if a handler of this event has
-		 * timed out. It runs on another thread, after the remaining handlers of this
-		 * event have been called.
+		 * Resumes with the next event after a handler of this event has timed out. The
+		 * original thread is still blocked in that handler, so another thread calls the
+		 * remaining handlers and then runs this action.
 		 */
 		private final Runnable next;
 

@@ -18,10 +18,15 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 
 /**
- * Tracks the nodes that may hold registers, including those that have disappeared. A node
- * stays missing until it returns, is known to have lost its memory, or the quorum is
- * reset. Time alone never removes it, because it may be running on another side of a
- * partition. Thread-safe.
+ * Tracks which nodes are present and which are <em>missing</em>: gone from the cluster
+ * without being known to have stopped. A missing node may still hold the newest
+ * replicated state of a process. It stays missing until it returns, is known to have
+ * restarted, or the quorum is reset. There is no timeout, because the node may be running
+ * on the other side of a network partition.
+ * <p>
+ * Also tracks whether this node is <em>synchronized</em>, which means that it has copied
+ * the {@code HolderSet} of each process from the other nodes since the nodes last
+ * changed. Thread-safe.
  */
 final class Roster {
 
@@ -41,10 +46,10 @@ final class Roster {
 	private final Set<String> lostSinceSync = new LinkedHashSet<>();
 
 	/**
-	 * The nodes that have restarted while they were missing, by name; only the first is
-	 * kept for each name. Such a node still counts as lost when a majority is calculated,
-	 * because it may have worked on the other side of a network partition before its
-	 * restart.
+	 * The nodes that have restarted while they were missing, by name. Only the first node
+	 * is kept for each name. Such a node still counts as lost when a majority is
+	 * calculated, because it may have run processes on the other side of a network
+	 * partition before its restart.
 	 */
 	private final Map<String, HubNode> restartedSinceSync = new LinkedHashMap<>();
 
@@ -99,16 +104,16 @@ final class Roster {
 	}
 
 	/**
-	 * Return whether this node has copied the holder sets since the {@link #version()}
-	 * last changed.
+	 * Return whether this node has copied the holder sets (which nodes hold the state of
+	 * each process) from the other nodes since the {@link #version()} last changed.
 	 */
 	synchronized boolean isSynchronized() {
 		return this.synchronizedVersion == this.version;
 	}
 
 	/**
-	 * Apply the current view.
-	 * @return whether the roster has changed
+	 * Update the present and the missing nodes from the current cluster view.
+	 * @return whether nodes have joined or left, or the quorum was reset
 	 */
 	synchronized boolean update() {
 		Cluster cluster = this.nodes.cluster();
@@ -117,8 +122,9 @@ final class Roster {
 		if (current.equals(this.present) && currentResets == this.resets) {
 			return false;
 		}
-		// Record departed nodes as missing only once the cluster is established, so that
-		// a departure while a new cluster is forming does not block its start
+		// Record departed nodes as missing only after a synchronization has completed or
+		// been blocked. Otherwise a node that leaves while a new cluster is forming would
+		// block the start of that cluster
 		boolean established = this.informed || this.blockedVersion >= 0;
 		for (HubNode node : this.present) {
 			if (established && cluster.member(node.id()) == null && !this.nodes.hasStopped(node.id())) {
@@ -132,8 +138,9 @@ final class Roster {
 			this.restartedSinceSync.clear();
 			this.attemptedViews.clear();
 		}
-		// Reset 'informed' when a node that has always been alone first meets other
-		// nodes, because it does not know their holder sets
+		// 'informed' means that this node has copied the cluster's holder sets. Clear it
+		// when a node that has always been alone first meets other nodes, because it has
+		// not copied theirs yet
 		this.informed &= !current.isEmpty() && (this.accompanied || current.size() == 1);
 		this.accompanied |= current.size() > 1;
 		this.uninterrupted &= this.informed;
@@ -146,11 +153,12 @@ final class Roster {
 	}
 
 	/**
-	 * Record that another node is synchronizing with this one in the given view. The
-	 * other node may complete its synchronization and continue in that view, even if this
-	 * node never completes its own.
+	 * Record that another node is copying the holder sets from this one. That node may
+	 * then run processes in its view even if this node never completes its own
+	 * synchronization. The view is therefore remembered as an <em>attempted view</em>, of
+	 * which a later synchronization also needs a majority.
 	 * @param view the ids of the nodes in the view of the other node
-	 * @return the report for the reply
+	 * @return this node's report, to be sent in the reply
 	 */
 	synchronized RosterReport attempted(Set<String> view) {
 		if (!isSynchronized() && view.equals(this.report.present()) && this.attemptedViews.add(this.present)) {
@@ -160,10 +168,10 @@ final class Roster {
 	}
 
 	/**
-	 * Record that this node has completed a synchronization, and therefore knows all
-	 * holder sets.
-	 * @param began the version at which the synchronization began
-	 * @param missingElsewhere the nodes that the responders report as missing
+	 * Record that this node has copied all holder sets from the other nodes. Ignored if
+	 * the roster has changed in the meantime.
+	 * @param began the {@link #version()} at which the synchronization began
+	 * @param missingElsewhere the nodes that the responding nodes report as missing
 	 */
 	synchronized void synchronizedWith(long began, Collection<HubNode> missingElsewhere) {
 		if (began != this.version) {
@@ -182,10 +190,10 @@ final class Roster {
 	}
 
 	/**
-	 * Record that a synchronization cannot be completed, because missing nodes may know
-	 * holder sets that the present nodes do not.
-	 * @param began the version at which the synchronization began
-	 * @param missingElsewhere the nodes that the responders report as missing
+	 * Record that this node cannot synchronize, because missing nodes may know newer
+	 * holder sets than the present nodes do. See {@link #isBlocked()}.
+	 * @param began the {@link #version()} at which the synchronization began
+	 * @param missingElsewhere the nodes that the responding nodes report as missing
 	 */
 	synchronized void blocked(long began, Collection<HubNode> missingElsewhere) {
 		if (began == this.version) {
@@ -208,7 +216,8 @@ final class Roster {
 	}
 
 	/**
-	 * Return whether no register can be acquired until missing nodes return.
+	 * Return whether synchronization is blocked by missing nodes. Until they return, this
+	 * node cannot acquire the replicated state of any process.
 	 */
 	synchronized boolean isBlocked() {
 		return this.blockedVersion == this.version && !isSynchronized();
@@ -230,8 +239,10 @@ final class Roster {
 	}
 
 	/**
-	 * Remove stopped and restarted nodes from the attempted views, so that a majority no
-	 * longer depends on them. Nodes that restarted while they were missing are kept.
+	 * Remove stopped and restarted nodes from the views that {@link #attempted} has
+	 * recorded, so that a majority of those views can be reached without them. A node
+	 * that restarted while it was missing is not removed, because it may have run
+	 * processes on the other side of a network partition.
 	 * @return the node ids of each view
 	 */
 	private List<Set<String>> pruneAttemptedViews(Set<String> presentIds, Set<String> restartedIds) {

@@ -16,31 +16,31 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A node's report on how complete its knowledge of the registers is.
+ * A node's report on how current its holder sets are. A holder set names the nodes that
+ * hold the state of a process. A node <em>synchronizes</em> by copying the holder sets
+ * from the other nodes.
  *
- * @param informed whether the node has copied the holder sets of the cluster since it
- * started
- * @param uninterrupted whether the node is informed and has lost no node since it last
- * copied the holder sets
+ * @param informed whether the node has synchronized since it started
+ * @param uninterrupted whether the node has synchronized and has lost no node since
  * @param present the ids of the nodes in its view
  * @param missing the nodes that it has lost, and that may still be running
- * @param lostSinceSync the ids of the missing or restarted nodes that it has lost since
- * it last copied the holder sets
- * @param restartedSinceSync the nodes that have restarted since then while they were
- * missing
- * @param presentAtSync the ids of the nodes that were in its view at that time
- * @param largestAtSync the largest cluster size that it knew at that time
- * @param attemptedViews the later views in which it has served a synchronization without
- * completing its own, so that other nodes may have continued with them
+ * @param lostSinceSync the ids of the nodes that it has lost since its last
+ * synchronization, and that are still missing or have restarted
+ * @param restartedSinceSync the missing nodes that have restarted since its last
+ * synchronization
+ * @param presentAtSync the ids of the nodes in its view at its last synchronization
+ * @param largestAtSync the largest cluster size that it knew at its last synchronization
+ * @param attemptedViews the later views in which another node has synchronized with it
+ * before it had synchronized itself. Other nodes may have run processes in these views
  */
 record RosterReport(boolean informed, boolean uninterrupted, Set<String> present, List<HubNode> missing,
 		List<String> lostSinceSync, List<HubNode> restartedSinceSync, Set<String> presentAtSync, int largestAtSync,
 		List<Set<String>> attemptedViews) {
 
 	/**
-	 * Return whether the responders form a majority of the last synchronized view and of
-	 * every {@linkplain #attemptedViews() attempted view}, which are the views in which
-	 * the cluster may last have worked.
+	 * Return whether the responding nodes form a majority of each view in which the
+	 * cluster may last have run processes: the view of the reporting node's last
+	 * synchronization, and every {@linkplain #attemptedViews() attempted view}.
 	 */
 	boolean confirmsMajority(Set<String> responders) {
 		return (!this.informed || countKept(this.presentAtSync, responders) > countLost(responders))
@@ -52,8 +52,9 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 	}
 
 	/**
-	 * Return how many of the nodes seen since the last synchronization may have worked
-	 * without this node, and are not among the responders.
+	 * Count the nodes that have not responded, among those that the reporting node sees
+	 * now or has lost since its last synchronization. They may have run processes without
+	 * the reporting node.
 	 */
 	private int countLost(Set<String> responders) {
 		return (int) Stream.concat(this.lostSinceSync.stream(), this.present.stream())

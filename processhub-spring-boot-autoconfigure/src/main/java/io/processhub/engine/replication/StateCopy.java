@@ -12,12 +12,12 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * One version of the state of a process.
+ * One version of the replicated state of a process.
  *
- * @param term the term in which the copy was written
- * @param session identifies the activation that produced the state. It stays the same
- * when the state is copied to other holders
- * @param sequence grows with each write of the session
+ * @param term the term (the Paxos ballot number) in which the copy was written
+ * @param session identifies the {@code StateLease}, and thus the activation, that
+ * produced the state. It stays the same when the state is copied to other nodes
+ * @param sequence increases with each write of the same session
  * @param size the size of the state in bytes
  * @param state the serialized state, or {@code null} if there is none or this is only a
  * {@linkplain #header() header}

@@ -20,10 +20,14 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.time.Backoff;
 
 /**
- * The right of one activation of a process to write its register. The lease has no time
- * limit: it lasts until another activation starts. Only one operation is in flight at a
- * time, and it covers all writes and ownership checks that were requested before it
- * began. Thread-safe.
+ * The exclusive right of one activation of a process to write the process's
+ * <em>register</em>, which is its state as replicated on a set of nodes, the
+ * <em>holders</em>. The lease has no time limit: it lasts until another activation
+ * acquires the register.
+ * <p>
+ * Writes and ownership checks are batched. Only one round trip to the holders is in
+ * flight at a time, and it serves all requests that were made before it began.
+ * Thread-safe.
  */
 final class StateLease {
 
@@ -67,8 +71,8 @@ final class StateLease {
 
 	/**
 	 * Create a lease that has not acquired the register yet.
-	 * @param token the token of the assignment that the instance runs under
-	 * @param whenSuperseded called when another activation has taken the register
+	 * @param token identifies the assignment of the process to this node
+	 * @param whenSuperseded called when another activation has acquired the register
 	 */
 	StateLease(HubContext context, RegisterAcquirer acquirer, ProcessRecord process, long token,
 			Consumer<StateLease> whenSuperseded) {
@@ -97,10 +101,11 @@ final class StateLease {
 	}
 
 	/**
-	 * Make one attempt to acquire the register for an instance that is about to start.
-	 * @param fallback the state to use if the register has none
-	 * @return completes with the newest copy that the register had before, or with a copy
-	 * that has the fallback state and session 0 if it had none
+	 * Make one attempt to acquire the register, and read its state, for an instance that
+	 * is about to start.
+	 * @param fallback the state to use if the register is empty
+	 * @return completes with the newest copy in the register. If the register was empty,
+	 * the copy has the fallback state and session 0
 	 */
 	CompletionStage<StateCopy> acquire(byte @Nullable [] fallback) {
 		long incarnation = this.process.incarnation();
@@ -120,9 +125,10 @@ final class StateLease {
 	}
 
 	/**
-	 * Write a state.
+	 * Replicate a state to all nodes that hold a copy of the register.
 	 * @param alive returns whether the instance still waits for the result
-	 * @return completes when all holders have the state; never if the lease is superseded
+	 * @return completes when all holders have the state; never completes if another
+	 * activation has acquired the register
 	 */
 	CompletionStage<Void> write(byte @Nullable [] state, BooleanSupplier alive) {
 		stage(state);
@@ -130,7 +136,7 @@ final class StateLease {
 	}
 
 	/**
-	 * Set the state that the next operation replicates.
+	 * Set the state to send to the holders in the next round trip, without starting one.
 	 * @return the sequence number of the state
 	 */
 	synchronized long stage(byte @Nullable [] state) {
@@ -139,10 +145,11 @@ final class StateLease {
 	}
 
 	/**
-	 * Check that no other activation has started.
+	 * Check with all holders that no other activation has acquired the register. Also
+	 * sends them the staged state if they do not have it yet.
 	 * @param alive returns whether the caller still waits for the result
-	 * @return completes when all holders have confirmed it; never if the lease is
-	 * superseded
+	 * @return completes when all holders have confirmed the lease; never completes if
+	 * another activation has acquired the register
 	 */
 	CompletionStage<Void> confirm(BooleanSupplier alive) {
 		Request request = new Request(alive, new CompletableFuture<>());
@@ -166,7 +173,7 @@ final class StateLease {
 	}
 
 	/**
-	 * Acquire the register again, to replace holders.
+	 * Acquire the register again, so that the nodes that hold its copies are chosen anew.
 	 * @param alive returns whether the caller still waits for the result
 	 */
 	CompletionStage<Void> renew(BooleanSupplier alive) {

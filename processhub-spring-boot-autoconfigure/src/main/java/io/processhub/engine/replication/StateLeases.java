@@ -76,10 +76,10 @@ final class StateLeases {
 	}
 
 	/**
-	 * Acquire the register for an instance that is about to start. The caller must call
-	 * {@link #activated} afterwards.
-	 * @return completes with the activation that has the newest state, or fails with a
-	 * {@link ProcessUnavailableException}
+	 * Acquire the lease for an instance that is about to start, and read the replicated
+	 * state of its process. The caller must call {@link #activated} afterwards.
+	 * @return completes with a copy of the activation that carries the newest state, or
+	 * fails with a {@link ProcessUnavailableException}
 	 */
 	CompletionStage<Activation> acquire(Activation activation) {
 		String id = activation.spec().id();
@@ -129,10 +129,9 @@ final class StateLeases {
 			entry.lease.acquire(activation.handover()).whenComplete((copy, failure) -> {
 				if (failure == null) {
 					this.waiting.remove(id);
-					// Check whether the register was last written by the previous
-					// instance on this node. If another instance has run since, the state
-					// that is still in local memory is stale, and the loaded state must
-					// be used
+					// 'continued' means that the previous instance on this node wrote the
+					// newest copy. If a different instance wrote it, any state left in
+					// local memory is stale, and withLoadedState() overrides that state
 					boolean continued = previousSession != 0 && copy.session() == previousSession;
 					entry.acquired.complete((continued || copy.session() == 0) ? activation.withHandover(copy.state())
 							: activation.withLoadedState(copy.state()));
@@ -167,7 +166,8 @@ final class StateLeases {
 	}
 
 	/**
-	 * Record that an activation has been passed to the supervisor, or has failed.
+	 * Finish an {@link #acquire}, once the activation has been passed to the supervisor
+	 * or has failed. The lease is dropped if it could not be acquired.
 	 */
 	void activated(Activation activation) {
 		String id = activation.spec().id();
@@ -193,15 +193,17 @@ final class StateLeases {
 	}
 
 	/**
-	 * Write the state of an instance.
-	 * @return completes when all holders have it; never if the instance is superseded
+	 * Replicate the state of an instance through its lease.
+	 * @return completes when all holders have the state; never completes if another
+	 * instance has acquired the lease
 	 */
 	CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, byte @Nullable [] state) {
 		Assignment current = assignment.get();
 		ProcessRecord record = this.registry.get(id);
 		if (current != null && record != null && !this.entries.containsKey(id)) {
-			// Create a lease for an instance that started before its type was replicated.
-			// Its first write succeeds only if the register is empty
+			// The instance has no lease, because it started before replication was
+			// enabled for its type. Create one now. Its first write succeeds only if no
+			// other instance has replicated a state for the process
 			Entry entry = new Entry(newLease(record, current.token()), new CompletableFuture<>());
 			entry.activating = false;
 			if (this.entries.putIfAbsent(id, entry) == null && closeIfUnreplicated(id, entry)) {
@@ -213,9 +215,9 @@ final class StateLeases {
 	}
 
 	/**
-	 * Check that an instance is still the owner of its process.
-	 * @return completes when all holders have confirmed it; never if the instance is
-	 * superseded
+	 * Check that no other instance of the process has acquired the lease.
+	 * @return completes when all nodes that hold the state have confirmed the lease;
+	 * never completes if another instance has acquired it
 	 */
 	CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
 		StateLease lease = leaseOf(id, assignment.get());
@@ -223,9 +225,9 @@ final class StateLeases {
 	}
 
 	/**
-	 * Return the lease of an instance, or {@code null} if it has none. An instance
-	 * without a lease has not read the register and may have stale state. It is therefore
-	 * stopped, and its successor starts with the newest state.
+	 * Return the lease of an instance. If it has none, stop the instance and return
+	 * {@code null}: it has not read the replicated state, so its own state may be stale.
+	 * The next instance starts with the newest state.
 	 */
 	private @Nullable StateLease leaseOf(String id, @Nullable Assignment assignment) {
 		Entry entry = this.entries.get(id);
@@ -242,8 +244,9 @@ final class StateLeases {
 	private void superseded(StateLease lease) {
 		Entry entry = this.entries.get(lease.id());
 		Assignment assignment = this.fence.supervisor().assignment(lease.id());
-		// Stop the superseded instance unless it is suspended for a migration. If a
-		// suspended instance resumes, its next write stops it
+		// Another instance has acquired the lease, so stop the local one. Do not stop it
+		// while it is suspended for a migration: if it resumes, its next write fails and
+		// stops it
 		if (entry != null && entry.lease == lease && assignment != null && assignment.token() == lease.token()
 				&& !this.fence.supervisor().isSuspended(lease.id(), assignment.replica())) {
 			stop(lease.id(), ANY_EPOCH);
@@ -273,8 +276,9 @@ final class StateLeases {
 	}
 
 	/**
-	 * Store the last state of a suspended instance in the local copy, where the next
-	 * activation finds it.
+	 * Write the final state of a suspended instance to this node's copy of the register
+	 * only, without replicating it. The next instance reads it from there when it
+	 * acquires the register.
 	 */
 	void leave(String id, byte[] state) {
 		Entry entry = this.entries.get(id);
@@ -308,7 +312,8 @@ final class StateLeases {
 	}
 
 	/**
-	 * Forget the processes that are no longer on this node.
+	 * Close the leases of the processes that are no longer on this node, and stop
+	 * tracking those processes as waiting.
 	 */
 	void forgetGone() {
 		String local = this.context.node().id();
@@ -327,7 +332,7 @@ final class StateLeases {
 		private final CompletableFuture<Activation> acquired;
 
 		/**
-		 * Whether the supervisor has not received the activation yet.
+		 * {@code true} until the activation has been passed to the supervisor.
 		 */
 		private volatile boolean activating = true;
 

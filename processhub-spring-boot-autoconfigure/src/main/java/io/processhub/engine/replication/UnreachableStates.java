@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.HubNode;
 
 /**
- * Finds the processes that wait because their newest state may be on missing nodes. Every
- * node can do so, because every node knows the holder sets.
+ * Finds the processes that cannot start because their newest state may be on nodes that
+ * have disappeared. This works on any node, because every node knows which nodes hold the
+ * state of each process.
  */
 public final class UnreachableStates {
 
@@ -29,9 +30,10 @@ public final class UnreachableStates {
 	}
 
 	/**
-	 * Return why a process waits for its state.
+	 * Explain why a process cannot start until missing nodes return.
 	 * @param id the process id
-	 * @return the reason with the remedy, or {@code null} if the process does not wait
+	 * @return a message that names the missing nodes and the remedy, or {@code null} if
+	 * the process is not waiting for its state
 	 */
 	public @Nullable String whyWaiting(String id) {
 		List<HubNode> missing = this.roster.missingOnThisSide();
@@ -42,9 +44,10 @@ public final class UnreachableStates {
 		Set<String> present = this.roster.report().present();
 		List<String> holders = (register.holders() != null) ? register.holders().holders() : List.of();
 		if (this.roster.isBlocked()) {
-			// Treat the process as waiting if a holder is absent or a higher term has
-			// been promised, because a failed attempt to acquire the register leaves its
-			// term on all nodes
+			// No register can be acquired now, so only an undisturbed process still runs.
+			// Assume that it waits if one of its holders is absent, or if the promised
+			// term is ahead of the register's term, which is the trace that a failed
+			// acquisition leaves on all nodes
 			boolean running = present.containsAll(holders) && register.promised() == register.term();
 			return running ? null : describe(missing);
 		}

@@ -20,8 +20,8 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.work.ReplyFuture;
 
 /**
- * The future result of a call or another hub operation. The observation of the operation
- * is ended before the future completes.
+ * The future result of a call or another hub operation. Ends the operation's
+ * {@code HubObservation} before it completes.
  *
  * @param <T> the type of the result
  */

@@ -211,8 +211,9 @@ public final class CallTable {
 
 	private void sweep() {
 		long now = this.context.scheduler().nanoTime();
-		// A call may have a correlation id but not be in the table yet, so advance
-		// settledBelow at most to the counter value of the previous sweep
+		// A call gets its correlation id shortly before it is added to the table. To
+		// avoid reporting such a call as completed, advance settledBelow no further than
+		// the value that the id counter had at the previous sweep
 		long[] oldest = { this.correlationAtLastSweep };
 		this.correlationAtLastSweep = this.correlations.get();
 		this.pending.forEach((correlation, call) -> {

@@ -17,9 +17,9 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
- * Notifies the handlers that watch their call when it is cancelled or times out. The
- * correlation id alone identifies a call across nodes, because each node starts its ids
- * at a different random value.
+ * Notifies a handler when the call that it is handling is cancelled or times out, if the
+ * handler has asked for that through {@link #watch}. The correlation id alone identifies
+ * a call across nodes, because each node starts its ids at a different random value.
  */
 final class Cancellations {
 

@@ -27,10 +27,11 @@ import io.processhub.wire.WireWriter;
  * long before its timeout. Deadlocks within one node are detected immediately by the
  * supervisor.
  * <p>
- * When a process has been blocked for a while, a probe follows the chain of processes
- * that wait for each other. If the probe returns to the wait where it began, it makes a
- * second round. A deadlock is reported only if the second round finds the same waits,
- * because that proves that all of them existed at the same time.
+ * When a process has been blocked for a while, a probe message follows the chain of
+ * processes that wait for each other. If the probe returns to the blocked call where it
+ * began, it travels the chain a second time. A deadlock is reported only if the second
+ * round finds the same blocked calls, because that proves that all of them were blocked
+ * at the same time.
  */
 public final class DeadlockDetector {
 
@@ -46,7 +47,8 @@ public final class DeadlockDetector {
 	private static final int MAX_HOPS = 32;
 
 	/**
-	 * The maximum number of processes that a probe follows from a single wait.
+	 * The maximum number of processes that a probe is forwarded to when one blocked
+	 * process waits for several others.
 	 */
 	private static final int MAX_BRANCHES = 16;
 
@@ -107,8 +109,8 @@ public final class DeadlockDetector {
 		}
 		Cluster cluster = this.nodes.cluster();
 		ProcessRecord record = this.registry.get(id);
-		// An unknown process may be starting on a node that has not announced it yet, so
-		// probe all nodes if there is no record
+		// Without a registry record, the process may be starting on a node that has not
+		// announced it yet, so send the probe to all nodes
 		cluster.others()
 			.stream()
 			.filter((node) -> record == null || record.node().equals(node.id()))
@@ -149,12 +151,14 @@ public final class DeadlockDetector {
 	}
 
 	/**
-	 * The state that a probe carries from one blocked process to the next.
+	 * The state that a probe carries from one blocked process to the next. A round is one
+	 * trip along the chain of blocked processes.
 	 *
-	 * @param token identifies the wait where the probe began
-	 * @param path a hash of the waits visited in this round
+	 * @param token identifies the blocked call ({@code ProcessWait}) where the probe
+	 * began
+	 * @param path a hash of the blocked calls visited in this round
 	 * @param before the path hash of the first round, or 0 during the first round
-	 * @param hops the number of waits visited in this round
+	 * @param hops the number of blocked calls visited in this round
 	 */
 	private record Probe(long token, long path, long before, int hops) {
 

@@ -57,8 +57,8 @@ final class FlushMarker extends ForwardableMessage {
 	}
 
 	/**
-	 * Notify the sender that its earlier messages have reached the node of the process,
-	 * or will be forwarded from there in order.
+	 * Acknowledge the marker, so that its sender releases the messages that it has been
+	 * holding back. Also called if the marker cannot be delivered.
 	 */
 	private void end() {
 		this.remoteSender.acknowledgeFlush(this.origin, this.correlation, recordId());

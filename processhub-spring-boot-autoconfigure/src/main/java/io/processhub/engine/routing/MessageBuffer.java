@@ -121,7 +121,8 @@ final class MessageBuffer {
 	}
 
 	/**
-	 * Queue a message, and schedule a retry if it is the first for its process.
+	 * Queue a message, and schedule a retry if no other message is queued for its
+	 * process.
 	 * @param why the result of the failed delivery attempt
 	 */
 	void add(RoutedMessage message, Attempt why) {
@@ -172,9 +173,10 @@ final class MessageBuffer {
 	}
 
 	/**
-	 * Drop expired and obsolete messages, at most once a second. Such messages can pile
-	 * up because a queue is not drained while its process is starting, which lasts as
-	 * long as the store is unavailable.
+	 * Drop the messages that have expired or whose caller is no longer waiting, at most
+	 * once a second. Such messages can pile up, because nothing is delivered from a queue
+	 * while its process is starting, and a start lasts as long as the store is
+	 * unavailable.
 	 * @return whether the number of queued messages is within the capacity
 	 */
 	private boolean purgeObsolete() {
@@ -262,11 +264,12 @@ final class MessageBuffer {
 	}
 
 	/**
-	 * Return whether a queue must not be drained yet, because it is held back or its
-	 * process is starting. After {@link #START_TIMEOUT}, a process that is in the
-	 * registry gets its messages even if the start has not completed. The reason is that
-	 * processes start in batches, and one unresponsive node can delay the completion of
-	 * the whole batch for much longer.
+	 * Return whether delivery from a queue must wait, because {@link #hold} was called
+	 * for the process or the process is starting.
+	 * <p>
+	 * Processes start in batches, and one unresponsive node can delay a whole batch.
+	 * After {@link #START_TIMEOUT}, delivery therefore proceeds anyway if the process is
+	 * in the registry and has not failed.
 	 */
 	private boolean mustWait(String id, Queue queue) {
 		if (queue.held || !queue.creating) {
@@ -335,8 +338,8 @@ final class MessageBuffer {
 	}
 
 	/**
-	 * Check whether a process really does not exist, and if so, fail the messages that
-	 * are queued for it now. Messages that are queued later need a new check, because the
+	 * Confirm that a process does not exist, and if so, fail the messages that were
+	 * queued for it when the check began. Later messages need a new check, because the
 	 * process may have been started in between.
 	 */
 	private void failIfAbsent(String id, String process) {
@@ -354,8 +357,9 @@ final class MessageBuffer {
 	}
 
 	/**
-	 * Retry the queue of a process when the given search for the process has ended. Until
-	 * then, retries skip the directory lookup.
+	 * Retry the queue of a process once the store has been searched for that process.
+	 * While the search is in progress, scheduled retries do not look the process up in
+	 * the directory again.
 	 */
 	private void retryAfter(String id, CompletionStage<?> search) {
 		Queue queue = this.queues.get(id);

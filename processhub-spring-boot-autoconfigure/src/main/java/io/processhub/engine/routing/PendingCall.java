@@ -76,7 +76,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	private volatile byte @Nullable [] payload;
 
 	/**
-	 * Whether the reply of a local process is checked by the {@link SerializationProbe}.
+	 * Whether the {@link SerializationProbe} has sampled this call, and therefore also
+	 * checks that the reply of a local process could be serialized.
 	 */
 	private boolean sampled;
 
@@ -516,8 +517,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	}
 
 	/**
-	 * Accept the serialized reply from another node. The thread that completes this
-	 * future deserializes it.
+	 * Accept the serialized reply from another node. It is deserialized later, in
+	 * {@link #complete}, by the waiting thread or a worker.
 	 */
 	void replied(SerializedReply reply) {
 		deliverReply(reply);

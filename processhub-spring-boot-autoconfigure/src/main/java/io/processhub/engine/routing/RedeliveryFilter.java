@@ -26,9 +26,9 @@ final class RedeliveryFilter {
 	static final int CAPACITY = 10_000;
 
 	/**
-	 * The accepted calls, each with the member id that this node had when the call
-	 * arrived. An entry with a former member id is ignored, because calls that arrived
-	 * under that id are discarded without a reply.
+	 * The accepted calls, each mapped to the member id that this node had when the call
+	 * arrived. When this node gets a new member id, it discards the earlier calls without
+	 * a reply. An entry with a former member id therefore does not count as a duplicate.
 	 */
 	private final Map<Call, String> accepted = new LinkedHashMap<>() {
 
@@ -52,7 +52,8 @@ final class RedeliveryFilter {
 	}
 
 	/**
-	 * Forget a call that leaves this node unhandled, and may therefore arrive again.
+	 * Forget a call that this node has not handled, so that it is not dropped as a
+	 * duplicate if it arrives again.
 	 */
 	synchronized void release(String origin, long correlation) {
 		this.accepted.remove(new Call(origin, correlation));

@@ -183,8 +183,8 @@ public final class RemoteMessageSender {
 	}
 
 	/**
-	 * Send a cancellation to the member that holds a call. The cancellation is ordered
-	 * behind the call.
+	 * Send a cancellation to the member that a call was sent or forwarded to. The
+	 * cancellation cannot overtake the call.
 	 */
 	void cancel(String member, String processId, long correlation) {
 		try {
@@ -196,9 +196,9 @@ public final class RemoteMessageSender {
 	}
 
 	/**
-	 * Notify a caller that its call has been forwarded. From then on, the caller
-	 * redelivers the call if the new member is lost, instead of watching the member that
-	 * it originally sent the call to.
+	 * Notify a caller that its call has been forwarded to another member. From then on,
+	 * the caller redelivers the call if that member is lost, and no longer if the
+	 * original recipient is lost.
 	 * @param origin the member of the caller
 	 * @param member the member that now holds the call, or an empty string if the caller
 	 * must route the call again

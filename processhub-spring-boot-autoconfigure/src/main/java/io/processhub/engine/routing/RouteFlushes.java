@@ -20,14 +20,15 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 
 /**
- * Keeps the messages of a sender in order when their process moves between two other
- * nodes. Earlier messages may still be in flight through the old node, and messages that
- * are sent directly to the new node would overtake them.
+ * Keeps this node's messages to a process in order when the process moves between two
+ * other nodes. Earlier messages may still be in flight through the old node, and messages
+ * that are sent directly to the new node would overtake them.
  * <p>
- * Before a node sends its first message to the new node, it therefore sends a flush
- * marker behind the earlier messages, through the old node. Messages for the process wait
- * until the marker has arrived, but for three seconds at most. They do not wait if the
- * old or the new node has left, because messages are lost in that case anyway.
+ * Before its first message to the new node, this node therefore performs a
+ * <em>flush</em>: it sends a marker through the old node, behind the earlier messages.
+ * New messages for the process wait until the marker has arrived, but for three seconds
+ * at most. They do not wait if the old or the new node has left, because messages are
+ * lost in that case anyway.
  */
 public final class RouteFlushes {
 
@@ -71,8 +72,9 @@ public final class RouteFlushes {
 	}
 
 	/**
-	 * Register a pending flush if a registry change moves a process away from another
-	 * node. Must be called before the change is visible.
+	 * Register a pending flush if a registry change moves a process away from a node
+	 * other than this one. Must be called before the change is visible in the registry,
+	 * so that no message is sent to the new node without waiting for the flush.
 	 */
 	void moving(@Nullable ProcessRecord before, @Nullable ProcessRecord after) {
 		if (before == null || after == null || before.node().equals(after.node())
@@ -105,7 +107,8 @@ public final class RouteFlushes {
 
 	/**
 	 * Return whether a message has to wait for a flush, and send the flush marker if it
-	 * has not been sent yet. Must be called after the registry has been read.
+	 * has not been sent yet. The caller must read the registry first: {@link #moving}
+	 * runs before a move becomes visible there, so this order never misses a flush.
 	 * @param recordId the instance that the message is addressed to
 	 */
 	boolean isPending(String recordId) {

@@ -18,8 +18,8 @@ import io.processhub.supervisor.Envelope;
 public interface RoutedMessage extends Envelope {
 
 	/**
-	 * The number of times that a message may be forwarded before it is queued briefly, so
-	 * that the nodes can agree on the location of its process.
+	 * How often a message may be forwarded between nodes. At this limit, the message is
+	 * queued briefly, which gives the nodes time to agree on the location of its process.
 	 */
 	int MAX_HOPS = 8;
 
@@ -123,9 +123,9 @@ public interface RoutedMessage extends Envelope {
 	void returnToSender(ProcessHubException why);
 
 	/**
-	 * Reject the message because this side of a network partition has no quorum. A
-	 * message from another node need not fail, because its sender may be on a side that
-	 * has a quorum.
+	 * Reject the message because this node has no quorum. A message from this node fails.
+	 * A call from another node is returned to its caller, which may have a quorum, and a
+	 * one-way message from another node stays queued.
 	 * @return {@code true} if the message was failed or returned to its sender,
 	 * {@code false} if it must keep waiting
 	 */

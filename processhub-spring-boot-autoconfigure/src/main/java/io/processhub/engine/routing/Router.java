@@ -139,7 +139,8 @@ public final class Router {
 	}
 
 	/**
-	 * Evict a suspended instance, and route its unhandled messages again.
+	 * Remove a suspended instance from the supervisor, and route the messages that were
+	 * left in its mailbox again.
 	 */
 	public void reroute(String id) {
 		this.supervisor.evict(id).forEach((envelope) -> route((RoutedMessage) envelope, false));
@@ -165,8 +166,9 @@ public final class Router {
 	}
 
 	/**
-	 * Evict a suspended instance, and forward its unhandled messages to the new node of
-	 * the process. If that node has left, the messages are queued instead.
+	 * Remove a suspended instance from the supervisor, and forward the messages that were
+	 * left in its mailbox to the new node of the process. If that node has left, the
+	 * messages are queued instead.
 	 */
 	public void forward(String id, HubNode node) {
 		String member = this.nodes.cluster().member(node.id());
@@ -248,9 +250,9 @@ public final class Router {
 			return Attempt.DONE;
 		}
 		if (here) {
-			// Deliver locally even if the process has just moved away and its instance is
-			// only suspended here, so that the message stays behind those that are still
-			// in the mailbox
+			// 'here' includes a process that has just moved away while its suspended
+			// instance is still on this node. Deliver to that instance too, so that the
+			// message does not overtake those that are still in its mailbox
 			return deliver(routed, record, mayRunHere);
 		}
 		if (record.state() == ProcessState.FAILED) {
@@ -274,8 +276,8 @@ public final class Router {
 			routed.resetHops();
 			return Attempt.WAIT;
 		}
-		// Do not overtake the messages that were buffered here during a move and are
-		// being forwarded right now
+		// isHeld() means that earlier messages, which were buffered here during a move,
+		// are being forwarded right now. Wait, so as not to overtake them
 		if (from != From.SENDER && this.waiting.isHeld(routed.recordId())) {
 			return Attempt.WAIT;
 		}
@@ -285,9 +287,9 @@ public final class Router {
 		routed.sendTo(member);
 		ProcessRecord after = this.registry.get(record.id());
 		if (after != record) {
-			// Register another flush, because the record changed during the send. The
-			// message may have gone to the previous node after the flush marker, so that
-			// later messages could overtake it
+			// The process may have moved during the send, and the message may have gone
+			// to the old node behind the flush marker. Register another flush, so that
+			// later messages to the new node cannot overtake it
 			this.sequence.moving(record, after);
 		}
 		return Attempt.DONE;
@@ -445,8 +447,9 @@ public final class Router {
 			return;
 		}
 		if (routed.isCall() && routed.origin().equals(this.remoteSender.local())) {
-			// The call was forwarded back to the node of its caller. Record now that this
-			// member holds the call, without waiting for the PASSED_ON notification
+			// The call was forwarded back to the node of its caller. Record at once that
+			// it is now on this member, without waiting for the PASSED_ON notification
+			// from the forwarding node
 			callMoved(routed.correlation(), routed.origin());
 		}
 		if (routed.isCall() && replying != null) {
@@ -552,7 +555,7 @@ public final class Router {
 	}
 
 	/**
-	 * The origin of a delivery attempt.
+	 * Where a message comes from when its delivery is attempted.
 	 */
 	private enum From {
 

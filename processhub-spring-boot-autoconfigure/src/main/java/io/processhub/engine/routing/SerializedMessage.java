@@ -87,8 +87,8 @@ final class SerializedMessage extends ForwardableMessage {
 		SerializedMessage message = new SerializedMessage(remoteSender, processId, replica, payload, trace, correlation,
 				origin.isEmpty() ? sender : origin, remoteSender.deadline(timeout), hops);
 		message.forwarded = !origin.isEmpty();
-		// Use 0 (unknown) for a one-way message, and for a timeout that was clamped to
-		// the maximum that a frame can carry
+		// Keep the caller's timeout only if it is known exactly. Use 0 (unknown) for a
+		// one-way message, and for a timeout that was too long for the frame
 		message.timeout = (message.isCall() && Frame.isExact(timeout)) ? timeout.toNanos() : 0;
 		if (reader.remaining() > 0 && reader.readBoolean()) {
 			message.markRetried();

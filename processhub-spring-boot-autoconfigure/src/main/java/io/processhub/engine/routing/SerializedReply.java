@@ -21,14 +21,15 @@ final class SerializedReply {
 	private byte @Nullable [] bytes;
 
 	/**
-	 * The thread that received the reply, or {@code null} once it has handed the reply
-	 * over to the call's future. The receiving thread can be the caller's own thread.
+	 * The thread that received the reply from the network, which must not deserialize it
+	 * while passing it to the call's future. Set to {@code null} afterwards, because the
+	 * same thread may be the caller that then waits for the reply.
 	 */
 	private @Nullable Thread receivingThread = Thread.currentThread();
 
 	/**
-	 * The failure without its cause if the handler threw an exception, or {@code null} if
-	 * the handler returned normally.
+	 * The exception with which the call fails if the handler threw, or {@code null} if
+	 * the handler returned normally. Its cause is still serialized in {@code bytes}.
 	 */
 	private final @Nullable ProcessCallException failure;
 
@@ -42,19 +43,19 @@ final class SerializedReply {
 	}
 
 	/**
-	 * Record that the receiving thread has finished handing the reply over. From now on,
-	 * that thread may deserialize the reply like any other thread.
+	 * Record that the receiving thread has passed the reply to the call's future. From
+	 * now on, that thread may deserialize the reply like any other thread.
 	 */
 	void handedOver() {
 		this.receivingThread = null;
 	}
 
 	/**
-	 * Delegate deserialization to a worker if the calling thread is the one that is
-	 * handing the reply over.
+	 * Move the deserialization to a worker if the current thread is the one that received
+	 * the reply from the network, so that later replies are not delayed.
 	 * @param read the task that deserializes the reply
 	 * @return whether a worker has accepted the task; {@code false} on any other thread,
-	 * or if the hub has stopped
+	 * after {@link #handedOver()}, or if the hub has stopped
 	 */
 	boolean delegateTo(Executor workers, Runnable read) {
 		if (this.receivingThread != Thread.currentThread()) {

@@ -35,9 +35,9 @@ import io.processhub.store.StoredProcess;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Restores directory records from the store. After a full cluster restart, all records
- * are restored. If the owner and the backups of a slot were lost together, only the
- * records of that slot are.
+ * Restores directory records from the rows in the store. After a full cluster restart,
+ * all records are restored. If a slot (a shard of the directory) was lost together with
+ * its backups, only the records of that slot are restored.
  */
 public final class DirectoryRestorer {
 
@@ -88,8 +88,8 @@ public final class DirectoryRestorer {
 
 	/**
 	 * Restore the directory records of the stored processes when this node starts. If
-	 * other nodes are already running, only empty slots are checked, because those nodes
-	 * have done the full restore and are better placed to detect later losses.
+	 * other nodes are already running, they have done the full restore and detect later
+	 * losses, so this node restores only the slots that are empty.
 	 * @param others whether other nodes already accept processes
 	 * @return completes when the directory has the records; does not wait for the store
 	 * if other nodes are running
@@ -107,8 +107,8 @@ public final class DirectoryRestorer {
 			});
 		}
 		return epochs(Slots.all()).thenCompose((epochs) -> {
-			// Raise the known revisions, so that new epochs are higher than all epochs in
-			// the store
+			// Epochs are issued from the revision of a slot. Raise each revision to the
+			// slot's highest epoch in the store, so that new epochs are higher
 			epochs.forEach(this.registry::advanceRevision);
 			return epochs.isEmpty() ? CompletableFuture.<Set<Integer>>completedStage(Set.of())
 					: this.directory.ask(epochs.keySet(), new SlotCommand.Digest())
@@ -139,9 +139,11 @@ public final class DirectoryRestorer {
 	}
 
 	/**
-	 * Restore the records of the slots that have lost data since this node last saw them.
-	 * The store may have processes that no registry knows any more.
-	 * @param replies recent replies of the slots, to any command
+	 * Restore the records of the directory slots that have lost data since this node last
+	 * saw them. The records are read from the store, because it may have processes that
+	 * are no longer in the registry of any node.
+	 * @param replies recent replies to any directory command, by slot, which carry the
+	 * revisions of the slots
 	 * @return completes when the directory has the records, with whether any slot needed
 	 * a restore
 	 */
@@ -196,19 +198,19 @@ public final class DirectoryRestorer {
 			return inFlight;
 		}
 		SlotVersion now = new SlotVersion(reply.slotRevision(), reply.incompleteUpToRevision(), this.context.now());
-		// Search the store again for an empty slot after an interval, because its
-		// revision does not show whether it was filled and then lost since the last
-		// search
+		// Revision 0 does not show whether the slot has stayed empty, or was filled and
+		// then lost since the last search. So search the store again for such a slot, at
+		// most once per interval
 		boolean blank = now.revision() == 0
 				&& now.at() - this.seen.getOrDefault(slot, SlotVersion.NOTHING).at() > EMPTY_SLOT_INTERVAL_NANOS;
 		return (blank || hasLost(slot, now)) ? restoreAll(Set.of(slot)) : null;
 	}
 
 	/**
-	 * Restore the stored processes of the given slots.
-	 * @param inUse whether the slots may already have records again. Existing records are
-	 * then kept, because the row may be outdated: it may name a node from a network
-	 * partition that has ended
+	 * Restore the directory records of the stored processes in the given slots.
+	 * @param inUse whether the slots may already contain records. If so, only missing
+	 * records are restored, because a row may be outdated: for example, it may name a
+	 * node from the other side of a healed network partition
 	 */
 	private CompletionStage<Void> restore(Collection<Integer> slots, boolean inUse) {
 		return restore(new TreeSet<>(slots), 0, inUse);
@@ -280,8 +282,8 @@ public final class DirectoryRestorer {
 	}
 
 	/**
-	 * The revision of a slot at one moment. A lower revision later on means that the slot
-	 * was lost.
+	 * The revision of a directory slot at the time {@code at}. Revisions only grow, so a
+	 * lower revision later on means that the slot has lost its data.
 	 */
 	private record SlotVersion(long revision, long incompleteUpToRevision, long at) {
 

@@ -11,10 +11,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.processhub.store.StateSave;
 
 /**
- * Tracks the commits with durable messages whose outcome this node does not know. Such a
- * commit may still take effect after its instance has ended, so the next instance needs a
- * higher epoch. Under the same epoch, it could read the state from before that commit and
- * then overwrite the commit. Thread-safe.
+ * Tracks <em>in-doubt</em> commits: transactions that save a state together with durable
+ * messages, and whose outcome this node does not know. Such a commit may still take
+ * effect after its instance has ended, so the next instance needs a higher epoch (fencing
+ * token). With the same epoch, that instance could read the state from before the commit
+ * and then overwrite the commit. Thread-safe.
  */
 public final class InDoubtCommits {
 
@@ -26,16 +27,17 @@ public final class InDoubtCommits {
 	}
 
 	/**
-	 * Record that a save has succeeded or was fenced, so that no earlier commit can take
-	 * effect any more.
+	 * Record that a save has succeeded, or was rejected because of an outdated epoch.
+	 * Neither this save nor an earlier one is in doubt any more.
 	 */
 	public void end(StateSave save) {
 		this.newest.computeIfPresent(save.id(), (id, open) -> (open.revision() > save.revision()) ? open : null);
 	}
 
 	/**
-	 * Return whether an in-doubt commit could still take effect after the process is
-	 * taken under the given epoch.
+	 * Return whether a process has an in-doubt commit with the given epoch. A new
+	 * instance with the same epoch would not fence that commit out. A commit with another
+	 * epoch is forgotten.
 	 */
 	boolean isInDoubt(String id, long epoch) {
 		return this.newest.computeIfPresent(id, (key, open) -> (open.epoch() == epoch) ? open : null) != null;

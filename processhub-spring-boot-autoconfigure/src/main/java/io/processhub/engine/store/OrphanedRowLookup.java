@@ -21,8 +21,9 @@ import io.processhub.registry.Registry;
 import io.processhub.store.StoredProcess;
 
 /**
- * Looks up processes in the store that no node knows, and starts the
- * {@linkplain OrphanedRowRecovery recovery} of their rows ahead of the next scan.
+ * Checks whether processes that no node knows still have a row in the store that is
+ * marked as running. Starts the {@linkplain OrphanedRowRecovery recovery} of such a row
+ * without waiting for the next periodic scan.
  */
 public final class OrphanedRowLookup {
 
@@ -48,9 +49,10 @@ public final class OrphanedRowLookup {
 	}
 
 	/**
-	 * Find the processes that have a running row and were not stopped.
+	 * Find those of the given processes whose row is marked as running and that have no
+	 * tombstone, and start their recovery.
 	 * @param ids the process ids
-	 * @return completes with their ids, or fails if the store does not respond
+	 * @return completes with the ids found, or fails if the store does not respond
 	 */
 	public CompletionStage<List<String>> findRunning(List<String> ids) {
 		if (!this.store.isUsed()) {

@@ -39,16 +39,18 @@ import io.processhub.store.StoredProcess;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Recovers processes whose rows are marked as running although the directory has no
- * record of them. An isolated node leaves such rows behind when it activates or creates
- * processes and then ends before the partition heals. A node that ends between the two
- * steps of a stop leaves one as well; the tombstone in the directory identifies that row,
- * which is not started.
- * <p>
- * The nodes that can run a type divide the slots among themselves, and read only rows of
- * running processes. Each node scans its share shortly after the nodes of the hub have
- * changed and then with a growing interval, because a node on the other side of a
- * partition can end unnoticed at any time. For the same reason, each scan also looks for
+ * Recovers <em>orphaned rows</em>: rows that are marked as running although the directory
+ * has no record of their process. They have two causes:
+ * <ul>
+ * <li>An isolated node starts or activates processes, and ends before the network
+ * partition heals. These processes are started again.</li>
+ * <li>A node ends while it is stopping a process, after writing the tombstone to the
+ * directory but before removing the row. The tombstone prevents a restart.</li>
+ * </ul>
+ * The nodes that can run a type divide the directory slots among themselves. Each node
+ * scans the running rows of its slots shortly after nodes have joined or left. It repeats
+ * the scan at growing intervals, because a node on the other side of a partition can end
+ * unnoticed at any time. For the same reason, each scan also looks for
  * {@link SupersededInstances}.
  */
 public final class OrphanedRowRecovery {
@@ -162,8 +164,9 @@ public final class OrphanedRowRecovery {
 	}
 
 	/**
-	 * Return the slots that this node scans. A node that lacks a type or the store cannot
-	 * recover the rows of that type, so its slots fall to the others.
+	 * Return the directory slots whose rows this node scans. For each stored type, the
+	 * slots are divided among the nodes that have the type and can reach the store,
+	 * because only those nodes can recover its rows.
 	 */
 	private NavigableSet<Integer> share(Cluster cluster) {
 		NavigableSet<Integer> slots = new TreeSet<>();
@@ -212,8 +215,8 @@ public final class OrphanedRowRecovery {
 	}
 
 	/**
-	 * Find the running rows that match a filter, with one query at a time for adjacent
-	 * slots.
+	 * Find the rows of the given slots that are marked as running and match a filter.
+	 * Queries run one after another, each for a range of adjacent slots.
 	 */
 	CompletionStage<List<StoredProcess>> findRows(NavigableSet<Integer> slots, Predicate<StoredProcess> filter,
 			List<StoredProcess> found) {
@@ -237,7 +240,9 @@ public final class OrphanedRowRecovery {
 	}
 
 	/**
-	 * Return records for those rows that are still running under the same epoch.
+	 * Check the given rows in the store again, and create directory records for those
+	 * that are still marked as running with the same epoch. Skips unreadable rows, and
+	 * types that some node does not store.
 	 */
 	CompletionStage<List<ProcessRecord>> unchanged(List<StoredProcess> rows) {
 		List<String> ids = rows.stream().map(StoredProcess::id).toList();
@@ -279,8 +284,8 @@ public final class OrphanedRowRecovery {
 			if (!this.readiness.mayAct()) {
 				throw new IllegalStateException("The view of this node may be stale");
 			}
-			// Restore the records that have no tombstone in the registry. The directory
-			// checks its own tombstones and refuses the records of stopped processes
+			// Skip the processes that the local registry knows to be stopped. If it has
+			// missed a stop, the directory has the tombstone and refuses the record
 			return this.synchronizer
 				.restoreAssignments(orphans.stream().filter((each) -> !this.registry.hasTombstone(each)).toList())
 				.thenApply((done) -> orphans);

@@ -124,9 +124,11 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Return whether a process that may be passivated is in the store, active or not.
+	 * Return whether a process has a row in the store, whether it is currently active or
+	 * passivated.
 	 * @param id the process id
-	 * @return completes with {@code false} at once if the process is never passivated
+	 * @return completes with the result; with {@code false}, without a query, if the
+	 * process can never be passivated
 	 */
 	public CompletionStage<Boolean> isStored(String id) {
 		List<String> wanted = (this.used && mayPassivate(id)) ? List.of(id) : List.of();
@@ -161,8 +163,8 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Return a process to its passivated state because it was stopped or reassigned while
-	 * this node was taking its row.
+	 * Mark the row of a process as passivated again after an aborted activation. Called
+	 * if the process was stopped or reassigned while this node was claiming the row.
 	 */
 	void passivateUnwanted(Activation activation, StoredState state) {
 		if (activation.type().idle(activation.spec().id()) != null) {
@@ -204,7 +206,8 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Record that processes have started.
+	 * Record that processes have started, so that {@link #passivateAgain} no longer
+	 * applies to them.
 	 */
 	void started(Collection<String> ids) {
 		if (!this.activating.isEmpty()) {
@@ -213,7 +216,9 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Passivate those of the given processes again whose activation has failed.
+	 * Mark processes as passivated again after their activation has failed. A due
+	 * reminder is postponed by {@link #BACKOFF}. Processes that were not being activated
+	 * are ignored.
 	 */
 	CompletionStage<?> passivateAgain(Collection<ProcessRecord> records) {
 		List<SleepRequest> requests = new ArrayList<>();

@@ -15,7 +15,8 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.store.RemoveRequest;
 
 /**
- * Removes the rows of processes that have ended on a node that does not store their type.
+ * Removes the rows of processes that have ended on a node on which their type is not
+ * configured to use the store. Such a node does not remove the rows itself.
  */
 final class StaleRowCleaner {
 

@@ -28,11 +28,12 @@ import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Converts between the JSON of nodes that store a process type and the binary form of
- * nodes that do not. A cluster has both kinds of nodes during a rolling deployment that
- * changes {@code durable}. All methods run code of the application.
+ * Converts process state between two formats: JSON, used by nodes that persist the
+ * process type in the store, and binary, used by nodes that do not. A cluster has both
+ * kinds of nodes during a rolling deployment that changes {@code durable}. All methods
+ * serialize application objects, and can therefore run application code.
  *
- * @param codec the codec for the binary form
+ * @param codec the codec for the binary format
  */
 public record StateTranscoder(PayloadCodec codec) {
 
@@ -67,11 +68,12 @@ public record StateTranscoder(PayloadCodec codec) {
 	}
 
 	/**
-	 * Convert a snapshot to JSON if it comes from a node that does not store the type.
-	 * Such a snapshot is newer than the row.
+	 * Convert a snapshot to JSON if it was handed over by a node that does not persist
+	 * the process type in the store. That node has not updated the row of the process, so
+	 * the snapshot is newer than the row.
 	 * @param type the type of the process
-	 * @param bytes the handover, or {@code null}
-	 * @return the snapshot to store, or {@code null} if the row is authoritative
+	 * @param bytes the serialized snapshot that was handed over, or {@code null}
+	 * @return the snapshot to store, or {@code null} if the state in the row must be used
 	 * @throws UnreadableStateException if this node cannot read or store the snapshot
 	 */
 	public @Nullable Snapshot unstored(ProcessType type, byte @Nullable [] bytes) {

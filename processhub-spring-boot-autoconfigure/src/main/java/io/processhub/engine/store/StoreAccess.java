@@ -127,8 +127,9 @@ public final class StoreAccess {
 	}
 
 	/**
-	 * Send a request that does not count for the {@linkplain #lag() lag}: a probe that
-	 * succeeds must not hide that saves are failing.
+	 * Send a request that does not affect the {@linkplain #lag() lag}. Used for the
+	 * probes of {@code StoreReachability}, whose success would otherwise reset the lag
+	 * and hide that saves are failing.
 	 */
 	void executeUntracked(Request<?> request) {
 		if (this.store != null) {

@@ -11,16 +11,17 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Measures for how long requests to the store have been waiting, separately for each
- * {@link RequestKind}. A successful request resets the lag of its own kind and of the
- * kinds that are declared before it. A successful read therefore does not hide that
- * writes are failing.
+ * Measures the <em>lag</em> of the store, which is how long requests have been waiting
+ * without a success, separately for each {@link RequestKind}. A success resets the lag of
+ * its own kind and of the kinds that precede it in the enum. So a successful write resets
+ * the lag of reads, but a successful read does not hide that writes are failing.
  */
 final class StoreLag {
 
 	/**
-	 * How long a failed request still counts as waiting if it is not retried. This is
-	 * longer than the backoff between attempts to reach an unresponsive store.
+	 * How long a failed request keeps counting towards the lag if it is not retried.
+	 * Longer than the backoff between retries, so that the lag keeps growing from one
+	 * attempt to the next.
 	 */
 	private static final long IDLE_NANOS = Duration.ofSeconds(5).toNanos();
 

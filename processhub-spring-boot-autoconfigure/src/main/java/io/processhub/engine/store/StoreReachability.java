@@ -50,8 +50,9 @@ public final class StoreReachability {
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
 	/**
-	 * How long this node's probes must keep failing after another node has first reported
-	 * success, before the stored processes are handed over.
+	 * How long this node waits before it hands over its stored processes, once another
+	 * node has reported that it can reach the store. This node's own probes must keep
+	 * failing for that time.
 	 */
 	private static final Duration FAILOVER_DELAY = Duration.ofSeconds(2);
 
@@ -218,8 +219,9 @@ public final class StoreReachability {
 	private void sendProbe() {
 		StoreAccess.Request<?> request = (store) -> store.save(this.context.hubId(), List.of(PROBE));
 		if (this.failedOver) {
-			// Count the probe towards the lag that the health indicator reports, because
-			// this node sends no saves after a failover
+			// This node has handed over its stored processes and sends no more saves. Let
+			// the probe count towards the lag instead, so that the health indicator still
+			// reports the outage
 			this.store.execute(RequestKind.WRITE, request);
 		}
 		else {

@@ -140,8 +140,9 @@ public final class StoreRequests {
 	}
 
 	/**
-	 * Return a refusal handler that substitutes the given results if the store refuses a
-	 * single entry, and rethrows the exception if it refuses the whole request.
+	 * Return a handler for a {@code StoreRefusedException}. If the store has refused a
+	 * single entry of a batch, the handler returns the given results for that entry. If
+	 * it has refused the whole request, the handler rethrows the exception.
 	 */
 	private static <E, T extends @Nullable Object> BiFunction<E, StoreRefusedException, List<T>> ofEntry(
 			List<T> results) {

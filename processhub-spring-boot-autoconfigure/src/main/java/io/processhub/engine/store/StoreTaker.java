@@ -43,11 +43,14 @@ import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Takes ownership of the rows of starting instances, and loads their state. A newer state
- * may exist outside the store: a copy that was written to the directory during an outage
- * of the store, an unsaved state of the previous instance on this node, or a handover
- * from a node that does not store the process type. Such a state is written to the store
- * in the request that takes the row.
+ * <em>Takes</em> the rows of starting instances: makes this node the owner of each row in
+ * the store, and loads its state. A newer state may exist outside the store:
+ * <ul>
+ * <li>a copy that was written to the directory while the store was unavailable</li>
+ * <li>an unsaved state of the previous instance on this node</li>
+ * <li>a state that was handed over by a node that does not store the process type</li>
+ * </ul>
+ * Such a state is written to the row in the request that takes it.
  */
 final class StoreTaker {
 
@@ -78,8 +81,8 @@ final class StoreTaker {
 	private final Function<Activation, @Nullable StateSave> unsavedState;
 
 	/**
-	 * The records of processes that were reassigned to this node, with their handover
-	 * state, until their rows are taken.
+	 * The records that {@link #reassign} has received from the directory, by process id.
+	 * Each keeps the state that came with the reply until the row has been taken.
 	 */
 	private final Map<String, ProcessRecord> reassigned = new ConcurrentHashMap<>();
 
@@ -145,8 +148,9 @@ final class StoreTaker {
 
 	private TakeRequest request(Activation activation, long incarnation) {
 		StoredSpec spec = activation.spec();
-		// Report a process that a reminder has activated as WOKEN even after a failover,
-		// because the activating node may have been lost before it updated the row
+		// If a reminder activated this process, tell the store WOKEN even if this start
+		// is a failover. The node that activated it may have been lost before it updated
+		// the row
 		TakeCause cause = HubContext.isActivationToken(incarnation) ? TakeCause.WOKEN : cause(activation);
 		return new TakeRequest(spec.id(), Slots.of(spec.id()), incarnation, activation.epoch(),
 				this.context.node().name(), spec(activation.type(), spec), cause, copy(activation));
@@ -168,9 +172,10 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Return a state that may be newer than the row: an outage copy from the directory,
-	 * the unsaved state of the previous instance on this node, or the handover from a
-	 * node that does not store the type.
+	 * Return a state that may be newer than the one in the row, or {@code null}. In order
+	 * of preference, this is the copy that was written to the directory while the store
+	 * was unavailable, the unsaved state of the previous instance on this node, or the
+	 * state from a node that does not store the type.
 	 */
 	private @Nullable StateSave copy(Activation activation) {
 		String id = activation.spec().id();
@@ -189,8 +194,10 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Create the outcome for a taken row, including the checkpoint that must replace the
-	 * handover state in the directory, if one is needed.
+	 * Create the outcome for a row that has been taken. If the directory holds a state
+	 * for the process, the outcome includes a checkpoint that clears it (see
+	 * {@link #settle}). If some nodes do not store the type, the checkpoint instead
+	 * writes the state of the row to the directory, where those nodes can read it.
 	 */
 	private TakeOutcome outcome(Activation activation, TakeRequest request, TakeResult result) {
 		StoredState state = result.state();
@@ -204,9 +211,10 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Replace the handover state in the directory before the instances start. Once a
-	 * newer state has been saved in the store, the next instance would mistake the state
-	 * in the directory for the newest.
+	 * Apply the checkpoints of the outcomes, which overwrite the states that the
+	 * directory holds for the processes. This must happen before the instances start and
+	 * save newer states in the store. Otherwise a later instance would mistake the old
+	 * state in the directory for the newest.
 	 */
 	private CompletionStage<List<TakeOutcome>> settle(List<TakeOutcome> replies) {
 		List<SlotOperation> operations = replies.stream()
@@ -222,9 +230,10 @@ final class StoreTaker {
 	}
 
 	/**
-	 * Reassign a process to this node, under an epoch that is higher than that of its
-	 * row, so that the row can be taken. Two sides of a network partition may do this
-	 * alternately; each then continues with the state that the other has saved.
+	 * Assign a process to this node again to get a new epoch, because its row can only be
+	 * taken with an epoch above the one in the row. During a network partition, both
+	 * sides may do this in turn. Each then continues with the state that the other has
+	 * saved.
 	 */
 	void reassign(Activation activation) {
 		String id = activation.spec().id();
@@ -265,10 +274,11 @@ final class StoreTaker {
 			@Nullable Throwable failure, SlotOperation.@Nullable Checkpoint settlement) {
 
 		/**
-		 * Return the outcome after the directory has replied to the update. If the same
-		 * assignment continues under a new epoch, the update is retried with that epoch.
-		 * If another assignment has replaced it, the process does not run here, and the
-		 * handover state remains for the new owner.
+		 * Return this outcome, updated with the directory's reply to the
+		 * {@code settlement} checkpoint. If the checkpoint was refused only because the
+		 * same assignment has a new epoch, the result carries a checkpoint to retry with
+		 * that epoch. If the process has been assigned anew, it must not run here, and
+		 * the state in the directory remains for the new owner.
 		 */
 		private TakeOutcome after(DirectoryClient.@Nullable RecordReply settled) {
 			SlotOperation.Checkpoint wanted = this.settlement;

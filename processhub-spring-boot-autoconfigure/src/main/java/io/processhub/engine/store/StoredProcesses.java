@@ -51,7 +51,7 @@ import io.processhub.time.Backoff;
 public final class StoredProcesses {
 
 	/**
-	 * How many processes are taken in one transaction.
+	 * The maximum number of rows that this node takes ownership of in one transaction.
 	 */
 	public static final int BATCH = 500;
 
@@ -120,8 +120,9 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Take ownership of the rows of those activations whose type is stored, so that no
-	 * other node can save their state any more.
+	 * Take ownership of the rows of processes that are about to start, so that no other
+	 * node can save their state any more. Processes whose type is not persisted in the
+	 * store are passed through unchanged.
 	 * @return completes with the activations that can be started and the failures, once
 	 * the store has responded
 	 */
@@ -191,8 +192,9 @@ public final class StoredProcesses {
 			unwanted(activation, taken);
 		}
 		else if (inDoubt.contains(activation.spec().id())) {
-			// A commit of the previous instance may still take effect. Proceed as if
-			// another node owned the row, so that it is taken again under a higher epoch
+			// A commit of the previous instance may still take effect under the current
+			// epoch. Pass a null state, as if another node owned the row, so that the row
+			// is taken again under a higher epoch, which fences that commit out
 			taken(activation, new TakeResult(result.epoch(), result.removed(), null), taken);
 		}
 		else {
@@ -258,8 +260,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Add a tombstone for a process whose row shows that it was stopped without this node
-	 * noticing.
+	 * Add a tombstone to the directory and the registry for a process that the store
+	 * reports as removed. This node has missed the stop of that process.
 	 */
 	private void addTombstone(String id, long incarnation) {
 		this.directory.change(List.of(new SlotOperation.MarkRemoved(id, incarnation)))
@@ -287,8 +289,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Create the rows of processes that have just been assigned to another node, in case
-	 * that node was lost before it created them.
+	 * Create the rows of new processes that have just been assigned to another node. That
+	 * node normally creates them itself, but may be lost before it does.
 	 * @return completes when the rows exist
 	 */
 	public CompletionStage<Void> add(Collection<ProcessRecord> processes) {
@@ -329,7 +331,8 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Remove the row of a process that has ended on a node that may not store its type.
+	 * Remove the row of a process that has ended while some nodes do not persist its type
+	 * in the store. If the process ran on such a node, that node has left the row behind.
 	 * @param process the record of the process, with the revision of its removal
 	 */
 	public void endedElsewhere(ProcessRecord process) {

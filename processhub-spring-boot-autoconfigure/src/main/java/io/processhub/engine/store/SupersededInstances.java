@@ -29,11 +29,14 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Backoff;
 
 /**
- * Stops the instances on this node whose rows another node has taken. That happens during
- * a network partition in a hub that requires no quorum, and goes unnoticed if the other
- * node ends before it has rejoined. A superseded instance can neither save its state nor
- * confirm its ownership. Until it tries, however, it would serve {@code readOnly} calls
- * from stale state and miss the reminders that the other node has saved.
+ * Stops <em>superseded</em> instances: those on this node whose row in the store now
+ * belongs to another node. In a hub without a quorum, a node on the other side of a
+ * network partition can take a row. If that node ends before the partition heals, this
+ * node is never notified.
+ * <p>
+ * A superseded instance would find out at its next save or ownership check, both of which
+ * fail. Until then, it would serve {@code readOnly} calls from stale state and miss the
+ * reminders that the other node has saved.
  */
 public final class SupersededInstances {
 
@@ -80,8 +83,9 @@ public final class SupersededInstances {
 	}
 
 	/**
-	 * Check a process whose assignment continues under a higher epoch, which means that
-	 * another side of a partition has assigned it, too.
+	 * Check the row of a process on this node if its epoch has risen while its assignment
+	 * has stayed the same. That means that the other side of a network partition has also
+	 * assigned the process, and may have taken the row.
 	 * @param before the former record of the process
 	 * @param after its present record
 	 */

@@ -13,13 +13,14 @@ import io.processhub.directory.SlotOperation;
 import io.processhub.engine.records.DirectoryClient;
 
 /**
- * Marks the tombstones of starts that have timed out, to distinguish them from those of
- * stopped processes. The row of a stopped process is deleted. A timed-out start, however,
- * may have taken over an existing row whose acknowledged state must be kept: an orphaned
- * row, or that of a process on the other side of a network partition.
+ * Marks a tombstone in the directory as the result of a start that has timed out, rather
+ * than of a stop. The row of a stopped process is deleted. A timed-out start, however,
+ * may have taken an existing row whose state must be kept: an orphaned row, or the row of
+ * a process on the other side of a network partition.
  * <p>
- * The marker is a second tombstone, for the bitwise complement of the incarnation. Nodes
- * of all releases can store it, and it expires together with the first one.
+ * The marker is a second tombstone for the same process id, whose incarnation number is
+ * the bitwise complement of the real one. Because it is an ordinary tombstone, nodes of
+ * all releases can store it, and it expires together with the first one.
  */
 final class TimedOutStarts {
 

@@ -32,9 +32,12 @@ import io.processhub.supervisor.definition.ProcessType;
  * has expired.
  * <p>
  * Normally the row is removed. In two cases it is marked as passivated instead, and keeps
- * its state for the next start: if the process may be passivated when idle, or if the row
- * has a state and the tombstone is that of a {@linkplain TimedOutStarts start that has
- * timed out}.
+ * its state for the next start:
+ * <ul>
+ * <li>The process may be passivated when idle.</li>
+ * <li>The row has a state, and the tombstone comes from a {@linkplain TimedOutStarts
+ * start that has timed out}.</li>
+ * </ul>
  */
 final class TombstonedRows {
 

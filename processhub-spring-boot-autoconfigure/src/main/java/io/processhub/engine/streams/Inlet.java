@@ -78,8 +78,9 @@ final class Inlet implements BufferedSubscription.Source {
 	}
 
 	/**
-	 * Call the streaming method if the subscription is disconnected, unless more than a
-	 * window of items is still queued for the subscriber.
+	 * Call the streaming method to open the stream, if the subscription is disconnected.
+	 * Does nothing while more items from the previous stream are queued for the
+	 * subscriber than the window allows in flight.
 	 */
 	void connect() {
 		long call;
@@ -172,10 +173,11 @@ final class Inlet implements BufferedSubscription.Source {
 	}
 
 	/**
-	 * Grant credit to the node of the process, which allows it to send as many further
-	 * items as fit into the window.
-	 * @param heartbeat whether this is a heartbeat, which is sent even if the credit has
-	 * barely changed, and asks for the number of items sent so far
+	 * Grant credit to the node of the process, which means raising the total number of
+	 * items that it may send. The new limit fills up the window. It is only sent if it
+	 * has grown by at least half a window.
+	 * @param heartbeat whether this is a heartbeat, which is sent in any case and asks
+	 * for the number of items sent so far
 	 */
 	void demand(boolean heartbeat) {
 		String member;

@@ -104,7 +104,8 @@ public final class Inlets {
 	}
 
 	/**
-	 * Register a subscription under a new number for its next call.
+	 * Assign a new number to a subscription before it calls the streaming method, so that
+	 * late items from an earlier call no longer reach it.
 	 * @param before the previous number, which is unregistered
 	 */
 	long renumber(Inlet inlet, long before) {

@@ -11,16 +11,16 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers the items for one subscriber on the node of the process, followed by the end of
- * the stream. Items that depend on a state that has not been persisted yet are
- * <em>held</em> in a separate queue until they are released and become <em>ready</em> to
- * send. Not thread-safe.
+ * Buffers the items of one subscription on the node of the process, followed by the end
+ * marker ({@link StreamEnd}). There are two queues. An item is <em>held</em> while the
+ * process state that it depends on has not been persisted. It is then released to the
+ * <em>ready</em> queue, from which it is sent. Not thread-safe.
  */
 final class ItemBuffer {
 
 	/**
-	 * How many items may be held in addition to the capacity, so that a slow save of the
-	 * state does not fail the stream of a subscriber that keeps up.
+	 * How many items beyond the capacity may wait for the process state to be persisted,
+	 * so that a slow save does not fail the stream of a subscriber that keeps up.
 	 */
 	private static final int MAX_UNSAVED = 10_000;
 
@@ -45,8 +45,8 @@ final class ItemBuffer {
 	private long dropped;
 
 	/**
-	 * How many ready items are allowed in addition to the capacity, because a completed
-	 * save has released many held items at once.
+	 * How many items the ready queue may contain beyond its capacity. Needed because a
+	 * completed save releases all the items that have waited for it at once.
 	 */
 	private int burst;
 
@@ -64,7 +64,8 @@ final class ItemBuffer {
 	/**
 	 * Create a buffer.
 	 * @param latest whether a full buffer drops items instead of failing the stream
-	 * @param holding whether items are held until they are released
+	 * @param holding whether items wait for the process state to be persisted, which is
+	 * signalled by {@link #release}
 	 */
 	ItemBuffer(int capacity, boolean latest, boolean holding) {
 		this.capacity = capacity;
@@ -86,8 +87,9 @@ final class ItemBuffer {
 		boolean full = this.held.size() - (this.latest ? 0 : MAX_UNSAVED) >= this.capacity
 				&& !(item instanceof StreamEnd);
 		if (full && this.latest && this.heldTotal > this.marked) {
-			// Drop the newest held item instead of the oldest. Otherwise, with slow
-			// saves, every item would be dropped before it could be released
+			// No save covers the newest held item yet, so drop that one rather than the
+			// oldest. Otherwise, with slow saves, every item would be dropped before its
+			// save had completed
 			this.held.removeLast();
 			this.heldTotal--;
 			this.dropped++;
@@ -137,9 +139,10 @@ final class ItemBuffer {
 	}
 
 	/**
-	 * End the stream after the ready items, unless an end marker is already among them.
-	 * @param safe whether the held items are released before the end instead of being
-	 * dropped
+	 * End the stream after the items that are ready to send. Adds no second end marker if
+	 * the ready queue already has one.
+	 * @param safe whether the items that still wait for a save are sent too, instead of
+	 * being dropped
 	 */
 	void terminate(StreamEnd end, boolean safe) {
 		if (safe) {

@@ -163,9 +163,9 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	}
 
 	private void sourceEnds(StreamEnd end) {
-		// Ignore the end of the stream if a background process signals it while being
-		// stopped, because the process may continue on another node, and the stream with
-		// it
+		// A background process may end its publisher just because it is being stopped. Do
+		// not pass that on, because the process may continue on another node, where the
+		// subscriber reopens the stream
 		if (!this.instance.isLoopEnding()) {
 			add(end);
 		}
@@ -219,7 +219,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		}
 	}
 
-	// Callbacks from the process instance
+	// Callbacks from the process instance (InstanceStreams.Stream)
 
 	@Override
 	public synchronized Runnable mark() {
@@ -254,7 +254,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		flushSoon();
 	}
 
-	// Messages from the subscriber
+	// Credit, heartbeats and cancellation from the subscriber
 
 	/**
 	 * Update the total number of items that the subscriber has granted credit for.
@@ -297,8 +297,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		}
 		countDropped();
 		this.outlets.remove(this.key, this);
-		// Unregister the stream only inside the task, so that the instance still cancels
-		// the source if it ends before the task has run
+		// Keep the stream registered with the instance until the task has run. If the
+		// instance ends first, it then still cancels the source
 		this.instance.execute(() -> {
 			cancel();
 			this.instance.remove(this);
@@ -313,7 +313,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		this.outlets.dropped(dropped);
 	}
 
-	// Sending items to the subscriber
+	// Sending buffered items to the subscriber's node
 
 	private void flushSoon() {
 		synchronized (this) {

@@ -71,9 +71,9 @@ public final class Outlets {
 	}
 
 	/**
-	 * Handle a credit grant from a subscriber. If the grant is a heartbeat for a
-	 * subscription that is unknown here, send a response that makes the subscriber
-	 * resubscribe.
+	 * Handle a message in which a subscriber grants credit for more items. If it is a
+	 * heartbeat for a subscription that is unknown here, send a response that makes the
+	 * subscriber resubscribe.
 	 */
 	public void demanded(String member, Frame frame) {
 		long limit = frame.body().readLong();

@@ -59,8 +59,9 @@ public final class StreamCalls {
 		if (this.context.onDemand(request.processId()) == null) {
 			return ifRunning(request, call);
 		}
-		// Refresh the registry first. With a stale record, the call would go to the
-		// previous node of the process, which would start it on demand
+		// Refresh the registry first, through isActive(). With a stale record, the call
+		// would go to the previous node of the process, which would start the process on
+		// demand even if it was stopped
 		return isActive(request).thenComposeAsync((active) -> ifRunning(request, call), this.executor)
 			.exceptionallyCompose((failure) -> isGone(request, FailureCode.unwrap(failure))
 					? ifPassivated(request, call, failure) : CompletableFuture.failedStage(failure));

@@ -117,18 +117,20 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	}
 
 	/**
-	 * Return a new token that identifies a request to the directory.
-	 * @return a random odd number, and therefore never 0
+	 * Return a new random token that identifies a request to the directory.
+	 * @return an odd number, and therefore never 0. Even numbers are reserved for
+	 * {@link #activationToken()}
 	 */
 	public long token() {
 		return this.random.nextLong() | 1;
 	}
 
 	/**
-	 * Return a new token for a request that activates passivated processes whose
-	 * reminders are due. A node that takes over such a process recognizes from the token
-	 * that the process was passivated.
-	 * @return a random even number other than 0; all other tokens are odd
+	 * Return a new token for a directory request that activates passivated processes
+	 * whose reminders are due. The token is even, unlike all others. After a failover,
+	 * the new node of such a process can therefore tell that it was activated rather than
+	 * newly started.
+	 * @return a random even number other than 0
 	 */
 	public long activationToken() {
 		return (this.random.nextLong() | 2) & ~1L;

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import io.processhub.time.Backoff;
 
 /**
- * Triggers the two background tasks of reconciliation on demand: rounds, which take over,
- * migrate and replicate processes, and sweeps, which look for missing and stray
- * instances.
+ * Triggers the two background tasks of reconciliation. A <em>round</em> takes over,
+ * migrates and replicates processes. A <em>sweep</em> looks for processes without an
+ * instance, and for instances without an assignment.
  */
 public final class ReconcileTrigger {
 

@@ -118,8 +118,9 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return how many candidate nodes to request from the placement. All targets are
-	 * needed if some of them may be unable to run the process.
+	 * Return how many candidate nodes to request from the placement. One per instance is
+	 * enough if every node can run the process. Otherwise all nodes that accept processes
+	 * are requested, because some candidates may be filtered out.
 	 */
 	private int candidateCount(StoredSpec spec) {
 		return (this.types.isEmpty() && spec.labels().isEmpty() && !this.topology.isAnyWithoutStore()) ? this.replicas
@@ -186,8 +187,8 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
-	 * Return whether all nodes that have a process type are known to passivate its
-	 * processes and to activate them for the same id pattern.
+	 * Return whether all nodes that have a process type are known to passivate its idle
+	 * processes, and to use the same on-demand id pattern to activate them.
 	 */
 	public boolean passivates(String type) {
 		return this.sharedSettings.passivates(type);

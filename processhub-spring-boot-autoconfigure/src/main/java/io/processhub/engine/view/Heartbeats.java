@@ -16,12 +16,13 @@ import io.processhub.engine.protocol.Requests;
 
 /**
  * Detects members from which nothing has been received for longer than the cluster's
- * heartbeat timeout. The cluster library may take much longer to remove such members,
- * because a node that has lost contact with several members first asks each of them to
- * accept it as the new master.
+ * heartbeat timeout. Hazelcast may take much longer to remove such members, because a
+ * node that has lost contact with several members first asks each of them to accept it as
+ * the new master.
  * <p>
- * Silence is measured in heartbeats sent by this node rather than in elapsed time, so a
- * node that was paused does not wrongly suspect the others. This class is thread-safe.
+ * The timeout is measured in heartbeats sent by this node rather than in elapsed time, so
+ * a node whose JVM was paused does not wrongly suspect the others. This class is
+ * thread-safe.
  */
 public final class Heartbeats {
 
@@ -55,8 +56,9 @@ public final class Heartbeats {
 	private int count;
 
 	public Heartbeats(Membership membership, Requests requests) {
-		// Add one so that a full timeout always passes: the first heartbeat that is
-		// counted may be sent immediately after the member's last message has arrived
+		// Convert the timeout to a number of heartbeats. Add one, because the first
+		// counted heartbeat may be sent right after the member's last message has
+		// arrived, which would shorten the timeout by one interval
 		this.limit = (int) (membership.heartbeatTimeout().toNanos() / membership.heartbeatInterval().toNanos()) + 1;
 		this.requests = requests;
 	}

@@ -23,7 +23,7 @@ final class MissingQuorumWarning {
 	private static final Log logger = LogFactory.getLog(MissingQuorumWarning.class);
 
 	/**
-	 * The number of nodes from which the warning is logged. With fewer nodes, a quorum
+	 * The minimum cluster size at which the warning is logged. With fewer nodes, a quorum
 	 * would not survive the loss of a single node.
 	 */
 	private static final int MIN_NODES = 3;

@@ -84,7 +84,8 @@ public final class Nodes {
 	private final AnnouncementRoundRobin roundRobin = new AnnouncementRoundRobin();
 
 	/**
-	 * The time at which each unknown member was first asked for its announcement.
+	 * The time at which this node first asked each new member for its announcement, by
+	 * member id.
 	 */
 	private final Map<String, Long> asked = new HashMap<>();
 
@@ -233,7 +234,7 @@ public final class Nodes {
 	}
 
 	/**
-	 * Stop accepting processes, as long as another node accepts them.
+	 * Stop accepting processes. This node accepts them again if no other node does.
 	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> stepAside() {
@@ -241,8 +242,8 @@ public final class Nodes {
 	}
 
 	/**
-	 * Stop accepting processes at the request of a user, as long as another node accepts
-	 * them.
+	 * Stop accepting processes at the request of a user. This node accepts them again if
+	 * no other node does.
 	 * @return see {@link #announce()}
 	 */
 	public CompletableFuture<Boolean> drain() {
@@ -357,8 +358,9 @@ public final class Nodes {
 	public CompletableFuture<Boolean> resetAfterMerge() {
 		synchronized (this) {
 			this.departed.clear();
-			// Reset the counts of unanswered announcements, except for the members that
-			// are assumed not to run the hub, because the merge does not change that
+			// Reset the counts of unanswered announcements. Keep those that have reached
+			// MAX_UNANSWERED: these members are assumed not to run the hub, and a healed
+			// partition does not change that
 			this.silent.values().removeIf((silence) -> silence < MAX_UNANSWERED);
 			this.quorum.clearLost();
 		}
@@ -375,8 +377,9 @@ public final class Nodes {
 
 	/**
 	 * Apply the announcement of a member, unless it is outdated.
-	 * @param basis the record that was known when the member was asked, if the
-	 * announcement is a reply. The reply supersedes that record regardless of its version
+	 * @param basis if the announcement replies to a request from this node, the member's
+	 * record at the time of that request; otherwise {@code null}. If that record is still
+	 * the current one, the reply replaces it regardless of the versions
 	 */
 	private void learn(String member, Announcement announcement, @Nullable NodeRecord basis) {
 		NodeRecord record = announcement.record();
@@ -526,9 +529,9 @@ public final class Nodes {
 			after = calculateCluster(members, before);
 			needed = this.steppedAside && after.view().targets().isEmpty();
 			if (needed) {
-				// No other node accepts processes, so this node accepts them again. It
-				// does not step aside again later, because two stopping nodes would
-				// otherwise hand their processes back and forth forever
+				// No other node accepts processes, so return to UP and accept them again.
+				// Do not go back to LEAVING later, because two stopping nodes would then
+				// hand their processes back and forth forever
 				this.steppedAside = false;
 				this.drained = false;
 				this.self = this.self.with(Status.UP);
@@ -579,8 +582,8 @@ public final class Nodes {
 			.map(Map.Entry::getValue)
 			.toList();
 		Cluster cluster = this.views.calculate(this.self, current, unknown.isEmpty(), before);
-		// Keep the previous result if this node has stopped, because it does no more work
-		// and would no longer count itself towards the quorum
+		// Once this node is DOWN, keep its last quorum flag. It runs no more processes,
+		// and a new calculation would no longer count the node itself
 		boolean quorum = (this.self.status() == Status.DOWN) ? before.quorum() : this.quorum.hasQuorum(cluster.view(),
 				cluster.foreign().values(), silent,
 				before.quorum() ? unknown.stream().filter((member) -> isExpected(member.id())).toList() : List.of());
@@ -588,8 +591,9 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return whether a member has joined or returned so recently that its announcement is
-	 * still expected. After that time, it no longer counts towards the quorum.
+	 * Return whether a member has joined or returned less than
+	 * {@code announcementTimeout} ago. For that long, it counts towards the quorum
+	 * although it has not announced itself yet.
 	 */
 	private boolean isExpected(String member) {
 		return this.scheduler.nanoTime() - this.asked.getOrDefault(member, 0L) < this.announcementTimeout.toNanos();

@@ -24,8 +24,9 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Decides whether this side of a network partition may work, based on the size of the
- * cluster and the nodes that it has lost. Nodes exchange this history with every
+ * Decides whether this node's side of a network partition has a quorum, and may therefore
+ * run processes. The decision is based on a <em>history</em>: the largest size of the
+ * cluster, and the nodes that have been lost. Nodes exchange this history with every
  * announcement.
  * <p>
  * Lost nodes are tracked by name, because a restarted node keeps its name. Several nodes
@@ -111,16 +112,17 @@ final class Quorum {
 	}
 
 	/**
-	 * Return the number of nodes that are required for a quorum. Unresponsive nodes need
-	 * no adjustment here: they are still in the view, so the sum of present and lost
-	 * nodes is the same.
+	 * Return the number of nodes that are required for a quorum. Unlike in
+	 * {@code hasQuorum}, unresponsive nodes are counted as present rather than lost,
+	 * which does not change the total of present and lost nodes.
 	 */
 	int required(HubView view) {
 		return this.strategy.requiredNodes(view, new ClusterHistory(this.largest, this.lost.size()));
 	}
 
 	/**
-	 * Record the nodes that are present.
+	 * Record the nodes that are present: update the largest cluster size, and stop
+	 * counting nodes with these names as lost.
 	 */
 	void seen(Collection<HubNode> nodes) {
 		this.largest = Math.max(this.largest, nodes.size());
@@ -208,8 +210,9 @@ final class Quorum {
 	}
 
 	/**
-	 * Return the history to send to other nodes. Without a quorum, all losses are
-	 * reported as new, so that a node that joins this side does not expire them.
+	 * Return the history to send to other nodes. Without a quorum, each lost node is
+	 * reported with an age of 0, so that a node that joins this side does not forget the
+	 * loss as expired.
 	 * @param now the time on the monotonic clock
 	 * @param quorum whether this side has a quorum
 	 */

@@ -14,9 +14,9 @@ import io.processhub.engine.protocol.Protocol;
 /**
  * The process types whose state the nodes of a view replicate among themselves.
  *
- * @param isUsed whether state replication is in use. This becomes true when any node
- * replicates a type, and false when a node is too old to take part or processes have
- * several instances
+ * @param isUsed whether state replication is in use. It stays in use once any node has
+ * replicated a type. It is off while a node runs a release that cannot replicate, or
+ * while processes have several instances
  * @param offered the types that at least one node replicates
  * @param excluded the types that at least one node has but does not replicate
  */

@@ -85,10 +85,10 @@ public record SharedSettings(Map<String, String> settings) {
 	}
 
 	/**
-	 * Return the settings that this node has in common with another node.
+	 * Return the settings that have the same value here and on another node. A setting
+	 * for a process type that the other node does not have is kept too.
 	 * @param other the settings of the other node
-	 * @param types the process types of the other node; settings for types that it does
-	 * not have are kept
+	 * @param types the process types of the other node
 	 */
 	SharedSettings common(SharedSettings other, Set<String> types) {
 		if (this.settings.equals(other.settings)) {

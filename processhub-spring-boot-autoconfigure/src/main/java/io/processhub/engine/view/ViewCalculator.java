@@ -59,8 +59,8 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			}
 			nodes.add(record.node());
 			traits.put(record.node().id(), record.traits());
-			// Compare the types of all nodes, not only of the targets, because a leaving
-			// node may have processes that the other nodes cannot run
+			// Include the nodes that accept no processes in the comparison of types,
+			// because a leaving node may still run processes that no other node can run
 			kinds.add(record.types());
 			protocol = Math.min(protocol, record.protocol());
 			common = common.common(record.sharedSettings(), record.types());
@@ -70,16 +70,18 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			}
 		}
 		if (targets.isEmpty()) {
-			// Use the nodes with different placement settings as targets. They may
-			// migrate the processes again, but that is better than having no target
+			// No node that is UP has this node's placement settings, so fall back to
+			// those with different settings. They may migrate the processes again, but
+			// that is better than having no node for them
 			records.values().stream().filter((record) -> record.status() == Status.UP).forEach((record) -> {
 				targets.add(record.node());
 				types.put(record.node().id(), record.types());
 			});
 		}
 		if (protocol < Protocol.STORE_FAILOVER) {
-			// Treat all nodes as able to reach the store. Older nodes do not know about
-			// store failover and would migrate the processes back to the affected node
+			// Some node runs a release without store failover, and would migrate
+			// processes back to a node that cannot reach the store. So treat all nodes as
+			// able to reach it
 			traits.replaceAll((node, each) -> each.withTypesWithoutStore(List.of()));
 		}
 		HubView last = before.view();

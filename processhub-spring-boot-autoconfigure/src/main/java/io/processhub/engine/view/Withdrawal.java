@@ -58,8 +58,9 @@ final class Withdrawal {
 	}
 
 	/**
-	 * Withdraw if unresponsive nodes have kept this node without a quorum for the grace
-	 * period. Called at each heartbeat, by one thread at a time.
+	 * Leave and rejoin the cluster if this node has been without a quorum for the grace
+	 * period while other nodes were unresponsive. Called at each heartbeat, by one thread
+	 * at a time.
 	 */
 	void beat(Cluster cluster) {
 		this.rejoined &= !cluster.quorum();
