@@ -14,12 +14,14 @@ import io.processhub.directory.SlotReply;
 
 /**
  * Access to the directory of a hub, which records which process should run on which node.
- * The directory is divided into slots, and each slot has backups on other members. Each
- * command is applied atomically to its slot. A change is acknowledged once the backups
- * have applied it, or have failed to reply in time.
+ * The directory is divided into slots (shards), and each slot has backups on other
+ * members. Each command is applied atomically to its slot. A change is acknowledged once
+ * the backups have applied it, or have failed to reply in time.
  * <p>
- * A change carries the member id that its sender had when it loaded the directory. It is
- * rejected if that id is not a member of the cluster in which the change arrives.
+ * Each change carries the member id that its sender had when it loaded the directory. If
+ * the receiving cluster has no member with that id, the change is rejected, because it
+ * was prepared on the other side of a network partition.
+ * <p>
  * Implementations are thread-safe and never block. The returned stages may complete on
  * any thread.
  */
@@ -35,8 +37,9 @@ public interface Directory {
 	CompletionStage<Map<Integer, SlotReply>> execute(Map<Integer, SlotCommand> commands);
 
 	/**
-	 * Execute changes as {@link #execute} does, but fail unless every backup that the
-	 * cluster can provide has confirmed them.
+	 * Execute changes as {@link #execute} does, but fail unless all backups have
+	 * confirmed them. A cluster with too few members for the configured backup count
+	 * needs only the backups that it can have.
 	 * @param commands the commands by slot
 	 * @return the replies by slot; after a failure, the slots may have been changed
 	 */
@@ -45,8 +48,9 @@ public interface Directory {
 	}
 
 	/**
-	 * Return whether every slot currently has all its backups, so that it survives the
-	 * loss of any member.
+	 * Return whether every slot has its configured backups, as far as the cluster size
+	 * allows. With at least one backup, the directory then survives the loss of any one
+	 * member.
 	 */
 	CompletionStage<Boolean> isSafe();
 
@@ -74,7 +78,8 @@ public interface Directory {
 
 	/**
 	 * Return a short description of the directory settings that should be equal on all
-	 * members. The description is shown to the user.
+	 * members, such as "backup count 1". Nodes compare their descriptions, and show them
+	 * to the user if they differ.
 	 */
 	default String signature() {
 		return "";

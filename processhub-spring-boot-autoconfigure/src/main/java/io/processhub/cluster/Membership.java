@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hub's view of the members of the cluster. Not every member runs the hub, and the hub
- * itself determines which members do. Implementations are thread-safe and never block.
+ * A hub's view of the members of the cluster. The members include those on which the hub
+ * is not running, so callers must find out themselves which members run it.
+ * Implementations are thread-safe and never block.
  */
 public interface Membership {
 
@@ -28,9 +29,9 @@ public interface Membership {
 	List<String> members();
 
 	/**
-	 * Return whether a member has reported that it does not run the hub. The report is
-	 * reset by the next message from that member, because a member sends messages as soon
-	 * as the hub starts on it.
+	 * Return whether a member has reported that the hub is not running on it. The report
+	 * is forgotten when the next message from that member arrives, which happens as soon
+	 * as the hub starts there.
 	 * @return {@code false} if the member runs the hub, or if that is not known
 	 */
 	default boolean lacksHub(String member) {

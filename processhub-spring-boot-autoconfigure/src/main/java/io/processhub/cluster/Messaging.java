@@ -8,8 +8,8 @@ package io.processhub.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages to the same hub on other members, and receives messages from them.
- * Implementations are thread-safe and never block.
+ * Exchanges messages between a hub and its counterparts on other members, which are the
+ * hubs with the same id. Implementations are thread-safe and never block.
  */
 public interface Messaging {
 
@@ -40,9 +40,10 @@ public interface Messaging {
 		/**
 		 * Handle a message. Must not block or throw an exception.
 		 * @param member the sender
-		 * @param replying a callback to run on this thread, before this method returns,
-		 * if a reply is about to be sent. The transport can then batch that reply with
-		 * others. Is {@code null} if the transport cannot do so
+		 * @param replying a callback with which the handler announces that it is about to
+		 * send a reply, so that the transport can wait briefly and batch that reply with
+		 * others. The handler must run it on this thread, before this method returns. Is
+		 * {@code null} if the transport does not batch replies this way
 		 */
 		void receive(String member, Lane lane, byte[] message, @Nullable Runnable replying);
 

@@ -41,8 +41,9 @@ public interface PayloadCodec {
 	@Nullable Object decode(byte[] bytes);
 
 	/**
-	 * Check in advance whether values of a declared type can be serialized. The check
-	 * passes if the result depends on the run-time class, as it does for interfaces.
+	 * Check in advance whether values of a declared type can be serialized. A type is
+	 * accepted if that depends on the run-time class of each value, as it does for an
+	 * interface.
 	 * @throws ValueRefusedException if all values of the type would be refused
 	 */
 	default void check(Type type) {
@@ -59,9 +60,9 @@ public interface PayloadCodec {
 	}
 
 	/**
-	 * Return a codec that can also serialize the clients and references of a hub's
-	 * processes.
-	 * @param handles the converter for clients and references
+	 * Return a codec that can also serialize process handles: the client proxies and
+	 * {@code ProcessReference} objects that point to the processes of a hub.
+	 * @param handles the converter for client proxies and references
 	 * @return the codec, which may be this one
 	 */
 	default PayloadCodec withHandles(ProcessHandles handles) {

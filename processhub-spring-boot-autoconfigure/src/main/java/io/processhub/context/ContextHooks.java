@@ -17,10 +17,10 @@ import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 
 /**
- * Registers hook handlers on behalf of one application context. This matters for a child
- * context that uses the hubs of its parent: its handlers are cancelled when it closes,
- * and its context id is appended to the handler ids, because the parent may define beans
- * with the same names.
+ * Registers hook handlers on behalf of one application context. A child context that uses
+ * the hubs of its parent needs two extra steps. Its context id is appended to the handler
+ * ids, because the parent may define beans with the same names. Its handlers are also
+ * cancelled when it closes, because the hubs outlive it.
  */
 final class ContextHooks {
 

@@ -97,8 +97,8 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 		this.receiver = new GuardedReceiver(this.warnings);
 		this.control = new StripedExecutor(settings.control());
 		this.fallbackRegistration = fallback.receive(this::receiveFromFallback);
-		// Clean up asynchronously, because the notifying thread may be in the middle of
-		// sending to one of the peers
+		// Remove the peers of departed members asynchronously, because the thread that
+		// notifies this listener may be in the middle of sending to such a peer
 		this.membershipRegistration = membership.listen(() -> schedule(Duration.ZERO, this::removeDepartedPeers));
 		this.links = settings.links().open(hub, contacts, new Listener());
 	}
@@ -155,7 +155,8 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Pass a message with a sequence number to the registered handler.
+	 * Pass a message that has arrived in sequence to the registered handler. Coordination
+	 * messages are handled on an executor, because their handlers may block.
 	 */
 	void deliver(String member, Packet packet) {
 		if (packet.lane() != Lane.CONTROL) {
@@ -169,14 +170,15 @@ public final class DirectMessaging implements Messaging, AutoCloseable {
 	}
 
 	/**
-	 * Return whether no outgoing message is waiting, either for its acknowledgement or in
-	 * a {@link OutboundLane#held held} lane.
+	 * Return whether all outgoing messages are done: none awaits an acknowledgement, and
+	 * none is {@link OutboundLane#held held back} behind earlier messages in the fallback
+	 * transport.
 	 */
 	public boolean isIdle() {
 		return this.peers.values().stream().allMatch(Peer::isIdle);
 	}
 
-	// Accessors for Peer
+	// Package-private methods through which each Peer uses the shared services
 
 	long incarnation() {
 		return this.incarnation;

@@ -13,9 +13,10 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * A group of packets that is sent through the fallback transport. The frame carries the
- * incarnation ids of both hubs, because a hub that has restarted on the same member must
- * not accept packets that were meant for its predecessor.
+ * A group of packets that is sent through the fallback transport (the cluster library). A
+ * hub gets a new random incarnation id each time it starts. The frame carries the ids of
+ * both hubs, so that a restarted hub does not accept packets that were sent to it before
+ * the restart.
  *
  * @param from the incarnation id of the sending hub
  * @param to the incarnation id of the receiving hub

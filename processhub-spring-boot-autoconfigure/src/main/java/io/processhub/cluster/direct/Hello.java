@@ -9,7 +9,9 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The first packet that each hub sends on a new connection.
+ * The first packet that each hub sends on a new connection. It contains incarnation ids,
+ * which change whenever a hub restarts, so that both hubs can decide whether to resume
+ * their previous sequence numbers.
  *
  * @param incarnation the incarnation id of the sending hub
  * @param peerIncarnation the incarnation id that the sender last saw for the receiving

@@ -33,8 +33,8 @@ final class InboundSequencer {
 	private volatile long received;
 
 	/**
-	 * Whether the first sequence number is still unknown. Messages are dropped until it
-	 * is known.
+	 * Whether the other member has yet to announce the sequence number of its first
+	 * message. Messages are dropped until it has done so.
 	 */
 	private boolean firstSequenceUnknown = true;
 
@@ -50,7 +50,8 @@ final class InboundSequencer {
 	}
 
 	/**
-	 * Reset the state, because the other member starts a new sequence.
+	 * Forget the received sequence numbers and the out-of-order messages, because the
+	 * other member starts a new sequence.
 	 */
 	synchronized void reset() {
 		this.outOfOrder.clear();

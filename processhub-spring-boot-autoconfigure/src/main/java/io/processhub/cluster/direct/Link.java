@@ -6,8 +6,9 @@
 package io.processhub.cluster.direct;
 
 /**
- * A connection to the same hub on another member. Packets arrive in the order in which
- * they were written. Packets that are in flight when the connection breaks are lost.
+ * A connection between a hub and its counterpart on another member. Packets arrive in the
+ * order in which they were written. Packets that are in flight when the connection breaks
+ * are lost.
  */
 public interface Link {
 

@@ -25,15 +25,17 @@ final class OutboundLane {
 	final Lane lane;
 
 	/**
-	 * The number of threads that are about to send a message without a sequence number
-	 * through the fallback.
+	 * The number of threads that are passing a message without a sequence number to the
+	 * fallback transport right now. The held messages are not released until this is 0,
+	 * so that they cannot overtake such a message.
 	 */
 	final AtomicInteger senders = new AtomicInteger();
 
 	volatile Mode mode = Mode.UNSEQUENCED;
 
 	/**
-	 * The messages that are held until the earlier messages without sequence numbers have
+	 * The messages that must not be sent yet. They would overtake earlier messages that
+	 * were sent through the fallback transport, without sequence numbers, and have not
 	 * been delivered.
 	 */
 	final Deque<Packet> held = new ArrayDeque<>();
@@ -54,8 +56,9 @@ final class OutboundLane {
 	}
 
 	/**
-	 * Return whether another message can be queued. The memory budget does not apply to
-	 * coordination messages.
+	 * Return whether a message of the given size can be queued within the limits of this
+	 * lane and the memory budget of the node. The {@code CONTROL} lane is exempt from the
+	 * memory budget.
 	 */
 	boolean hasCapacityFor(int size) {
 		return this.messages < MAX_MESSAGES && this.bytes < MAX_BYTES
@@ -63,7 +66,8 @@ final class OutboundLane {
 	}
 
 	/**
-	 * Hold the messages of this lane until the fallback has delivered the earlier ones.
+	 * Start holding back new messages, until the fallback transport has delivered the
+	 * earlier messages of this lane.
 	 */
 	void hold() {
 		this.mode = Mode.HELD;
@@ -71,8 +75,9 @@ final class OutboundLane {
 	}
 
 	/**
-	 * Record the backlog of the fallback transport, and return for how long that backlog
-	 * has not shrunk while this lane was held.
+	 * Return for how long the fallback transport has made no progress with the earlier
+	 * messages of this lane. A backlog that is smaller than in the previous call counts
+	 * as progress.
 	 * @param backlog the number of messages that the fallback has not delivered
 	 * @param now the monotonic clock, in nanoseconds
 	 * @return the time in nanoseconds
@@ -112,8 +117,9 @@ final class OutboundLane {
 		UNSEQUENCED,
 
 		/**
-		 * Messages are held, so that they do not overtake those that were sent without
-		 * sequence numbers.
+		 * A direct connection has been established, but new messages wait until the
+		 * fallback has delivered those that were sent in {@link #UNSEQUENCED} mode. This
+		 * preserves their order.
 		 */
 		HELD,
 

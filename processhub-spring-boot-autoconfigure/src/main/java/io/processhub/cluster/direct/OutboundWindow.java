@@ -89,7 +89,8 @@ final class OutboundWindow {
 	}
 
 	/**
-	 * Discard all unacknowledged messages. Held messages are kept.
+	 * Discard the messages that have been sent but not acknowledged. The messages that a
+	 * lane holds back have not been sent yet, and are kept.
 	 */
 	void clear() {
 		acknowledged(this.lastSequence);
@@ -113,9 +114,10 @@ final class OutboundWindow {
 	}
 
 	/**
-	 * Switch all lanes that have been sending without sequence numbers to
-	 * {@link Mode#HELD}, so that their new messages wait for the earlier ones.
-	 * @return whether any lane is held
+	 * Switch all lanes that have been sending through the fallback transport, without
+	 * sequence numbers, to {@link Mode#HELD}. Their new messages then wait until the
+	 * earlier ones have been delivered.
+	 * @return whether any lane is in that mode now
 	 */
 	boolean hold() {
 		boolean any = false;
@@ -129,14 +131,16 @@ final class OutboundWindow {
 	}
 
 	/**
-	 * Return the lanes that are held.
+	 * Return the lanes that hold back new messages until the fallback transport has
+	 * delivered their earlier ones.
 	 */
 	List<OutboundLane> held() {
 		return this.lanes.stream().filter((outbound) -> outbound.mode == Mode.HELD).toList();
 	}
 
 	/**
-	 * Remove the unacknowledged and held messages of all lanes.
+	 * Remove all pending messages: those that await an acknowledgement, and those that a
+	 * lane has held back and not sent yet.
 	 * @return the removed messages, in sending order for each lane
 	 */
 	List<Packet> takeAll() {

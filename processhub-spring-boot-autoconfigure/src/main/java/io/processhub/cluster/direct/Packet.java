@@ -101,7 +101,8 @@ public record Packet(Kind kind, Lane lane, long sequence, long received, int key
 		BYE,
 
 		/**
-		 * Rejects a fallback frame whose incarnation ids the sender does not recognize.
+		 * Rejects a {@code FallbackFrame} whose incarnation ids the rejecting hub does
+		 * not recognize, for example because one of the two hubs has restarted.
 		 */
 		UNKNOWN
 

@@ -17,28 +17,31 @@ import io.processhub.cluster.direct.Packet.Kind;
 import io.processhub.time.Backoff;
 
 /**
- * Manages the traffic with the same hub on one other member. Once a connection has been
- * established, messages get sequence numbers and are kept until they are acknowledged. If
- * the connection breaks, a new connection or the fallback transport can therefore resume
- * where it ended.
+ * Manages the messages between this hub and its counterpart on one other member. Once a
+ * direct connection has been established, messages get sequence numbers and are kept
+ * until they are acknowledged. If the connection breaks, they can therefore be
+ * retransmitted over a new connection, or through the fallback transport (the cluster
+ * library).
  */
 final class Peer {
 
 	/**
-	 * How often to check whether the messages without sequence numbers have been
-	 * delivered.
+	 * How often to check, after a connection has been established, whether the fallback
+	 * transport has delivered the earlier messages. New messages are held back until
+	 * then.
 	 */
 	private static final Duration HELD_POLL_INTERVAL = Duration.ofMillis(1);
 
 	/**
-	 * How long messages wait for a connection, or in a held lane without progress, before
-	 * they are sent through the fallback.
+	 * How long to wait before messages are sent through the fallback transport after all.
+	 * Applies to the wait for a new connection after one has broken, and to messages that
+	 * are held back while the backlog of the fallback does not shrink.
 	 */
 	private static final Duration FALLBACK_DELAY = Duration.ofMillis(200);
 
 	/**
-	 * How long this member delays its first connection attempt if the other member is the
-	 * preferred initiator, so that the two rarely connect at the same time.
+	 * How long the member whose name sorts last delays its first connection attempt, so
+	 * that the two members rarely connect to each other at the same time.
 	 */
 	private static final Duration INITIATOR_HEAD_START = Duration.ofMillis(300);
 
@@ -66,7 +69,8 @@ final class Peer {
 
 	/**
 	 * The incarnation id of the remote hub, which distinguishes it from hubs that ran on
-	 * that member before. Is 0 until a handshake completes, and after the session ends.
+	 * that member before. Is 0 until a handshake completes, and again after
+	 * {@link #endSession}.
 	 */
 	private long remoteIncarnation;
 
@@ -86,9 +90,9 @@ final class Peer {
 	private boolean peerClosed;
 
 	/**
-	 * The ordering key of the frames that are sent through the fallback. It is changed
-	 * when the fallback stalls, so that the retransmission does not queue behind a lost
-	 * batch with the old key.
+	 * The ordering key of the frames that are sent through the fallback transport. The
+	 * fallback delivers frames with the same key in order, so a lost frame blocks the
+	 * later ones. The key is therefore changed before a retransmission.
 	 */
 	private int fallbackKey;
 
@@ -120,7 +124,7 @@ final class Peer {
 		return this.messaging.local().compareTo(this.member) < 0;
 	}
 
-	// Outbound messages
+	// Sending and retransmitting messages
 
 	/**
 	 * Send a message.
@@ -228,8 +232,9 @@ final class Peer {
 	}
 
 	/**
-	 * Release the held lanes whose earlier messages without sequence numbers have been
-	 * delivered, and schedule another check for the remaining lanes.
+	 * Try to send the messages that lanes hold back until the fallback transport has
+	 * delivered their earlier messages. Schedules itself again while any lane is still
+	 * waiting.
 	 */
 	private void releaseHeldLanes() {
 		Link ready;
@@ -251,12 +256,15 @@ final class Peer {
 	}
 
 	/**
-	 * Send the messages of a held lane with sequence numbers, if the fallback has
-	 * delivered all earlier messages. If the backlog of the fallback has stopped
-	 * shrinking, send the held messages through the fallback instead, which also keeps
-	 * their order. Waiting longer is not safe: the backlog may contain a lost message,
-	 * and the fallback notices a loss so late that the other member would miss the
-	 * heartbeats among the held messages.
+	 * Try to send the messages that a lane holds back behind its earlier messages in the
+	 * fallback transport. If the fallback has delivered all of those, the held messages
+	 * get sequence numbers and are sent normally.
+	 * <p>
+	 * If the backlog of the fallback has not shrunk for {@link #FALLBACK_DELAY}, the held
+	 * messages are sent through the fallback too, which also keeps their order. The
+	 * backlog may contain a lost message, which the fallback notices only after seconds.
+	 * Waiting that long would make the other member miss the heartbeats among the held
+	 * messages.
 	 */
 	private void release(OutboundLane outbound) {
 		int backlog = this.messaging.fallback().backlog(this.member, outbound.lane);
@@ -299,7 +307,8 @@ final class Peer {
 	}
 
 	/**
-	 * Schedule a check for a stall, as long as any messages are unacknowledged.
+	 * Schedule a check that the outgoing messages still reach the other member, unless a
+	 * check is already scheduled or no messages are pending.
 	 */
 	private void scheduleStallCheck() {
 		if (!this.stallCheckScheduled && !this.peerClosed && !this.outgoing.isEmpty()) {
@@ -317,8 +326,9 @@ final class Peer {
 					silent = this.link;
 				}
 				else if (this.link == null && this.usingFallback && this.stalls.isFallbackStalled()) {
-					// A fallback that is still busy may only be slow, so limit the
-					// retransmission to one frame
+					// Retransmit all messages if the fallback has nothing left to
+					// deliver. Otherwise it may only be slow, so retransmit just one
+					// frame.
 					boolean idle = this.messaging.fallback().isIdle(this.member, Lane.REPLY);
 					this.fallbackKey++;
 					retransmit(idle ? Long.MAX_VALUE : MAX_FALLBACK_FRAME_BYTES);
@@ -347,7 +357,7 @@ final class Peer {
 		}
 	}
 
-	// Inbound messages
+	// Receiving and acknowledging messages
 
 	void received(Link from, Packet packet) {
 		Link linkToFlush = null;
@@ -365,7 +375,8 @@ final class Peer {
 				case MESSAGE, RECEIVED -> this.outgoing.acknowledged(packet.received());
 				case BYE -> endSession(false);
 				case UNKNOWN -> {
-					// Ignore it, because this kind is sent only through the fallback
+					// Ignore the packet, because UNKNOWN is only valid as the reply to a
+					// frame of the fallback transport
 				}
 			}
 		}
@@ -383,8 +394,8 @@ final class Peer {
 	void receivedFromFallback(FallbackFrame message) {
 		Link silent;
 		synchronized (this) {
-			// Abandon the connection if it is idle. It must be broken, because the other
-			// member uses the fallback only if it has no connection
+			// The other member uses the fallback only if it has no connection. So if
+			// nothing has arrived on our connection lately, it is broken: close it.
 			silent = this.stalls.isLinkIdle() ? this.link : null;
 		}
 		if (silent != null) {
@@ -393,9 +404,9 @@ final class Peer {
 		synchronized (this) {
 			if (message.isRefusal()) {
 				if (message.to() == this.messaging.incarnation() && !this.greeted && this.remoteIncarnation != 0) {
-					// Resend the unacknowledged messages only if the remote hub is still
-					// the same incarnation. If it has restarted, its predecessor may have
-					// received them
+					// The remote hub has refused our frame. If it has not restarted,
+					// resend the unacknowledged messages. After a restart, discard them,
+					// because they may have been delivered before it.
 					endSession(message.from() == this.remoteIncarnation);
 				}
 				return;
@@ -464,7 +475,7 @@ final class Peer {
 		}
 	}
 
-	// Connections
+	// Opening, replacing and closing the connection
 
 	void connect() {
 		synchronized (this) {
@@ -517,8 +528,8 @@ final class Peer {
 		}
 		else {
 			if (this.remoteIncarnation != 0 && hello.incarnation() != this.remoteIncarnation) {
-				// Discard the unacknowledged messages, because they were meant for the
-				// previous incarnation of the remote hub, which may have received them
+				// The remote hub has restarted. Discard the unacknowledged messages,
+				// because they may have been delivered before the restart.
 				this.outgoing.clear();
 			}
 			this.remoteIncarnation = hello.incarnation();
@@ -586,8 +597,8 @@ final class Peer {
 
 	/**
 	 * Forget the incarnation id and the sequence numbers of the remote hub, because that
-	 * hub has closed or no longer knows them. Until the next handshake, messages are sent
-	 * through the fallback without sequence numbers.
+	 * hub has closed or has refused a frame. Until the next handshake, messages are sent
+	 * through the fallback transport without sequence numbers.
 	 * @param resend whether to resend the unacknowledged messages. Must be {@code false}
 	 * if they may have been delivered
 	 */
@@ -605,7 +616,8 @@ final class Peer {
 	}
 
 	/**
-	 * Return whether no messages are unacknowledged or held.
+	 * Return whether no outgoing message awaits an acknowledgement or is still held back
+	 * in its lane.
 	 */
 	synchronized boolean isIdle() {
 		return this.outgoing.isEmpty();

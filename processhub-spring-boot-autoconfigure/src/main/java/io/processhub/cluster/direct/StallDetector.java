@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that unacknowledged messages do not reach a member. The two transports need
- * different evidence. A working connection loses nothing, so any packet that arrives on
- * it proves that it is alive. The fallback can lose a single batch and deliver the
- * following ones, so only an acknowledgement proves progress there. Not thread-safe.
+ * Detects that outgoing messages no longer reach a member. A direct connection counts as
+ * working if any packet arrives on it, because a working connection loses nothing. The
+ * fallback transport counts as working only if messages are acknowledged, because it can
+ * lose one batch and still deliver the following ones. Not thread-safe.
  */
 final class StallDetector {
 
@@ -31,10 +31,12 @@ final class StallDetector {
 	private long waitingSince;
 
 	/**
-	 * Create a new {@code StallDetector}.
+	 * Create a detector that reports a stall after half the heartbeat timeout, limited to
+	 * between one and three seconds. The hub's heartbeats can then switch to the fallback
+	 * transport before this node is declared dead.
 	 * @param clock the monotonic clock, in nanoseconds
-	 * @param heartbeatTimeout the timeout of the failure detection. The heartbeats of the
-	 * hub must switch to the fallback well before it expires
+	 * @param heartbeatTimeout the time without a heartbeat after which a member is
+	 * declared dead
 	 */
 	StallDetector(LongSupplier clock, Duration heartbeatTimeout) {
 		this.clock = clock;

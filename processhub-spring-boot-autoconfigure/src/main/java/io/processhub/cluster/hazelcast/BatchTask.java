@@ -33,8 +33,9 @@ public final class BatchTask implements Callable<byte[]>, DataSerializable, Haze
 	private static final RateLimitedLog warnings = new RateLimitedLog(logger, System::nanoTime);
 
 	/**
-	 * The result on a member that does not run the hub. It is encoded as an empty list of
-	 * replies, so that nodes of the first release can read it.
+	 * The result of the task if the hub is not running on the target member. It is
+	 * encoded as an empty list of replies, so that senders that run the first ProcessHub
+	 * release can read it.
 	 */
 	public static final byte[] NO_HUB = Batch.messagesToBytes(List.of());
 

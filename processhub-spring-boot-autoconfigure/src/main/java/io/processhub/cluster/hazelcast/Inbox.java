@@ -22,8 +22,9 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.wire.WireException;
 
 /**
- * Receives the incoming batches of a hub. Replies that are ready immediately are returned
- * as the result of the batch.
+ * Receives the batches of messages that other members send to a hub as Hazelcast executor
+ * tasks. Replies that are ready immediately are returned as the result of the task,
+ * instead of being sent separately.
  */
 public final class Inbox {
 
@@ -89,7 +90,8 @@ public final class Inbox {
 	}
 
 	/**
-	 * Add a reply to the result of a batch that is still being handled, if possible.
+	 * Try to return a reply as part of the result of an executor task. This is possible
+	 * only while a batch from the same member is being handled.
 	 * @param member the member that the reply is for
 	 * @return whether the reply was added; if not, the caller must send it
 	 */
@@ -103,7 +105,8 @@ public final class Inbox {
 	}
 
 	/**
-	 * Handle the replies that were returned as the result of a batch.
+	 * Handle the replies that another member has returned as the result of a
+	 * {@code BatchTask}.
 	 * @param member the member that sent them
 	 */
 	public void receiveReplies(String member, byte[] replies) {

@@ -111,11 +111,13 @@ public final class MapDirectory implements Directory {
 	}
 
 	/**
-	 * Return whether this member owns at least one partition, or cannot expect to own
-	 * any. This check is needed because right after a member has joined, Hazelcast
-	 * reports the cluster as safe although no migration has started yet. Any partition
-	 * counts, not only one that contains a slot, because some members of a large cluster
-	 * own no slots.
+	 * Return whether this member has received its first partition. Right after a member
+	 * has joined, Hazelcast reports the cluster as safe although no migration has started
+	 * yet, and this check covers that gap.
+	 * <p>
+	 * Any partition counts, because some members of a large cluster own none that
+	 * contains a directory slot. Also returns {@code true} if this member may never get a
+	 * partition: it is a lite member, or there are more members than partitions.
 	 */
 	private boolean hasShare() {
 		Set<Partition> partitions = this.partitionService.getPartitions();
@@ -161,9 +163,9 @@ public final class MapDirectory implements Directory {
 	}
 
 	/**
-	 * Collects the replies to the commands of one call. The replies arrive on Hazelcast
-	 * threads, which must not be blocked, so the last reply hands the remaining work over
-	 * to the executor.
+	 * Collects the replies to the commands of one {@code execute} call. The replies
+	 * arrive on Hazelcast threads, which must not be blocked. After the last reply, the
+	 * callback executor therefore decodes them and completes the result.
 	 */
 	private final class Execution implements Runnable {
 

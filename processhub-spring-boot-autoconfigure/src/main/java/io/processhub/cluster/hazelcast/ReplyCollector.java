@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Collects replies while the messages of an incoming batch are passed to their handler.
- * Replies that are ready immediately are returned as the result of the batch, which takes
- * half as long as sending them in a batch of their own.
+ * Collects replies while the messages of an incoming {@code BatchTask} are passed to
+ * their handler. Replies that are ready immediately are returned as the result of that
+ * task, which takes half as long as sending them in a task of their own.
  */
 final class ReplyCollector implements Runnable {
 
@@ -50,7 +50,8 @@ final class ReplyCollector implements Runnable {
 	}
 
 	/**
-	 * Add a reply to the result of the batch, if possible.
+	 * Add a reply to the result of the batch. The reply is not added if it is for another
+	 * member, comes too late, or the result has reached its size limit.
 	 * @param member the member that the reply is for
 	 * @return whether the reply was added
 	 */

@@ -17,8 +17,8 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The map value that holds a slot. The slot is modified in place, and is serialized only
- * when it is copied to another member.
+ * The value of a Hazelcast map entry, which holds one slot (shard) of the directory. The
+ * slot is modified in place, and is serialized only when it is copied to another member.
  */
 public final class SlotHolder implements DataSerializable {
 

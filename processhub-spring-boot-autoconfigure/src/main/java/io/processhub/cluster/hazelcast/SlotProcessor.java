@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.directory.SlotCommand;
 
 /**
- * An entry processor that executes a command on a slot. The owner of the slot rejects a
- * change that carries the id of a member outside its cluster, because such a change was
- * prepared on the other side of a network partition. Changes that the owner applies are
- * also applied to the backups.
+ * An entry processor that executes a command on a slot (shard) of the directory. Each
+ * change carries the member id of its sender. The owner of the slot rejects the change if
+ * that id is not in its cluster, because the change was then prepared on the other side
+ * of a network partition. Accepted changes are also applied to the backups.
  */
 public class SlotProcessor
 		implements EntryProcessor<Integer, SlotHolder, byte[]>, DataSerializable, HazelcastInstanceAware {

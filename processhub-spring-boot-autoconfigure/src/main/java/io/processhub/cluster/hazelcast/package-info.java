@@ -7,8 +7,9 @@
  * The Hazelcast implementation of the cluster interfaces. Only this package and its
  * subpackages depend on Hazelcast.
  * <p>
- * This package contains the directory and the classes that Hazelcast sends between
- * members by name, which therefore cannot move. The subpackages build on it, and
+ * This package contains the directory, and the classes whose objects Hazelcast sends
+ * between members. Their names are part of the wire format, so they must not be renamed
+ * or moved to another package. The subpackages build on this package, and
  * {@code bootstrap} assembles them.
  * <p>
  * <b>Members without ProcessHub</b> on their class path cannot apply changes to the part

@@ -63,7 +63,8 @@ final class LinkWriter {
 	private final Queue<Packet> waiting = new ConcurrentLinkedQueue<>();
 
 	/**
-	 * Whether a thread is currently the writer. Initially the handshake holds that role.
+	 * Whether a thread has the exclusive right to write to the socket. It is initially
+	 * {@code true}, so that no packet is written before the handshake has been flushed.
 	 */
 	private final AtomicBoolean writing = new AtomicBoolean(true);
 

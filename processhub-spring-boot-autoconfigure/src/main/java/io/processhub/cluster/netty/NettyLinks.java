@@ -74,8 +74,8 @@ public final class NettyLinks implements Links {
 		this.tls = tls;
 		this.handshakeTimeout = (tls != null) ? NodeTls.HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT;
 		new SecureRandom().nextBytes(this.secret);
-		// Use NIO, because other threads cannot safely write to the sockets of Netty's
-		// native transport
+		// Use NIO, because LinkWriter also writes to sockets from outside the event loop,
+		// which is not safe with Netty's native transport
 		this.threads = new MultiThreadIoEventLoopGroup(THREADS, new DefaultThreadFactory("processhub-direct", true),
 				NioIoHandler.newFactory());
 	}

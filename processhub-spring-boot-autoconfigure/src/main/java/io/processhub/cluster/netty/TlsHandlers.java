@@ -33,8 +33,9 @@ final class TlsHandlers {
 		handler.setHandshakeTimeoutMillis(0);
 		handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MILLIS);
 		handler.handshakeFuture().addListener((handshake) -> {
-			// Log only an SSLHandshakeException. A plain-text peer causes a different
-			// exception, which is normal while a cluster migrates to TLS
+			// Log only a rejected handshake (SSLHandshakeException). Do not log the
+			// exception that a plain-text peer causes, because such peers are normal
+			// while a cluster migrates to TLS.
 			if (handshake.cause() instanceof SSLHandshakeException refusal) {
 				tls.failed(channel.remoteAddress(), NodeTls.reason(refusal));
 			}

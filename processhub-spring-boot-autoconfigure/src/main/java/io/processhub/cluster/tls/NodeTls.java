@@ -136,8 +136,8 @@ public final class NodeTls {
 	public static String reason(Throwable failure) {
 		String message = ErrorText.message(failure);
 		String root = ErrorText.message(NestedExceptionUtils.getMostSpecificCause(failure));
-		// Remove control characters, because the peer chooses the names in its
-		// certificate
+		// Remove control characters before the text is logged, because it can contain
+		// names from the peer's certificate, which are untrusted input
 		return (message.contains(root) ? message : message + ": " + root).replaceAll("\\p{Cntrl}", " ");
 	}
 

@@ -28,15 +28,16 @@ final class CompletionThreads {
 	private static final Log logger = LogFactory.getLog(CompletionThreads.class);
 
 	/**
-	 * The maximum size of the pool. It is large because tasks that expect a thread of
-	 * their own may block, and must not delay other tasks.
+	 * The maximum size of the pool. It is large because the pool replaces an executor
+	 * that starts one thread per task: tasks may block, and must not delay other tasks.
 	 */
 	private static final int MAX = 64;
 
 	/**
-	 * How long an idle thread is kept. The time is short because a thread retains the
-	 * class loader of the thread that started it, and the pool outlives the application.
-	 * For the same reason, the pool must not refer to classes of this library.
+	 * How long an idle thread is kept. The pool outlives the application, and each thread
+	 * retains the class loader of the thread that started it, so a short time avoids a
+	 * class loader leak. For the same reason, the pool must not refer to classes of this
+	 * library.
 	 */
 	private static final long KEEP_ALIVE_SECONDS = 1;
 

@@ -47,8 +47,8 @@ public final class HazelcastClusterConfig {
 	static final String APPLICATION = "processhub.application";
 
 	/**
-	 * The delay between two attempts of an operation. It is short because changes of the
-	 * directory are delayed by it when a member has died.
+	 * The delay before Hazelcast retries a failed operation. It is short because changes
+	 * of the directory wait for such retries when a member has died.
 	 */
 	private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
@@ -130,19 +130,23 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Prevent other applications with the same cluster name from joining, because they
-	 * lack the classes that are needed to own a part of the directory. Hazelcast rejects
-	 * a joining member whose partition group settings differ. Enabling one group per
-	 * member has no other effect, because that is also the default behavior.
+	 * Prevent Hazelcast members of other applications from joining, even if they use the
+	 * same cluster name. They lack the classes that are needed to own a part of the
+	 * directory.
+	 * <p>
+	 * This works because Hazelcast rejects a joining member whose partition group
+	 * settings differ. Enabling {@code PER_MEMBER} groups makes the settings differ from
+	 * the defaults, but does not change how backups are placed.
 	 */
 	private static void rejectForeignMembers(Config config) {
 		config.getPartitionGroupConfig().setEnabled(true).setGroupType(MemberGroupType.PER_MEMBER);
 	}
 
 	private static void network(Config config, ClusterSettings settings) {
-		// Use a port for members only. If a member accepts connections but hangs, an I/O
-		// thread that also serves clients spins instead of sending, and healthy members
-		// declare each other dead.
+		// Use the advanced network configuration, so that the port serves members but not
+		// Hazelcast clients. On a shared port, one hung member makes the I/O threads of
+		// the others spin instead of sending, and healthy members declare each other
+		// dead.
 		AdvancedNetworkConfig network = config.getAdvancedNetworkConfig().setEnabled(true);
 		ServerSocketEndpointConfig endpoint = new ServerSocketEndpointConfig();
 		endpoint.setPort(settings.port());
@@ -160,8 +164,9 @@ public final class HazelcastClusterConfig {
 			config.setProperty("hazelcast.socket.bind.any", "false");
 		}
 		// Set the connect timeout on the endpoint, because the advanced network
-		// configuration ignores the property. Without a timeout, one attempt blocks all
-		// others to the same address for up to two minutes.
+		// configuration ignores hazelcast.socket.connect.timeout.seconds. Without a
+		// timeout, one connection attempt blocks all others to the same address for up to
+		// two minutes.
 		endpoint.setSocketConnectTimeoutSeconds(connectTimeoutSeconds(settings.detection()));
 		// Do not bind outgoing sockets. Hazelcast leaks a socket that it fails to bind,
 		// and it retries thousands of times per second once the local address is gone,
@@ -200,9 +205,9 @@ public final class HazelcastClusterConfig {
 			.addDiscoveryStrategyConfig(new DiscoveryStrategyConfig(discovery));
 		config.setProperty("hazelcast.discovery.enabled", "true");
 		config.addListenerConfig(new ListenerConfig(JoinGuard.listener(discovery)));
-		// Let the oldest member remove one of two members that cannot reach each other,
-		// after one more heartbeat. Enable that only with OpenPortDiscovery, whose
-		// MergePrecheck keeps the removed member from rejoining too early.
+		// If two members cannot reach each other, let the oldest member remove one of
+		// them after one more heartbeat. This is enabled only with OpenPortDiscovery,
+		// whose MergePrecheck keeps the removed member out until it reaches all members.
 		config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "1");
 	}
 
@@ -251,9 +256,9 @@ public final class HazelcastClusterConfig {
 		config.setProperty("hazelcast.merge.next.run.delay.seconds", seconds(detection.mergeNextRunDelay()));
 		config.setProperty("hazelcast.mastership.claim.timeout.seconds",
 				String.valueOf(claimAttempts(detection.heartbeatInterval())));
-		// Limit how long a joining member waits for its connections to all others. After
-		// twice the heartbeat timeout, the failure detection has removed either the
-		// joining member or the unreachable one.
+		// Limit how long a joining member waits for its connections to all other members.
+		// Waiting more than twice the heartbeat timeout is pointless: by then, failure
+		// detection has removed the joining member or the member that it cannot reach.
 		config.setProperty("hazelcast.connect.all.wait.seconds", seconds(detection.maxNoHeartbeat().multipliedBy(2)));
 		// Limit how long a change waits for the acknowledgement of a backup that has died
 		config.setProperty("hazelcast.operation.backup.timeout.millis", "1000");
@@ -276,11 +281,13 @@ public final class HazelcastClusterConfig {
 	}
 
 	/**
-	 * Return how many times an operation is retried. The retries must outlast the failure
-	 * detection and the reassignment of partitions that follows it. They should not last
-	 * much longer, because they can delay a merge: a member does not begin a merge before
-	 * the operations of its previous merge have ended, and those cannot succeed if their
-	 * target has left while the cluster was frozen.
+	 * Return how many times Hazelcast retries an operation. The retries must last until a
+	 * dead member has been detected and its partitions have been reassigned.
+	 * <p>
+	 * They should not last much longer, because they can delay a split-brain merge. A
+	 * member starts a merge only after all operations of its previous merge have ended.
+	 * Such an operation uses up all its retries if its target has left while the cluster
+	 * was in the {@code FROZEN} state.
 	 */
 	private static long retries(Duration maxNoHeartbeat) {
 		return Math.max(MIN_RETRY_TIME.toMillis(), 3 * maxNoHeartbeat.toMillis()) / RETRY_DELAY.toMillis();

@@ -134,8 +134,9 @@ public final class HazelcastClusterMember {
 	}
 
 	/**
-	 * Return whether a member may use partition groups, such as zones, to place its
-	 * backups.
+	 * Return whether the configuration of a member allows partition groups of several
+	 * members, such as zones. Hazelcast places the backups of a partition outside the
+	 * group of its owner.
 	 * @return {@code false} if each member is a partition group of its own
 	 */
 	public static boolean hasGroups(HazelcastInstance instance) {

@@ -42,18 +42,20 @@ import io.processhub.cluster.hazelcast.tls.TlsMember;
  * <p>
  * A port that does not reply may belong to a suspended member, and skipping it would then
  * create a second cluster. Such a port is skipped only after twice the heartbeat timeout.
- * A starting member never skips it if another member is
- * {@linkplain OpenPortDiscovery#expectsMemberAt expected there}. A running member that
- * rejoins skips it even then, because Hazelcast would otherwise shut the member down. The
- * two clusters merge when the suspended member resumes.
+ * The two clusters merge when the suspended member resumes.
+ * <p>
+ * During startup, an unresponsive port is never skipped if a member is
+ * {@linkplain OpenPortDiscovery#expectsMemberAt expected there}. This exception does not
+ * apply when a running member rejoins, because Hazelcast would shut that member down if
+ * the join does not complete.
  */
 public final class JoinGuard {
 
 	private static final Log logger = LogFactory.getLog(JoinGuard.class);
 
 	/**
-	 * The delay before the first probe, which is long enough that an ordinary join sends
-	 * none.
+	 * The delay before the first port is probed. An ordinary join completes within this
+	 * time, and so needs no probes.
 	 */
 	private static final Duration INITIAL_DELAY = Duration.ofSeconds(2);
 
@@ -86,7 +88,7 @@ public final class JoinGuard {
 
 	/**
 	 * Return a listener to add to the configuration of a member. The listener runs a
-	 * guard during every join of that member.
+	 * {@code JoinGuard} whenever that member joins a cluster, at startup or in a merge.
 	 */
 	public static LifecycleListener listener(OpenPortDiscovery discovery) {
 		return new Installer(discovery);
@@ -140,7 +142,8 @@ public final class JoinGuard {
 	}
 
 	/**
-	 * Add an address to the temporary blacklist, so that the join no longer waits for it.
+	 * Add an address to Hazelcast's temporary join blacklist, so that the joining member
+	 * no longer waits for a reply from it.
 	 * @return whether the address is skipped for the first time
 	 */
 	private boolean skip(Address address) {
@@ -149,8 +152,9 @@ public final class JoinGuard {
 	}
 
 	/**
-	 * Registers a separate listener for each member that is started from the same
-	 * configuration.
+	 * Registers a {@link Trigger} on each member that is started from a configuration.
+	 * Several members may share the configuration and this installer, but each needs its
+	 * own trigger.
 	 */
 	private record Installer(OpenPortDiscovery discovery) implements HazelcastInstanceAware, LifecycleListener {
 
@@ -163,8 +167,8 @@ public final class JoinGuard {
 			}
 		}
 
-		// Ignore the events. This class is a listener only because Hazelcast passes the
-		// instance to listeners before it joins
+		// Ignore lifecycle events. This class is registered as a listener only so that
+		// Hazelcast calls setHazelcastInstance() before the member joins.
 		@Override
 		public void stateChanged(LifecycleEvent event) {
 		}
@@ -172,7 +176,8 @@ public final class JoinGuard {
 	}
 
 	/**
-	 * Runs a guard from the beginning of each join until the next lifecycle event.
+	 * Starts a {@code JoinGuard} when the member begins to join a cluster, at startup or
+	 * in a merge, and stops it at the next lifecycle event.
 	 */
 	private static final class Trigger implements LifecycleListener {
 
@@ -194,8 +199,8 @@ public final class JoinGuard {
 				this.current = null;
 			}
 			boolean starting = event.getState() == LifecycleEvent.LifecycleState.STARTING;
-			// Start a guard only without TLS. With TLS, an address is already skipped
-			// when its TLS handshake times out
+			// Guard the join only if the member connects without TLS. With TLS, the join
+			// already skips an address whose TLS handshake times out.
 			if ((starting || event.getState() == LifecycleEvent.LifecycleState.MERGING)
 					&& !TlsMember.connectsWithTls(this.instance)) {
 				start(starting);

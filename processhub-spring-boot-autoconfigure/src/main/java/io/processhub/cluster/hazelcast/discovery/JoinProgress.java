@@ -33,8 +33,8 @@ public final class JoinProgress implements HazelcastInstanceAware, LifecycleList
 		this.instance = instance;
 	}
 
-	// Ignore the events. This class is a listener only because Hazelcast passes the
-	// instance to listeners before it joins
+	// Ignore lifecycle events. This class is registered as a listener only so that
+	// Hazelcast calls setHazelcastInstance() before the member joins.
 	@Override
 	public void stateChanged(LifecycleEvent event) {
 	}

@@ -74,8 +74,9 @@ public final class JoinRejectionDetector implements HazelcastInstanceAware, Life
 		}
 	}
 
-	// Synchronized because several threads log the rejection. As soon as one of them
-	// returns, Hazelcast clears the address of the master, which is needed here
+	// Synchronized because several threads log the rejection, and this method needs the
+	// address of the master. Hazelcast clears that address as soon as one of these
+	// threads returns from logging.
 	@Override
 	public synchronized void log(LogEvent logEvent) {
 		Matcher matcher = VERSIONS.matcher(String.valueOf(logEvent.getLogRecord().getMessage()));

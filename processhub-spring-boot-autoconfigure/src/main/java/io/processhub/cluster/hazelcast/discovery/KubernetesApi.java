@@ -88,8 +88,9 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int thr
 	}
 
 	/**
-	 * Return whether to fall back to the Endpoints API, because the Kubernetes version or
-	 * the role of the service account may predate EndpointSlices.
+	 * Return whether a request for EndpointSlices was denied or not found, in which case
+	 * the caller falls back to the older Endpoints API. An old Kubernetes version lacks
+	 * EndpointSlices, and an old role does not grant access to them.
 	 */
 	private static boolean isRefused(ApiResponse slices) {
 		return slices.status() == FORBIDDEN || slices.status() == NOT_FOUND;

@@ -48,9 +48,10 @@ public final class KubernetesDiscovery {
 	}
 
 	/**
-	 * Disable Hazelcast's own Kubernetes discovery if a customizer has enabled it while
-	 * ProcessHub's is in use, because a member would not start with both. The Kubernetes
-	 * settings that the customizer has made still apply.
+	 * Disable Hazelcast's built-in Kubernetes discovery if ProcessHub's Kubernetes
+	 * discovery is in use. A customizer of the application may have enabled the built-in
+	 * one, and a member does not start with both. The other Kubernetes settings of that
+	 * customizer still apply.
 	 */
 	public static void disableBuiltInDiscovery(Config config) {
 		if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::usesKubernetes)) {

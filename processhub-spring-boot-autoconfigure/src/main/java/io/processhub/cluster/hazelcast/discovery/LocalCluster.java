@@ -24,10 +24,10 @@ import io.processhub.cluster.ClusterSettings;
  * name is configured. The cluster is named after the application, so that other
  * applications do not join it.
  * <p>
- * An earlier release used one shared default name for all applications. Nodes of release
- * {@code c2f0cb6} kept that name when they replaced older nodes in a rolling deployment.
- * A new node therefore also uses the shared name if it finds a node of the same
- * application in a cluster with that name.
+ * An earlier release used one default cluster name for all applications, and a cluster
+ * that was upgraded to release {@code c2f0cb6} by a rolling deployment still has that
+ * shared name. A new node therefore uses the shared name too if a node of the same
+ * application is running in a cluster with that name.
  */
 public final class LocalCluster {
 

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * term for the oldest member.
  * <p>
  * A member takes over as master if it suspects all older members of being dead, but
- * Hazelcast checks that condition only when a new suspicion is raised. If a delayed
- * member list removes the last older member that was not suspected, the condition becomes
- * true without being checked. The member then neither becomes the master nor merges,
- * because only a master searches for other clusters. The watchdog triggers the check by
- * suspecting the unresponsive master again.
+ * Hazelcast checks that condition only when a new suspicion is raised. The condition can
+ * also become true without a check: a delayed member list may remove the only older
+ * member that was not suspected. The member then never becomes the master. It never
+ * merges with another cluster either, because only a master searches for other clusters.
+ * The watchdog triggers the check by suspecting the unresponsive master again.
  */
 final class MastershipWatchdog {
 

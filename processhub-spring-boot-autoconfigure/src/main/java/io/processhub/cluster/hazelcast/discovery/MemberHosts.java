@@ -85,9 +85,11 @@ final class MemberHosts {
 	}
 
 	/**
-	 * Return whether the configuration names an address specifically as that of a member,
-	 * rather than as one port of a range to search. The first port of the range on
-	 * another host also counts, because a member listens there unless that port is taken.
+	 * Return whether a member is expected at an address, as opposed to an address that is
+	 * merely part of a searched port range. That is the case for a configured host with
+	 * an explicit port, or with only one port to search. It is also the case for the
+	 * first port of the range on a remote host, because a member listens there unless
+	 * that port is taken.
 	 */
 	boolean isDesignated(Address candidate) {
 		return this.designated.contains(candidate);

@@ -68,11 +68,12 @@ final class MergePrecheck {
 	}
 
 	/**
-	 * Return the addresses that Hazelcast may consider for a merge. Blocks while they are
-	 * queried.
+	 * Select the addresses with which Hazelcast may start a split-brain merge. Blocks
+	 * while the candidates are queried.
 	 * @param candidates addresses that do not belong to members of the local cluster
-	 * @return the oldest members of fully reachable clusters, or all candidates if this
-	 * member is joining rather than searching for other clusters
+	 * @return the oldest member of each other cluster that is smaller than the local one,
+	 * or whose members are all reachable. Returns all candidates if this member has not
+	 * joined a cluster yet
 	 */
 	Collection<Address> filter(Collection<Address> candidates) {
 		try {
@@ -93,8 +94,8 @@ final class MergePrecheck {
 		Set<Address> unreachable = new HashSet<>();
 		replies.forEach((address, reply) -> reply.ifPresent((other) -> {
 			Set<Address> missing = new HashSet<>();
-			// Skip the check if the other cluster is smaller, because it then merges into
-			// the local cluster and performs the check itself
+			// Check that all members of the other cluster are reachable, unless it is
+			// smaller. A smaller cluster merges into ours, and makes this check itself.
 			if (other.getDataMemberCount() >= local.getDataMemberCount()) {
 				missing.addAll(other.getMemberAddresses());
 				missing.removeAll(local.getMemberAddresses());
@@ -174,10 +175,10 @@ final class MergePrecheck {
 	}
 
 	/**
-	 * Close the connections to an address whose handshake has received no reply.
-	 * Hazelcast makes no new attempt while such a connection is open. It also never
-	 * notices that the other end has been reset, because it sends nothing more on the
-	 * connection.
+	 * Close the connections to an address whose handshake has received no reply, so that
+	 * Hazelcast connects again. Hazelcast makes no new attempt while such a connection is
+	 * open. It would keep the connection even after the peer has dropped it, because it
+	 * sends nothing more on it and so sees no error.
 	 */
 	private void discardStalledHandshakes(Node node, ServerConnectionManager connections, Address address) {
 		long limit = System.currentTimeMillis() - REPLY_TIMEOUT.toMillis();

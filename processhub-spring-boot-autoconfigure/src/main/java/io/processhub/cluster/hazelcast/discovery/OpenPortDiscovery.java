@@ -84,8 +84,8 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 
 	/**
 	 * Attach a running member to its discovery, so that the discovery can skip the
-	 * addresses of current members. Also installs the merge precheck and the mastership
-	 * watchdog.
+	 * addresses of current members. Also installs a {@link MergePrecheck} and starts a
+	 * {@link MastershipWatchdog} for the member.
 	 */
 	public static void attach(HazelcastInstance instance) {
 		Config config = instance.getConfig();
@@ -140,9 +140,10 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	/**
-	 * Return whether the caller must create a {@link PortLabel} for the member. Members
-	 * that search a port range need the label to distinguish a suspended member from
-	 * another program. A {@link LocalCluster} creates the label itself.
+	 * Return whether the caller must create a {@link PortLabel}, the file that records
+	 * which cluster uses a local port. Members that search a port range need that file to
+	 * distinguish a suspended member from another program. Returns {@code false} for a
+	 * {@link LocalCluster}, which creates the file itself.
 	 */
 	public boolean needsLabel() {
 		return this.hosts.searchesRanges() && this.cluster == null;

@@ -36,8 +36,9 @@ public final class PortLabel implements AutoCloseable {
 	private static final Log logger = LogFactory.getLog(PortLabel.class);
 
 	/**
-	 * The position of the locked byte. It lies beyond the content, because some operating
-	 * systems do not allow a locked region to be read.
+	 * The position of the one byte that the file lock covers. It lies beyond the content
+	 * of the file, because some operating systems do not allow a locked region to be
+	 * read.
 	 */
 	private static final long LOCK = 1L << 20;
 
@@ -55,7 +56,8 @@ public final class PortLabel implements AutoCloseable {
 	}
 
 	/**
-	 * Label the first free port, before a member listens on it.
+	 * Find the first free port of a range and create its label file, before a member
+	 * listens on that port.
 	 * @param first the first port to try
 	 * @param count the number of ports to try
 	 * @return the label, or {@code null} if no port could be labelled
@@ -77,8 +79,9 @@ public final class PortLabel implements AutoCloseable {
 	}
 
 	/**
-	 * Label the port of a running member with the name of its cluster, if that is
-	 * possible.
+	 * Create the label file for the port of a running member, so that other members on
+	 * this machine can see its cluster name. The port stays without a label if that
+	 * fails.
 	 */
 	public static void attach(HazelcastInstance instance) {
 		try {
@@ -112,7 +115,8 @@ public final class PortLabel implements AutoCloseable {
 	}
 
 	/**
-	 * Return the owner of a port, or {@code null} if the port has no valid label.
+	 * Return the cluster and application that the label file of a local port records, or
+	 * {@code null} if the port has no valid label.
 	 */
 	static @Nullable Owner read(int port) {
 		try (FileChannel channel = FileChannel.open(file(port), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {

@@ -43,7 +43,8 @@ final class PortProbe implements AutoCloseable {
 	}
 
 	/**
-	 * Continue the exchange, and return its result so far.
+	 * Perform the next non-blocking step of the probe, and return what is known about the
+	 * port so far.
 	 */
 	Result poll() {
 		if (this.result == Result.SILENT) {

@@ -132,10 +132,10 @@ public final class InstanceMembership implements Membership {
 	}
 
 	/**
-	 * Record that a member has replied that it does not run the hub. The reply is ignored
-	 * if the member has contacted this hub since the request was sent, because its hub
-	 * has then started in the meantime.
-	 * @param activityCount the activity count of the member when the request was sent
+	 * Record that a member has replied to a batch of messages that it does not run the
+	 * hub. The reply is ignored if the member has contacted this hub since the batch was
+	 * sent, because its hub has then started in the meantime.
+	 * @param activityCount the result of {@link #activityCount} when the batch was sent
 	 */
 	public void recordHubMissing(String member, long activityCount) {
 		if (activityCount(member) != activityCount || !this.membersWithoutHub.add(member)) {

@@ -28,8 +28,9 @@ final class MemberRejoin {
 	private static final Log logger = LogFactory.getLog(MemberRejoin.class);
 
 	/**
-	 * The key in the user context that marks a rejoin in progress, for all hubs. Its
-	 * value is the UUID that the member had before.
+	 * The key in Hazelcast's user context that is present while the member rejoins. All
+	 * hubs on the member share it. Its value is the UUID that the member had before the
+	 * rejoin.
 	 */
 	static final String IN_PROGRESS = "processhub.rejoining";
 
@@ -42,8 +43,8 @@ final class MemberRejoin {
 	 * is one started while Hazelcast's heartbeats are overdue, because its failure
 	 * detection is then about to act.
 	 * @param heartbeatTimeout the timeout of the failure detection
-	 * @return whether the member is leaving under its current UUID, or has left and not
-	 * joined again yet
+	 * @return whether the member is about to get a new UUID, through this rejoin or one
+	 * that was already in progress
 	 */
 	static boolean start(HazelcastInstance instance, Duration heartbeatTimeout) {
 		try {
@@ -54,8 +55,8 @@ final class MemberRejoin {
 			UUID current = cluster.getThisUuid();
 			Object leaving = userContext.get(IN_PROGRESS);
 			if (leaving != null) {
-				// A rejoin is already in progress. Return false if the member has joined
-				// under its new UUID, because it is then only merging its data
+				// A rejoin is already in progress. Return true while the member has its
+				// old UUID or has not joined again. After that, it only merges its data.
 				return leaving.equals(current) || !cluster.isJoined();
 			}
 			if (OpenPortDiscovery.of(instance.getConfig()).isEmpty() || !isStable(cluster, heartbeatTimeout)) {
@@ -108,7 +109,8 @@ final class MemberRejoin {
 	 */
 	private static void refreshQueryPartitions(NodeEngine nodeEngine) {
 		try {
-			// Call this method only because it blocks until each partition has an owner
+			// Wait until each partition has an owner. getMemberPartitionsMap() blocks
+			// until then, and its result is not needed.
 			nodeEngine.getPartitionService().getMemberPartitionsMap();
 			MapService maps = nodeEngine.getService(MapService.SERVICE_NAME);
 			maps.getMapServiceContext().refreshCachedOwnedPartitions();

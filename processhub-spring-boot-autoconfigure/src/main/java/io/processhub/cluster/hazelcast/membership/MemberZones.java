@@ -71,8 +71,8 @@ public final class MemberZones implements MemberGroupFactory, HazelcastInstanceA
 			String zone = of(member);
 			groups.computeIfAbsent((zone != null) ? zone : member, (key) -> new DefaultMemberGroup()).addMember(member);
 		}
-		// Use one group per member unless there are several zones, because a single group
-		// would get no backups at all
+		// Group by zone only if that gives several groups. Backups are placed in another
+		// group than their owner, so a single group would have no backups at all.
 		return (groups.size() > 1 && groups.size() < members.size()) ? groups.values()
 				: new SingleMemberGroupFactory().createMemberGroups(members);
 	}
@@ -96,8 +96,8 @@ public final class MemberZones implements MemberGroupFactory, HazelcastInstanceA
 		}
 	}
 
-	// Ignore the events. This class is a listener only because Hazelcast passes the
-	// instance to listeners before it joins
+	// Ignore lifecycle events. This class is registered as a listener only so that
+	// Hazelcast calls setHazelcastInstance() before the member joins.
 	@Override
 	public void stateChanged(LifecycleEvent event) {
 	}

@@ -22,14 +22,19 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a promotion, in which Hazelcast makes this member the owner of
- * partitions whose backups it holds, does not stop halfway.
+ * Makes sure that a promotion does not stop halfway. In a promotion, Hazelcast makes this
+ * member the owner of partitions whose backups it holds.
  * <p>
  * Hazelcast runs a promotion in three stages, and only the last one releases the permit
  * that every later promotion needs. If a stage does not run, the partitions remain
- * without an owner, and the master neither migrates nor merges again. That happens if the
- * member is paused for longer than the call timeout of the operation, which is checked
- * before each stage, or if one of the partitions is still migrating.
+ * without an owner, and the master neither migrates nor merges again. This class prevents
+ * the two causes:
+ * <ul>
+ * <li>The member is paused for longer than the call timeout of the operation, which is
+ * checked before each stage. The guard removes that timeout.</li>
+ * <li>One of the partitions is still migrating. The guard releases the permit and makes
+ * Hazelcast retry the promotion.</li>
+ * </ul>
  */
 public final class PromotionGuard implements MigrationInterceptor {
 
@@ -45,7 +50,8 @@ public final class PromotionGuard implements MigrationInterceptor {
 	}
 
 	/**
-	 * Guard the promotions of a member, unless it has an interceptor already.
+	 * Install the guard as the {@code MigrationInterceptor} of a member, unless the
+	 * member already has another interceptor.
 	 */
 	public static void install(Cluster cluster) {
 		try {
@@ -86,9 +92,10 @@ public final class PromotionGuard implements MigrationInterceptor {
 	}
 
 	/**
-	 * Remove the call timeout of the operation that is calling this interceptor. An
-	 * operation from another member runs on a generic operation thread, whereas the
-	 * master runs its own on the invoking thread, so both places are searched.
+	 * Remove the call timeout from the promotion operation that is running. Hazelcast
+	 * does not pass that operation to the interceptor, so it is searched in two places.
+	 * The generic operation threads run promotions that another member has requested, and
+	 * the invocation registry holds those that the master runs on itself.
 	 */
 	private void removeCallTimeout() {
 		for (OperationRunner runner : this.operations.getOperationExecutor().getGenericOperationRunners()) {

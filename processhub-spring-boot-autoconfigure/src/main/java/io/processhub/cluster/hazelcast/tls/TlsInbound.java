@@ -90,7 +90,8 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 				return HandlerStatus.CLEAN;
 			}
 			if (handshake == HandshakeStatus.NEED_WRAP && result.bytesConsumed() == 0) {
-				// Wait until the outbound handler wakes up this pipeline
+				// The handshake must send data first. TlsOutbound does that, and then
+				// wakes up this pipeline.
 				return HandlerStatus.BLOCKED;
 			}
 		}
@@ -114,8 +115,9 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 	}
 
 	/**
-	 * Discard the input but keep reading. Closing a socket with unread bytes would reset
-	 * the connection, and the TLS alert would be lost.
+	 * Discard the input of a connection that has failed or ended, but keep reading.
+	 * Closing a socket with unread bytes would reset the connection, and the peer would
+	 * not receive the TLS alert that explains the failure.
 	 */
 	private HandlerStatus discard() {
 		this.src.position(this.src.limit());

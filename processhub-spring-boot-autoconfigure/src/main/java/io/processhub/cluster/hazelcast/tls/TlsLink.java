@@ -36,8 +36,9 @@ import io.processhub.cluster.tls.NodeTls;
 public final class TlsLink {
 
 	/**
-	 * How long a failed connection stays open so that its TLS alert can be sent. A socket
-	 * without linger would discard the alert when it is closed.
+	 * How long a failed connection stays open so that its TLS alert can be sent. Closing
+	 * the socket immediately could discard the unsent alert, because the socket does not
+	 * linger ({@code SO_LINGER}).
 	 */
 	private static final Duration ALERT_CLOSE_DELAY = Duration.ofMillis(500);
 
@@ -96,8 +97,9 @@ public final class TlsLink {
 	}
 
 	/**
-	 * Detect from the first byte whether the peer uses TLS. The engine would wait for
-	 * five bytes, but a member without TLS sends only three and then waits for a reply.
+	 * Detect from the first byte whether the peer uses TLS. This cannot be left to the
+	 * {@code SSLEngine}, which needs five bytes to decide: a member without TLS sends
+	 * only three, and then waits for a reply.
 	 */
 	void begin(byte first) {
 		if (first >= FIRST_RECORD_TYPE && first <= LAST_RECORD_TYPE) {
@@ -119,9 +121,9 @@ public final class TlsLink {
 	}
 
 	/**
-	 * Record that application data has arrived. For a TLS 1.3 client this is the only
-	 * proof that it was authenticated, because its handshake ends before the server has
-	 * validated its certificate.
+	 * Record that application data has arrived, which ends the handshake timeout. A TLS
+	 * 1.3 client has no earlier proof that the server has accepted it, because its
+	 * handshake ends before the server has validated the client certificate.
 	 */
 	void markAuthenticated() {
 		if (!this.authenticated.isDone()) {
@@ -182,8 +184,8 @@ public final class TlsLink {
 			return;
 		}
 		String reason = "the connection ended during the handshake: " + NodeTls.reason(error);
-		// Do not report inbound connections, because a port probe also disconnects during
-		// the handshake
+		// Log the failure only if this member has opened the connection. An inbound one
+		// may be a port probe, which always disconnects during the handshake.
 		if (this.channel.isClientMode()) {
 			recordFailure(reason);
 		}
@@ -191,9 +193,9 @@ public final class TlsLink {
 	}
 
 	/**
-	 * Mark the connection attempt as failed, so that a joining member continues without
-	 * this peer. Hazelcast would not count it as failed because bytes were received, and
-	 * would retry for five minutes.
+	 * Report a failed outbound connection to Hazelcast, so that a joining member
+	 * continues without this peer. Hazelcast regards an attempt as successful once it has
+	 * received any bytes, and would otherwise retry for five minutes.
 	 */
 	private void markAddressFailed() {
 		if (this.channel.isClientMode() && this.channel.attributeMap().get(Address.class) instanceof Address address) {
@@ -208,8 +210,8 @@ public final class TlsLink {
 			// Pass an EOFException, because Hazelcast logs any other type of exception
 			// with a stack trace
 			connection.close(reason, new EOFException(reason));
-			// Wake up both pipelines, because the socket stays open until both their
-			// selectors have run
+			// Wake up the inbound and outbound pipelines, because the socket is not
+			// really closed until the NIO selector of each has run once more
 			this.channel.outboundPipeline().wakeup();
 			this.channel.inboundPipeline().wakeup();
 		}

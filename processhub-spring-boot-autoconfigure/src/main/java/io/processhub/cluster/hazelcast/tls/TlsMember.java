@@ -102,9 +102,10 @@ public final class TlsMember {
 	}
 
 	/**
-	 * Aborts the start of a member that has ignored the TLS context. The check runs when
-	 * listeners receive the instance, which is before the member accepts or opens any
-	 * connection.
+	 * Aborts the start of a member if Hazelcast has not requested the TLS handlers from
+	 * the {@link TlsNodeContext}, because the member would then communicate in plain
+	 * text. The check runs in {@code setHazelcastInstance}, before the member accepts or
+	 * opens any connection.
 	 */
 	private record Guard(TlsNodeContext context, NodeTls tls) implements HazelcastInstanceAware, LifecycleListener {
 

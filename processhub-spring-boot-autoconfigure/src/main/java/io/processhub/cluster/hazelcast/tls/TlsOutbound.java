@@ -63,7 +63,8 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 		while (true) {
 			HandshakeStatus handshake = engine.getHandshakeStatus();
 			if (handshake == HandshakeStatus.NEED_TASK || handshake == HandshakeStatus.NEED_UNWRAP) {
-				// Wait until the inbound handler wakes up this pipeline
+				// The handshake must first process data from the peer. TlsInbound does
+				// that, and then wakes up this pipeline.
 				return HandlerStatus.BLOCKED;
 			}
 			boolean handshaking = handshake == HandshakeStatus.NEED_WRAP;
@@ -89,7 +90,8 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 	}
 
 	/**
-	 * Send the alert of the engine, if it has one.
+	 * Send the TLS alert that reports a failure to the peer, if the {@code SSLEngine} has
+	 * one pending.
 	 */
 	private HandlerStatus alert() {
 		try {

@@ -43,8 +43,8 @@ public final class DirectPort {
 	public static @Nullable Contact open(HazelcastInstance instance, DirectSettings settings) {
 		Address address = instance.getCluster().getLocalMember().getAddress();
 		boolean everywhere = !"false".equals(instance.getConfig().getProperty("hazelcast.socket.bind.any"));
-		// If the member's address is not that of a local interface, as behind NAT, listen
-		// on all interfaces, provided that Hazelcast does so too
+		// Listen on the member's address if a local interface has it. Otherwise, as
+		// behind NAT, listen on all interfaces, but only if Hazelcast does so too.
 		String host = isLocal(address) ? address.getHost() : everywhere ? ANY : null;
 		if (host == null) {
 			return null;

@@ -63,8 +63,8 @@ public final class ExecutorMessaging implements FallbackMessaging {
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
-	 * How long {@link #close()} then waits for messages that were queued during the first
-	 * wait.
+	 * How long {@link #close()} waits a second time, after it has stopped receiving, for
+	 * messages that were queued during the first wait.
 	 */
 	private static final Duration FINAL_CLOSE_TIMEOUT = Duration.ofMillis(200);
 
@@ -315,8 +315,8 @@ public final class ExecutorMessaging implements FallbackMessaging {
 		@SuppressWarnings("unchecked")
 		private CompletionStage<byte @Nullable []> submit(Lane lane, BatchTask task) {
 			IExecutorService executor = Objects.requireNonNull(ExecutorMessaging.this.executors.get(lane));
-			// Cast the future to a CompletionStage, because passing a callback to
-			// Hazelcast instead would cost an additional thread switch
+			// Use the returned future as a CompletionStage. The alternative, passing an
+			// ExecutionCallback to Hazelcast, would cost an additional thread switch.
 			return (CompletionStage<byte @Nullable []>) executor.submitToMember(task, this.member);
 		}
 

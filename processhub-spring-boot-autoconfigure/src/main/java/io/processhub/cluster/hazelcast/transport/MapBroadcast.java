@@ -46,7 +46,8 @@ import io.processhub.wire.WireException;
  * A dedicated thread writes the entries, because a put blocks until the owner of the key
  * has stored it. Messages that are published in the meantime are batched into the next
  * entry. An unresponsive member therefore delays broadcasts until it is removed from the
- * cluster. Receivers catch up on delayed updates through the next anti-entropy digests.
+ * cluster. Receivers still catch up, because the periodic anti-entropy check repairs
+ * missed updates.
  */
 public final class MapBroadcast implements Broadcast, AutoCloseable {
 
@@ -279,8 +280,9 @@ public final class MapBroadcast implements Broadcast, AutoCloseable {
 		}
 
 		/**
-		 * Remove as many items as fit into one entry. If the queue is empty, release the
-		 * claim on it.
+		 * Remove as many items as fit into one entry of the replicated map, but at least
+		 * one. An empty result ends the draining, so that {@link #tryClaim} can start a
+		 * new task.
 		 */
 		synchronized List<byte[]> take() {
 			List<byte[]> taken = new ArrayList<>();

@@ -26,12 +26,13 @@ import io.processhub.memory.MemoryBudget;
  * outbox batches and an idle one adds no latency.
  * <p>
  * A batch that does not complete quickly may be blocked by a handler. The next batch is
- * then sent concurrently, but without the messages that share a key with a batch in
- * flight, because they could overtake it.
+ * then sent concurrently, but without the messages that share an ordering key with a
+ * batch in flight, because they could overtake it.
  * <p>
- * A batch that was lost blocks its keys for ten seconds. A <em>probing</em> outbox sends
- * an empty batch after one second, and abandons the earlier batch if the probe completes
- * first. Probing is suitable only for messages whose handlers never block that long.
+ * If a batch is lost, the messages with its keys wait for ten seconds. A <em>probing</em>
+ * outbox detects the loss sooner: after one second it sends an empty batch, and if that
+ * completes first, it considers the earlier batch lost. Probing is suitable only for
+ * messages whose handlers never block for a second.
  */
 final class Outbox {
 
@@ -151,8 +152,8 @@ final class Outbox {
 	}
 
 	/**
-	 * Send the next batch from the timer thread, because batches complete on Hazelcast
-	 * threads that must not send.
+	 * Send the next batch from the timer thread. The previous batch completes on a
+	 * Hazelcast thread, on which remote calls are forbidden.
 	 */
 	private void sendBatchesLater(@Nullable InFlightBatch next) {
 		if (next != null) {

@@ -32,8 +32,9 @@ final class AllowedClasses {
 			"kotlin.collections.builders.SerializedMap");
 
 	/**
-	 * Exception types that are too general to allow their subclasses when a method
-	 * declares them.
+	 * Exception types that are ignored in a {@code throws} clause. Declaring any other
+	 * exception allows its subclasses to be deserialized, which for these types would
+	 * allow nearly every exception.
 	 */
 	private static final Set<Class<?>> GENERAL_EXCEPTIONS = Set.of(Throwable.class, Exception.class,
 			RuntimeException.class, Error.class);
@@ -65,8 +66,9 @@ final class AllowedClasses {
 	}
 
 	/**
-	 * Return whether Hazelcast's deserialization filter accepts a class, so that nodes of
-	 * every release can read it.
+	 * Return whether Hazelcast's deserialization filter accepts a class. This is stricter
+	 * than {@link #isAllowed}. Nodes with a protocol version below 6 read Java
+	 * serialization only through Hazelcast, so they can read only these classes.
 	 */
 	boolean isListed(String name) {
 		if (this.filter == null) {
@@ -83,8 +85,9 @@ final class AllowedClasses {
 
 	/**
 	 * Return whether a class may occur in a Java serialization stream that the codec
-	 * reads without Hazelcast. This allows more than {@link #isListed}, such as enums and
-	 * declared exceptions.
+	 * deserializes itself, rather than through Hazelcast. In addition to the classes that
+	 * Hazelcast's filter accepts ({@link #isListed}), this allows others such as enums
+	 * and the exceptions that a method declares.
 	 */
 	boolean isAllowed(Class<?> type) {
 		String name = type.getName();
@@ -101,8 +104,8 @@ final class AllowedClasses {
 	}
 
 	/**
-	 * Return whether Java serialization writes all fields of a class, and other nodes may
-	 * read them.
+	 * Return whether objects of a class can be sent with Java serialization: no inherited
+	 * fields would be lost, and the receiver is allowed to deserialize the class.
 	 */
 	boolean isSerializable(Class<?> type) {
 		return this.serializable.computeIfAbsent(type, this::analyze);

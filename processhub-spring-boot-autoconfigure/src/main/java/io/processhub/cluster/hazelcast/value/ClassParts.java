@@ -54,8 +54,8 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * Return whether a class belongs to the application or a library. The fields of JDK
-	 * classes are not accessible by reflection.
+	 * Return whether a class belongs to the application or a library, rather than to the
+	 * JDK. The codec cannot access the fields of JDK classes by reflection.
 	 */
 	static boolean isOfApplication(Class<?> type) {
 		return type.getClassLoader() != null && type.getClassLoader() != ClassLoader.getPlatformClassLoader();
@@ -70,11 +70,11 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * Return the index of the first part with the given name that has not been received
-	 * yet. Two parts have the same name if a field shadows an inherited one, and the
-	 * field of the subclass then comes first.
-	 * @param received which parts have been received so far
-	 * @return the index, or -1 if no such part is left
+	 * Return the index of the first field or record component with the given name that
+	 * has not been received yet. A name occurs twice if a field shadows an inherited one.
+	 * The field of the subclass then comes first.
+	 * @param received for each index, whether its value has been received
+	 * @return the index, or -1 if none with that name is left
 	 */
 	int indexOf(String name, boolean[] received) {
 		for (int i = this.indexes.getOrDefault(name, received.length); i < received.length; i++) {
@@ -86,16 +86,16 @@ abstract sealed class ClassParts {
 	}
 
 	/**
-	 * Create an object from the values of its parts.
-	 * @param values the values of the parts, with {@code null} for those that were not
+	 * Create an object from the values of its fields or record components.
+	 * @param values the values by index, with {@code null} for those that were not
 	 * received
-	 * @param received tests by index whether a part was received
+	 * @param received tests by index whether a value was received
 	 */
 	abstract Object create(@Nullable Object[] values, IntPredicate received);
 
 	/**
-	 * Read the value of a part, and convert it to the type that the part has on this
-	 * node.
+	 * Read the value of a field or record component, and convert it to the type that is
+	 * declared on this node.
 	 * @param value supplies the received value
 	 */
 	@Nullable Object fit(int index, Supplier<@Nullable Object> value) {
@@ -227,8 +227,8 @@ abstract sealed class ClassParts {
 				return (this.constructor != null) ? this.constructor.newInstance() : this.allocator.get().newInstance();
 			}
 			catch (ReflectiveOperationException ex) {
-				// Create the object without a constructor, because a no-argument
-				// constructor that only exists for a framework may throw an exception
+				// The no-argument constructor has failed, as one that exists only for a
+				// framework may do. Create the object without calling a constructor.
 				return this.allocator.get().newInstance();
 			}
 		}

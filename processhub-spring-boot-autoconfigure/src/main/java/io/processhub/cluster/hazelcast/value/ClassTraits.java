@@ -30,7 +30,9 @@ final class ClassTraits {
 	}
 
 	/**
-	 * Return whether all state of an object is in fields that the codec may read.
+	 * Return whether the codec can reach all state of an object by reflection. That is
+	 * not the case for JDK classes, classes that inherit fields from them, and generated
+	 * classes such as lambdas and JDK proxies.
 	 */
 	static boolean hasOnlyOwnFields(Class<?> type) {
 		if (!ClassParts.isOfApplication(type) || type.isHidden() || type.isSynthetic() || Proxy.isProxyClass(type)) {

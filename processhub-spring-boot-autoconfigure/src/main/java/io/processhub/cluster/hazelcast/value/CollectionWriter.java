@@ -26,7 +26,8 @@ import io.processhub.value.ValueRefusedException;
  * @param values the writer for the elements
  * @param out the output
  * @param context the collaborators of the codec
- * @param brief whether the shortest encoding is needed
+ * @param brief whether to use the shortest encoding, because a first attempt has exceeded
+ * the size limit
  */
 record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext context, boolean brief) {
 
@@ -56,7 +57,8 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 	}
 
 	/**
-	 * Write a collection as one of the {@link JdkContainers}.
+	 * Write a collection or map with its comparator, so that the receiver recreates it as
+	 * the given class, which must be one of the {@link JdkContainers}.
 	 */
 	void writeContainer(Object value, Class<?> container) {
 		Comparator<?> comparator = JdkContainers.comparator(value);
@@ -90,17 +92,19 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 	}
 
 	/**
-	 * Return whether a class is a list, set or map that is not allowed for Java
-	 * deserialization, typically one of a library. It may be written as a JDK collection
-	 * if its fields cannot be written.
+	 * Return whether a JDK collection may be sent in place of an object of the given
+	 * class, if writing its fields fails. This applies to lists, sets and maps that
+	 * Hazelcast's deserialization filter rejects, typically those of a library.
 	 */
 	boolean isSubstitutable(Class<?> type) {
 		return ValueTypes.isListSetOrMap(type) && !this.context.allowed().isListed(type.getName());
 	}
 
 	/**
-	 * Refuse a collection that would be written as a JDK collection, if the receiver
-	 * could not convert that back to the declared type of its field.
+	 * Check that the receiver can assign a collection to its field. A collection that the
+	 * receiver cannot instantiate is sent as a JDK collection, and must be converted back
+	 * to the declared type of the field. The value is refused if that type is not a JDK
+	 * type, and is abstract or has no no-argument constructor.
 	 */
 	static void checkDeclared(@Nullable Object value, Type declared, ValueTypes types) {
 		if (value == null) {

@@ -130,8 +130,8 @@ final class CompactProof {
 		ValueType valueType = this.types.of(type);
 		return (element == NEVER) ? NEVER : (value, visit, depth) -> {
 			visit.add(value, valueType);
-			// Count one byte per element, or per eight booleans, which Compact packs into
-			// bits
+			// Add to the estimated serialized size: at least one byte per element, or one
+			// bit for a boolean
 			visit.addContent(Array.getLength(value) / ((value instanceof boolean[]) ? Byte.SIZE : 1));
 			return value.getClass() == type
 					&& (!(value instanceof Object[] array) || all(Arrays.asList(array), element, visit, depth));
@@ -183,7 +183,7 @@ final class CompactProof {
 	}
 
 	/**
-	 * Tests a value that is not {@code null}.
+	 * Tests whether Compact serialization preserves a value, which is not {@code null}.
 	 */
 	@FunctionalInterface
 	private interface Check {
@@ -196,7 +196,8 @@ final class CompactProof {
 
 		@Override
 		public boolean test(Object value, VisitedObjects visit, int depth) {
-			// Skip the outermost object, because ValueWriter has already recorded it
+			// Record only nested objects as visited, because ValueWriter has already
+			// recorded the outermost one
 			if (depth > 1) {
 				visit.add(value, this.type);
 			}

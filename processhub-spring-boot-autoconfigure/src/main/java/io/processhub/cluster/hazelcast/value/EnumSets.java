@@ -28,7 +28,8 @@ final class EnumSets {
 	private static final byte[] PROXY = "java.util.EnumSet$SerializationProxy".getBytes(StandardCharsets.US_ASCII);
 
 	/**
-	 * The position of the class name, after the headers of Hazelcast and of the stream.
+	 * The offset of the class name in a serialized value. The name follows Hazelcast's
+	 * header and the header of the Java serialization stream.
 	 */
 	private static final int NAME_OFFSET = 16;
 

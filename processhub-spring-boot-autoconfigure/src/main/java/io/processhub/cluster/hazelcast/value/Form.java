@@ -35,14 +35,16 @@ enum Form {
 	PLAIN_COLLECTION,
 
 	/**
-	 * A collection or map that would be a {@link #PLAIN_COLLECTION} by its class, but has
-	 * behavior that must be preserved: it has a {@link ContainerWrapper}, or it is a view
-	 * of another container, such as a sorted one.
+	 * A collection or map that delegates to another one, whose behavior must be
+	 * preserved. It is either a JDK wrapper (see {@link ContainerWrapper}), or a view of
+	 * another container such as a sorted map. Its class alone would make it a
+	 * {@link #PLAIN_COLLECTION}.
 	 */
 	WRAPPED,
 
 	/**
-	 * A sorted or concurrent collection or a queue among the {@link JdkContainers}.
+	 * A JDK collection or map whose exact class is preserved, because it is sorted,
+	 * concurrent or a queue (see {@link JdkContainers}).
 	 */
 	CONTAINER,
 
@@ -59,7 +61,8 @@ enum Form {
 	LIBRARY_COLLECTION,
 
 	/**
-	 * A type whose serializer the application is responsible for.
+	 * A type that is left to a Hazelcast serializer, typically one that the application
+	 * has configured. The codec does not verify that it preserves the value.
 	 */
 	CONFIGURED,
 

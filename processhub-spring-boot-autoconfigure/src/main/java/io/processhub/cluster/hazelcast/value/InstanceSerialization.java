@@ -50,9 +50,10 @@ final class InstanceSerialization {
 	private final InternalSerializationService serialization;
 
 	/**
-	 * A second service with the same configuration, which fails instead of waiting until
-	 * an unresponsive member has received a Compact schema. It is the same as
-	 * {@link #serialization} if no second service could be created.
+	 * A second serialization service with the same configuration. The regular service
+	 * blocks until all members have received the Compact schema of a class, whereas this
+	 * one fails quickly. It is the same object as {@link #serialization} if no second
+	 * service could be created.
 	 */
 	private final InternalSerializationService failFast;
 
@@ -61,8 +62,9 @@ final class InstanceSerialization {
 	private final ConfiguredTypes configured;
 
 	/**
-	 * Whether Hazelcast stores the output of Java serialization as it is, for example
-	 * without compression, so that an existing stream can be reused.
+	 * Whether Hazelcast stores the output of Java serialization unchanged, for example
+	 * without compression. If so, bytes that the codec has already serialized only need
+	 * Hazelcast's header, and the value is not serialized twice.
 	 */
 	private final boolean plainJavaStreams;
 
@@ -96,8 +98,8 @@ final class InstanceSerialization {
 
 	private static @Nullable SharedSchemas schemas(HazelcastInstance instance) {
 		SerializationConfig config = instance.getConfig().getSerializationConfig();
-		// Return null if there are custom serializers, because building the failFast
-		// service would initialize them a second time
+		// Return null, which disables the failFast service, if the application has custom
+		// serializers. Building that second service would initialize them again.
 		boolean plain = config.getSerializerConfigs().isEmpty() && config.getGlobalSerializerConfig() == null;
 		return (plain && instance instanceof HazelcastInstanceProxy proxy)
 				? new SharedSchemas(proxy.getOriginal().node.getSchemaService()::putAsync) : null;

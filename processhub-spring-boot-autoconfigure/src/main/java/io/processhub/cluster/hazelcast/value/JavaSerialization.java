@@ -28,10 +28,10 @@ import io.processhub.memory.LimitedOutputStream;
 import io.processhub.memory.SizeLimit;
 
 /**
- * Applies Java serialization to objects of the {@link AllowedClasses}. Every other object
- * in the graph, such as a record in a subclass of {@code ArrayList}, is replaced by a
- * placeholder in the stream. The codec writes these <em>embedded</em> objects separately,
- * after the stream.
+ * Writes and reads an object graph with Java serialization, but only as far as it
+ * consists of {@link AllowedClasses}. Every other object, such as a record in a subclass
+ * of {@code ArrayList}, is replaced by a placeholder in the stream. The codec writes
+ * these <em>embedded</em> objects separately, after the stream.
  */
 final class JavaSerialization {
 
@@ -57,11 +57,13 @@ final class JavaSerialization {
 	}
 
 	/**
-	 * Replace the serialization proxies of JSON trees among the embedded objects with the
-	 * original trees, because the proxies lose the types of numbers. The stream does not
-	 * expose which tree a proxy stands for. To find out, each placeholder and each tree
-	 * is written to the stream a second time: a tree and its placeholder then produce the
-	 * same back reference.
+	 * Put the original {@code JsonNode} trees back into the list of embedded objects,
+	 * which the codec writes after the stream. Java serialization has replaced each tree
+	 * with a serialization proxy, which loses the types of numbers.
+	 * <p>
+	 * The stream does not expose which tree a proxy stands for. To find out, each
+	 * placeholder and each tree is written to the stream a second time. The stream then
+	 * writes only a back reference, which is the same for a tree and its placeholder.
 	 */
 	private static Result withOriginalTrees(Result result, Output output, ByteArrayOutputStream bytes)
 			throws IOException {
@@ -115,10 +117,10 @@ final class JavaSerialization {
 	}
 
 	/**
-	 * Stands for an embedded object in a stream. The name of this class is part of the
-	 * format.
+	 * Takes the place of an object that is written after the Java serialization stream
+	 * instead of in it. The name of this class is part of the wire format.
 	 *
-	 * @param index the position among the embedded objects
+	 * @param index the position of that object among those that follow the stream
 	 */
 	record Placeholder(int index) implements Serializable {
 
@@ -148,8 +150,9 @@ final class JavaSerialization {
 		@Override
 		protected Object replaceObject(Object value) {
 			Class<?> type = value.getClass();
-			// Replace a nested dynamic proxy with a placeholder even if it is
-			// serializable, because it may be the client of a process
+			// Keep the root and allowed objects in the stream, and replace all others
+			// with placeholders. Always replace a nested JDK proxy, because it may be the
+			// client of a process.
 			if (value == this.root || (this.allowed.isSerializable(type) && !Proxy.isProxyClass(type))) {
 				return value;
 			}

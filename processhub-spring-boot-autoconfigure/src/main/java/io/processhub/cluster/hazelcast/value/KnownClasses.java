@@ -57,9 +57,10 @@ final class KnownClasses {
 	}
 
 	/**
-	 * Return the parts of a class whose name was received from another node. A
-	 * {@code Serializable} class that is not allowed for Java deserialization is
-	 * rejected, so that creating an object from its fields cannot bypass that filter.
+	 * Return the fields or record components of a class whose name was received from
+	 * another node. A {@code Serializable} class that the deserialization filter does not
+	 * allow is rejected, so that creating an object from its fields cannot bypass the
+	 * filter.
 	 */
 	ClassParts received(String name) {
 		ClassParts known = this.received.get(name);

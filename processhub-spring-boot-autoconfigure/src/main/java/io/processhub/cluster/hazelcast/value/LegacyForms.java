@@ -13,11 +13,12 @@ import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Writes a value in the lossy format of earlier releases, if the hub has nodes below
- * protocol 6 and the value has no exact format that they can read. A call that worked
- * before therefore does not fail during a rolling upgrade.
+ * Writes a value in the lossy format of earlier releases. This is used while the hub has
+ * nodes with a protocol version below 6, for values that have no exact format that those
+ * nodes can read. A call that worked before therefore does not fail during a rolling
+ * upgrade.
  *
- * @param values the writer for the parts
+ * @param values the writer for the fields and elements of the value
  * @param out the output
  * @param context the collaborators of the codec
  */

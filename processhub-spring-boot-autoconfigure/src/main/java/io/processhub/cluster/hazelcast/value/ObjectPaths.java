@@ -70,8 +70,8 @@ final class ObjectPaths {
 	}
 
 	/**
-	 * Descend from the root through parts that match a condition, and return the path of
-	 * the innermost one.
+	 * Return the path of the innermost object that matches a condition. Starting at the
+	 * root, the search repeatedly descends into the first field or element that matches.
 	 */
 	static String findInnermost(Object root, Predicate<Object> condition) {
 		Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -90,7 +90,8 @@ final class ObjectPaths {
 	}
 
 	/**
-	 * Return the outermost parts of a value that match a condition.
+	 * Return the objects in a graph that match a condition, without searching inside a
+	 * matching object.
 	 */
 	static List<Object> findAll(Object root, Predicate<Object> condition) {
 		List<Object> found = new ArrayList<>();

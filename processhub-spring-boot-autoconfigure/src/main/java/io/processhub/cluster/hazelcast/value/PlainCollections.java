@@ -61,7 +61,8 @@ final class PlainCollections {
 	}
 
 	/**
-	 * Return whether releases before protocol 6 wrote a class as a plain collection.
+	 * Return whether earlier releases (protocol version below 6) sent objects of a class
+	 * as an ordinary list, set or map, without preserving the class.
 	 */
 	static boolean wasPlain(Class<?> type) {
 		return isView(type) || (isWrapper(type) && !SortedContainers.isSorted(type)) || EnumMap.class == type
@@ -79,8 +80,8 @@ final class PlainCollections {
 			.findFirst()
 			.orElse(Object.class);
 		if (base == Object.class || Modifier.isAbstract(base.getModifiers())) {
-			// Report no field, because a class without a concrete JDK superclass uses its
-			// own fields to store the elements
+			// The class does not extend a concrete JDK collection, so its fields are what
+			// stores the elements. They are not additional state.
 			return null;
 		}
 		return ClassTraits.ownFields(collection.getClass())

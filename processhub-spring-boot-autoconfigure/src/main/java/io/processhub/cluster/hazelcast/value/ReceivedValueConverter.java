@@ -108,7 +108,8 @@ final class ReceivedValueConverter {
 	}
 
 	/**
-	 * Convert an element, which may itself be a collection.
+	 * Convert an element, key or value of a received collection or map to the matching
+	 * type argument of the declared type. The element may itself be a collection.
 	 */
 	private static @Nullable Object element(@Nullable Object element, Type type, int index, int count) {
 		if (element == null || fits(element, type, index, count)) {

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class SharedSchemas implements SchemaService {
 
 	/**
-	 * How long the first writer of a class waits for the schema to be replicated, so that
-	 * a healthy cluster uses the Compact encoding from the first message.
+	 * How long to wait for the Compact schema of a class to reach all members, when the
+	 * class is serialized for the first time. The wait lets a healthy cluster use the
+	 * Compact encoding from the first message. Later calls do not wait.
 	 */
 	private static final long REPLICATION_TIMEOUT_MILLIS = 100;
 

@@ -66,13 +66,15 @@ enum ValueKind {
 	TEXT,
 
 	/**
-	 * The name of a {@link ValueAdapter} and a simpler value. This kind and the following
-	 * ones need protocol 6.
+	 * The name of a {@link ValueAdapter}, followed by the simpler value that it has
+	 * produced. This kind and the following ones can be read only by nodes with protocol
+	 * version 6 or later.
 	 */
 	ADAPTED,
 
 	/**
-	 * A stream of {@link JavaSerialization}, followed by its embedded objects.
+	 * A Java serialization stream, followed by the objects that it has placeholders for
+	 * (see {@link JavaSerialization}).
 	 */
 	JAVA_STREAM,
 
@@ -82,7 +84,8 @@ enum ValueKind {
 	JSON_TREE,
 
 	/**
-	 * The description of a client or a reference of a process.
+	 * A client proxy or a {@code ProcessReference}, as a description from which the
+	 * receiver recreates it.
 	 */
 	PROCESS_HANDLE,
 

@@ -14,8 +14,8 @@ import io.processhub.memory.SizeLimitException;
 import io.processhub.wire.WireWriter;
 
 /**
- * The output buffer for one value. It also tracks the objects that enclose the current
- * part, to detect cycles and excessive nesting. Not thread-safe.
+ * The output buffer for one value. It also tracks the objects that enclose the field or
+ * element being written, to detect cycles and excessive nesting. Not thread-safe.
  */
 final class ValueOutput {
 
@@ -82,7 +82,7 @@ final class ValueOutput {
 	}
 
 	/**
-	 * Fail if the value would exceed the limit.
+	 * Fail if writing more bytes would exceed the maximum size of a serialized value.
 	 * @param more the least number of bytes that are about to be written
 	 */
 	void checkSize(int more) {

@@ -67,8 +67,9 @@ final class ValueTypes {
 	}
 
 	/**
-	 * Return whether a received object of a class may be created from its field values.
-	 * That is the case if a node of any release may send the class field by field.
+	 * Return whether a received object of a class may be created by setting its fields.
+	 * This is allowed for every class that a node of this or an earlier release sends
+	 * field by field.
 	 */
 	boolean mayBeCreatedFromParts(Class<?> type) {
 		return type.isRecord() || !Serializable.class.isAssignableFrom(type) || isLibraryValue(type)

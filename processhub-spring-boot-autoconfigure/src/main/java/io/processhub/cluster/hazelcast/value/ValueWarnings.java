@@ -38,7 +38,8 @@ final class ValueWarnings {
 	}
 
 	/**
-	 * Warn about mutable objects that a value refers to more than once.
+	 * Warn about mutable objects that a value refers to more than once, because the
+	 * receiver gets a separate copy for each reference.
 	 */
 	void shared(Object root, List<Object> objects) {
 		Set<Class<?>> types = new HashSet<>();
@@ -80,7 +81,8 @@ final class ValueWarnings {
 	}
 
 	/**
-	 * Warn about a view that is sent in its current order, but without its comparator.
+	 * Warn that a view of a sorted collection is sent in its current order, but without
+	 * its comparator, which cannot be serialized.
 	 */
 	void withoutComparator(Object view, ValueRefusedException refusal) {
 		if (this.comparators.add(refusal.getTypeName())) {

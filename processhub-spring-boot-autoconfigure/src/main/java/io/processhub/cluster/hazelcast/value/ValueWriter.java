@@ -69,10 +69,10 @@ final class ValueWriter {
 	}
 
 	/**
-	 * Return the form of a value. The class determines the form, except for plain
-	 * collections, where the instance must be inspected: the key set of a
-	 * {@code ConcurrentHashMap} is a concurrent set if it supports additions, and a
-	 * wrapper can hide any container.
+	 * Return the {@link Form} in which a value is written. Usually its class decides. If
+	 * the class suggests an ordinary list, set or map, the instance is inspected too. It
+	 * may be a wrapper around a container with special behavior, or a set from
+	 * {@code ConcurrentHashMap.newKeySet()}, which must stay concurrent.
 	 */
 	static Form formOf(Object value, ValueType type) {
 		if (type.form() != Form.PLAIN_COLLECTION) {
@@ -204,8 +204,9 @@ final class ValueWriter {
 			writeByHazelcast(value);
 		}
 		catch (HazelcastSerializationException ex) {
-			// Fall back to writing the fields if possible, because the application's
-			// global serializer need not support every class
+			// The application's global serializer need not support every class, so write
+			// the object field by field if possible. Rethrow if the class has a
+			// serializer of its own, or cannot be restored from its fields.
 			if (!type.byFields() || this.context.serialization().isConfigured(value.getClass())
 					|| !this.context.types().mayBeCreatedFromParts(value.getClass())) {
 				throw ex;
@@ -253,8 +254,9 @@ final class ValueWriter {
 			writeParts(value);
 		}
 		catch (ValueRefusedException ex) {
-			// Wait for the schema after all, because only Compact serialization can write
-			// an object that is nested this deeply
+			// The object is nested too deeply to be written field by field. Fall back to
+			// Hazelcast's Compact serialization, which blocks until all members have
+			// received the schema.
 			this.out.writer().truncate(start);
 			writeByHazelcast(value);
 		}
@@ -322,8 +324,9 @@ final class ValueWriter {
 			if (this.context.types().of(embedded.getClass()).form() == Form.PARTS && embedded instanceof Serializable
 					&& ClassTraits.hasReadResolve(embedded.getClass())
 					&& ClassTraits.ownFields(embedded.getClass()).findAny().isPresent()) {
-				// Refuse the object, because it is the serialization proxy of another
-				// object, and the receiver would not call its readResolve method
+				// A class with fields and readResolve() is taken to be the serialization
+				// proxy of another object. Refuse it, because the receiver would create
+				// it field by field and never call readResolve().
 				throw Refusals.notAllowed(embedded.getClass());
 			}
 			write(embedded);
@@ -339,8 +342,9 @@ final class ValueWriter {
 		if (paths != null) {
 			return paths.get(0);
 		}
-		// The object is hidden inside a JDK class, like the comparator behind a view of a
-		// sorted map, so report the innermost visible object that contains it
+		// No path leads to the object, because it is in an inaccessible field of a JDK
+		// class, like the comparator behind a view of a sorted map. Report the path of
+		// the innermost accessible object that contains it.
 		String holder = ObjectPaths.findInnermost(owner, (part) -> embeds(part, embedded));
 		return StringUtils.trimLeadingCharacter((embedded instanceof Comparator) ? holder + ".comparator" : holder,
 				'.');

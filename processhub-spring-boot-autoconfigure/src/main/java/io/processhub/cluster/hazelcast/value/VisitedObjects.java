@@ -35,8 +35,9 @@ final class VisitedObjects {
 	}
 
 	void add(Object value, ValueType type) {
-		// Limit the number of visits, because shared objects are written once per
-		// reference, which can make a small graph expand exponentially
+		// Fail early if there are more objects than the size limit has bytes. An object
+		// is written once per reference to it, so a small graph with shared objects can
+		// expand exponentially.
 		if (++this.count > this.limit) {
 			throw new SizeLimitException(this.limit);
 		}

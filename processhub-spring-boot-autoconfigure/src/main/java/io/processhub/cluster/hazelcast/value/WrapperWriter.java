@@ -21,8 +21,9 @@ import io.processhub.value.SortedContainers;
 import io.processhub.value.ValueRefusedException;
 
 /**
- * Writes the containers whose behavior comes from another object: wrappers, views, and
- * the sorted components that the constructor of a record creates.
+ * Writes collections and maps that get their behavior from another object: JDK wrappers
+ * such as {@code Collections.synchronizedList}, views such as the key set of a sorted
+ * map, and record components that the record's constructor sorts.
  *
  * @param values the writer for the inner containers
  * @param out the output
@@ -54,9 +55,10 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 	}
 
 	/**
-	 * Write a view with the given callback, which preserves its comparator. If the
+	 * Write a view of another collection, with its comparator if possible. If the
 	 * comparator cannot be serialized and the order of the view cannot change, write the
-	 * view as a plain collection in its current order instead.
+	 * elements in their current order, without the comparator.
+	 * @param exactly writes the view with its comparator
 	 */
 	void writeView(Object view, Runnable exactly) {
 		int start = this.out.writer().size();
@@ -76,9 +78,9 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 	}
 
 	/**
-	 * Write a field or record component of an object. If it is a sorted collection whose
-	 * comparator cannot be serialized, it is written without the comparator, provided
-	 * that the constructor of the record sorts the elements in the same way again.
+	 * Write a field or record component of an object. A sorted collection whose
+	 * comparator cannot be serialized is normally refused. It is written without the
+	 * comparator if it belongs to a record whose constructor restores the same order.
 	 */
 	void writePart(Object owner, ClassParts parts, int index, @Nullable Object content) {
 		int start = this.out.writer().size();
@@ -86,8 +88,9 @@ record WrapperWriter(ValueWriter values, ValueOutput out, CollectionWriter colle
 		try {
 			if (content != null && ContainerViews.hasFixedOrder(content)
 					&& SortedContainers.isSorted(ReceivedValueConverter.raw(parts.parts().get(index).type()))) {
-				// Write the comparator too, because the declared type exposes it, so
-				// preserving only the order is not enough
+				// The field is declared as a sorted type, which exposes the comparator.
+				// So always write the comparator, and not just the elements in their
+				// order.
 				this.collections.writeSubstitute(content);
 			}
 			else {
