@@ -170,9 +170,12 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Start processes unless they exist. A process that another caller starts
-	 * concurrently is accepted as it is. A process that is reported as failed may still
-	 * start: it is not removed, because other callers may already be using it.
+	 * Start those of the given processes that do not exist yet. It is not an error if
+	 * another caller starts the same process concurrently.
+	 * <p>
+	 * Unlike a regular start, this method does not remove a process that it reports as
+	 * failed. That process may have started nevertheless, and other callers may already
+	 * be using it.
 	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StartResult> startMissing(List<StoredSpec> specs, long deadline) {
@@ -305,9 +308,11 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Read the directory records of processes that are reported as started but are
-	 * missing from the registry. Such a process either existed before the request, or was
-	 * started while this node merged with another side of a network partition.
+	 * Add the started processes that the registry does not know yet to the registry, by
+	 * reading their records from the directory. This is needed if a process existed
+	 * before the request, or if a network partition healed during the start.
+	 * @param current {@code false} if this node has rejoined the cluster since the start
+	 * began, so that the nodes named in the outcomes may be outdated
 	 */
 	private CompletionStage<Map<String, StartOutcome>> learn(Map<String, StartOutcome> outcomes, boolean current) {
 		List<String> unknown = new ArrayList<>();
@@ -324,10 +329,10 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Remove the processes that are reported to the caller as failed, because they may
-	 * have started nevertheless.
-	 * @param permanentlyFailed the processes that had failed permanently before this
-	 * request, which are kept because they may have a state
+	 * Remove the processes whose start is reported to the caller as failed. Such a
+	 * process may have started nevertheless, for example after a timeout.
+	 * @param permanentlyFailed the processes that had already failed permanently before
+	 * this request. They are not removed, because they may have saved state
 	 * @return a stage that completes when the processes are removed, or after a short
 	 * timeout
 	 */

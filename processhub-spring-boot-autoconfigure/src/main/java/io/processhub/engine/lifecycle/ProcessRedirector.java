@@ -98,9 +98,9 @@ public final class ProcessRedirector {
 			}
 		}
 		plan.forEach((node, passed) -> reassign(cluster, node, passed));
-		// Remove additional replicas with an unreadable state instead of reassigning
-		// them. The node of the first instance replaces them with new replicas, which
-		// start without state
+		// Remove the additional replicas (replica number above 0) whose state is
+		// unreadable, instead of reassigning them. The node that runs replica 0 then
+		// creates new replicas, which start without state
 		this.removal.abandon(further);
 		if (!stranded.isEmpty()) {
 			String first = stranded.get(0).process();

@@ -38,7 +38,8 @@ import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
- * Adds missing replicas of the processes whose first instance is on this node.
+ * Adds the missing replicas of the processes whose first instance (replica 0) runs on
+ * this node.
  */
 public final class Replicator {
 
@@ -115,8 +116,8 @@ public final class Replicator {
 	}
 
 	/**
-	 * Ask the directory to promote the given replica on this node if the first instance
-	 * of its process has failed permanently.
+	 * Ask the directory to make a local replica the first instance (replica 0) of its
+	 * process, if the current first instance has failed permanently.
 	 */
 	private void promoteIfFirstFailed(ProcessRecord record) {
 		ProcessRecord first = (record.replicaNumber() > 0) ? this.registry.get(record.process()) : null;
@@ -176,8 +177,9 @@ public final class Replicator {
 	}
 
 	/**
-	 * Return a new assignment token. Each replica gets its own, so that the token
-	 * identifies the replica if it is later promoted to first instance.
+	 * Return a new token, which is the id of an assignment. Replicas do not share a
+	 * token, so that a replica can still be recognized by its token after it has been
+	 * promoted to replica 0.
 	 */
 	private long token() {
 		return this.context.token();

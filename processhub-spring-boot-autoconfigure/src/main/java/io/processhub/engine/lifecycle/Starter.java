@@ -129,10 +129,14 @@ public final class Starter {
 	}
 
 	/**
-	 * Return whether a start may wait for a node with the required labels to join. A
-	 * start with retries does not wait, because it is retried anyway and must not delay
-	 * application startup. The activation of passivated processes does not wait either,
-	 * because that would delay the reminders of other processes.
+	 * Return whether a start may wait for a node with the required labels to join. Two
+	 * kinds of request never wait:
+	 * <ul>
+	 * <li>A request from {@code ProcessCommands.startWithRetries}, because it is retried
+	 * anyway and must not delay application startup.</li>
+	 * <li>The activation of passivated processes, because waiting would delay the
+	 * reminders of other processes.</li>
+	 * </ul>
 	 */
 	private boolean mayWait(ProcessStartRequest startRequest, long deadline) {
 		return !startRequest.retrying() && !startRequest.activating()
@@ -200,9 +204,9 @@ public final class Starter {
 	}
 
 	/**
-	 * Start processes once this node's view of the cluster is current. The wait is needed
-	 * just after a network partition has healed, because the other side does not know yet
-	 * which processes were stopped on this side.
+	 * Start processes once this node's view of the cluster is current. This waits just
+	 * after a network partition has healed, because the nodes that this node has rejoined
+	 * do not know yet which processes were stopped here during the partition.
 	 */
 	private CompletionStage<Map<String, StartOutcome>> startWhenCertain(ProcessStartRequest startRequest,
 			long deadline) {

@@ -132,8 +132,9 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop the processes that are missing from the directory although another node or the
-	 * store knows them.
+	 * Retry the stop of the processes that were not found in the directory, unless
+	 * {@link AbsenceCheck} confirms that they do not exist. The directory may have lost
+	 * the record of a process that another node or the store still knows.
 	 */
 	private CompletionStage<StopResult> stopUnrecorded(StopResult result, long deadline) {
 		List<String> missing = notFound(result);
@@ -186,8 +187,9 @@ public final class Stopper {
 	}
 
 	/**
-	 * Stop specific incarnations of processes. A newer process that reuses one of the ids
-	 * is not affected.
+	 * Stop specific incarnations of processes. An incarnation is one lifetime of a
+	 * process id, identified by the token of its start request. A process that was
+	 * started later under the same id is therefore not affected.
 	 * @param incarnations the incarnations by process id
 	 * @param deadline the deadline on the monotonic clock
 	 */
@@ -269,9 +271,12 @@ public final class Stopper {
 
 	/**
 	 * Return the record that a directory operation has removed, or {@code null} if there
-	 * was none. If a member dies, the operation may be executed twice, and the second
-	 * execution finds no record. A record that was in this node's registry therefore
-	 * counts as removed even then, unless the directory has lost it.
+	 * was none.
+	 * <p>
+	 * If a member dies, the operation may be executed twice, and the second execution
+	 * finds no record. If no record was found, this method therefore returns the one from
+	 * the registry, unless the directory has lost that record rather than removed it.
+	 * @param known the record that the registry had before the operation
 	 */
 	private static @Nullable ProcessRecord removed(DirectoryClient.RecordReply reply, @Nullable ProcessRecord known) {
 		ProcessRecord current = reply.outcome().present();

@@ -20,9 +20,13 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.RegistryChange;
 
 /**
- * Runs processes that the directory has reassigned without a move. These are replicas
- * that are promoted because their first instance has failed permanently, and processes
- * whose new spec requires labels that this node lacks.
+ * Runs processes that were reassigned in the directory without a migration. This happens
+ * in two cases:
+ * <ul>
+ * <li>The first instance (replica 0) of a process has failed permanently, and another
+ * replica is promoted to take its place.</li>
+ * <li>A process got a new spec that requires labels which this node lacks.</li>
+ * </ul>
  */
 public final class SuccessorActivator {
 
@@ -51,9 +55,10 @@ public final class SuccessorActivator {
 	}
 
 	/**
-	 * Promote replicas on a node to be the first instances of their processes. The
-	 * changed replica numbers are announced only afterwards, so that other nodes do not
-	 * mistake the replicas for removed ones.
+	 * Make replicas on the given node continue as the first instance (replica 0) of their
+	 * processes. The other nodes are notified only after the promotion, because they
+	 * might otherwise conclude from the changed replica numbers that the replicas were
+	 * removed.
 	 */
 	public void promoteOn(String node, List<ProcessRecord> successors) {
 		logger.info("%d permanently failed processes of hub '%s' continue with their replicas on %s"

@@ -16,8 +16,8 @@ import io.processhub.time.Backoff;
 
 /**
  * Remembers the moves that were aborted because the state of the process cannot be
- * serialized. Such a move is retried with exponential backoff, or as soon as the state
- * has been serialized again. Thread-safe.
+ * serialized. Such a move is retried with exponential backoff. The backoff ends early if
+ * a later attempt to serialize the state succeeds. Thread-safe.
  */
 final class BlockedMoves {
 

@@ -123,7 +123,9 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Return whether a process has recently declined a move and is still allowed to stay.
+	 * Return whether a process has declined a move within the last {@link #BACKOFF}. The
+	 * refusal no longer counts once the maximum delay of the move or the deadline of a
+	 * drain has passed.
 	 */
 	boolean hasDeclined(String id) {
 		Refusals refusals = recentRefusals(id);
@@ -131,8 +133,7 @@ final class DeferredMoves {
 	}
 
 	/**
-	 * Return whether any process has recently declined a move and is still allowed to
-	 * stay.
+	 * Return whether {@link #hasDeclined} is true for any process.
 	 */
 	boolean hasAnyDeclined() {
 		return this.refusals.keySet().stream().anyMatch(this::hasDeclined);

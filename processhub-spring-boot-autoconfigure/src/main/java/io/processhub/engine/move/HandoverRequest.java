@@ -21,11 +21,12 @@ import io.processhub.wire.WireWriter;
  * sender keeps their old instances as a fallback.
  *
  * @param from the id of the sending node
- * @param trial how long the sender can resume the old instances if the new ones fail
- * @param confirm whether an instance that is still starting at the end of the trial is
- * returned too
- * @param retention how long the directory keeps the handover state in case the new
- * instance is lost
+ * @param trial the trial period: a process whose new instance fails during this time is
+ * returned to the sender, which resumes the old instance
+ * @param confirm whether a process is also returned to the sender if its new instance is
+ * still starting at the end of the trial period
+ * @param retention how long the directory keeps the state that was handed over, in case
+ * the new instance is lost
  * @param records the records of the processes
  * @param trace the trace context to propagate
  */
@@ -33,7 +34,9 @@ record HandoverRequest(String from, Duration trial, boolean confirm, Duration re
 		Map<String, String> trace) {
 
 	/**
-	 * Derive the token of the assignment that returns a process to its previous node.
+	 * Return the token with which the target of a failed move assigns a process back to
+	 * the sender. Both nodes derive it from the token of the move, so the sender can
+	 * recognize the returned process and resume its old instance.
 	 * @param token the token of the assignment with which the process was handed over
 	 */
 	static long returnToken(long token) {

@@ -36,9 +36,10 @@ import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 
 /**
- * Runs the processes that other nodes move to this node, either unconditionally or on
- * trial while the sender keeps their old instances. Processes that cannot run here are
- * returned to the sender.
+ * Runs the processes that other nodes move to this node. In a hot swap, they run <em>on
+ * trial</em>: the sender keeps the old instances, and gets back every process that fails
+ * to start here. In other moves, a process is returned to the sender only if this node
+ * cannot read its state.
  */
 public final class IncomingProcesses {
 
@@ -102,7 +103,8 @@ public final class IncomingProcesses {
 	}
 
 	/**
-	 * Run processes on trial that another node has handed over.
+	 * Run processes that another node has handed over while it keeps their old instances
+	 * as a fallback. A process that fails to start is assigned back to that node.
 	 * @param member the sending member
 	 * @param request the serialized {@link HandoverRequest}
 	 * @return the processes that failed to start and were returned
@@ -128,11 +130,13 @@ public final class IncomingProcesses {
 
 	/**
 	 * Run processes that another node has assigned to this node. Records that name a
-	 * different node are ignored. A process that is not in the registry is looked up in
-	 * the directory, because it may have been stopped long ago.
+	 * different node are ignored. A process that is not in the registry runs only if the
+	 * directory confirms the assignment, because the process may have been stopped since
+	 * the request was sent.
 	 * @param member the sending member
-	 * @return a stage that completes when the processes run here, with the processes that
-	 * were returned because this node cannot read their state
+	 * @return a stage that completes when the processes run here. Its result lists the
+	 * processes that were returned to the sender because this node cannot read their
+	 * state
 	 */
 	public CompletionStage<ReturnedProcesses> requested(String member, WireReader request) {
 		List<ProcessRecord> requested = request.readAll(ProcessRecord::readFrom);

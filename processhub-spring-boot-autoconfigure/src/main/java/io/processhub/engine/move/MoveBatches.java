@@ -140,7 +140,8 @@ public final class MoveBatches {
 		 * fills this map before the move begins
 		 * @param urgent whether the processes move without preparing instances on the
 		 * target
-		 * @param canWait whether a process stays here instead of moving without its state
+		 * @param canWait what to do with a process whose state cannot be handed over:
+		 * {@code true} to abort its move, {@code false} to move it anyway
 		 */
 		MoveBatch(HubNode target, Map<String, ProcessRecord> records, boolean urgent, boolean canWait) {
 			this.canWait = canWait;
@@ -151,7 +152,7 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Set the observation of the move, which ends with it.
+		 * Set the observation that traces this move. {@link #end} completes it.
 		 */
 		void observe(HubObservation observation) {
 			this.observation = observation;
@@ -279,8 +280,9 @@ public final class MoveBatches {
 					return;
 				}
 				if (withState && process.state() == null) {
-					// The process has no state now, so discard any older handover state
-					// that the directory still holds
+					// The stopped instance has no state. Clear any state that an earlier
+					// move left in the directory, so that the new instance does not start
+					// from it
 					assignments.add(new SlotOperation.ClearHandover(recordId(id), process.epoch()));
 				}
 				assignments.add(assignment(id, process.epoch(),
@@ -291,9 +293,12 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Return the operation that assigns an instance to the target. If the target has
-		 * a replica of the process, the first instance replaces that replica. If there is
-		 * no state to hand over, the replica continues as the first instance instead.
+		 * Return the directory operation that assigns an instance to the target.
+		 * <p>
+		 * If the first instance (replica 0) moves to a node that already has a replica of
+		 * the process, the operation also removes the record of that replica. If there is
+		 * state to hand over, a new instance replaces the replica. Otherwise the replica
+		 * keeps running and becomes the first instance.
 		 */
 		private SlotOperation assignment(String id, long epoch, byte @Nullable [] state) {
 			String record = recordId(id);
@@ -333,8 +338,9 @@ public final class MoveBatches {
 					refused.put(id, process);
 				}
 			});
-			// Resume or reroute the processes whose assignment the directory has rejected
-			// right away, so that they do not wait for the rest of the batch
+			// The directory has rejected the move of these processes. Resume them or
+			// reroute their messages now, so that they do not wait for the rest of the
+			// batch
 			this.suspended.keySet().removeAll(refused.keySet());
 			this.resumed = this.suspension.resumeOrReroute(refused, replies);
 		}
@@ -352,9 +358,10 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Take back the processes whose state is too large for the directory if the
-		 * target has left. A failover would start them from their last checkpoint,
-		 * whereas this node still has their current state.
+		 * If the target has left the cluster, take back the processes whose state was
+		 * sent to it directly because it is too large for the directory. A failover would
+		 * start them from their last checkpoint, whereas this node still has their
+		 * current state.
 		 */
 		private void reclaimOversized() {
 			this.suspended.forEach((id, process) -> {
@@ -392,8 +399,10 @@ public final class MoveBatches {
 		}
 
 		/**
-		 * Return the processes that the registry shows as returned to this node. Used
-		 * when the reply with the reasons was lost.
+		 * Return the processes that, according to the registry, the target has assigned
+		 * back to this node. Used if the target's reply, which lists them, has not
+		 * arrived.
+		 * @return a generic reason by process id
 		 */
 		private Map<String, String> returnedHere() {
 			Map<String, String> back = new HashMap<>();

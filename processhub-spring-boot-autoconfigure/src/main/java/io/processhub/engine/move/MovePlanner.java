@@ -92,8 +92,8 @@ public final class MovePlanner {
 
 	/**
 	 * Return whether this leaving node still runs processes that belong on other nodes.
-	 * Processes that no other node can run are ignored, and during a drain so are
-	 * processes whose state cannot be serialized.
+	 * Processes that no other node can run do not count. During a drain, neither do
+	 * processes whose move was aborted because their state cannot be serialized.
 	 */
 	boolean hasMisplaced() {
 		Collection<String> ids = this.supervisor.ids();
@@ -118,8 +118,8 @@ public final class MovePlanner {
 	Plan plan(boolean rebalancing) {
 		this.blocked.forgetResolved();
 		Cluster cluster = this.nodes.cluster();
-		// Ask processes for their consent to the move, unless this node is shutting down
-		// and has little time
+		// The last argument is asksConsent: processes may decline the move, unless this
+		// node is shutting down and has little time
 		Plan plan = new Plan(new HashMap<>(), new ArrayList<>(), rebalancing ? Reason.BALANCE : Reason.PLACE,
 				!cluster.acceptsProcessesHere(), cluster.acceptsProcessesHere() || this.nodes.isDrained());
 		boolean single = this.replicas.isSingleInstance(cluster);
@@ -270,8 +270,9 @@ public final class MovePlanner {
 	}
 
 	/**
-	 * Mark the processes of a batch as busy, skipping those whose move is no longer valid
-	 * since it was planned.
+	 * Mark the processes of a batch as busy, so that other operations leave them alone
+	 * during the move. A process is skipped if it is already busy, or if the planned
+	 * target is no longer valid for it.
 	 * @param records receives the records of the processes that are to move
 	 */
 	void begin(PlannedBatch part, Reason reason, Map<String, ProcessRecord> records) {
@@ -295,8 +296,9 @@ public final class MovePlanner {
 	void end(Collection<String> ids) {
 		this.busy.unmark(ids);
 		if (!this.replicas.isSingleInstance(this.nodes.cluster())) {
-			// Trigger the reconciler, which skips busy processes and may therefore have
-			// missed replicas that were assigned to this node during the move
+			// Trigger a sweep to start any replicas that were assigned to this node
+			// during the move. Earlier sweeps skipped them, because their processes were
+			// marked as busy
 			this.trigger.sweep();
 		}
 	}
@@ -336,7 +338,8 @@ public final class MovePlanner {
 			boolean asksConsent) {
 
 		/**
-		 * Return whether a process stays here instead of moving without its state.
+		 * Return whether the move of a process is aborted if its state cannot be handed
+		 * over. If not, this node is shutting down, and the process moves anyway.
 		 */
 		boolean canWait() {
 			return this.asksConsent || this.reason == Reason.USER;

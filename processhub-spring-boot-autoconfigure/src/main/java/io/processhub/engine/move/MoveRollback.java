@@ -84,7 +84,8 @@ public final class MoveRollback {
 	}
 
 	/**
-	 * Resume processes that were suspended on this node for a reason other than a move.
+	 * Resume processes that were suspended on this node for a reason other than a move,
+	 * such as a passivation that was called off.
 	 * @return a stage that completes when none of them is suspended here any more
 	 */
 	public CompletionStage<Void> resumeHere(Map<String, CapturedState> waiting) {
@@ -92,9 +93,10 @@ public final class MoveRollback {
 	}
 
 	/**
-	 * Take ownership of the store rows of processes again. If another side of a network
-	 * partition has taken a row in the meantime, the suspended instance is evicted, so
-	 * that the process starts like any other that is assigned to this node.
+	 * Claim the database rows of suspended processes again before they resume. If a node
+	 * on the other side of a network partition has claimed a row in the meantime, the
+	 * suspended instance is discarded. The process then starts anew, like any other
+	 * process that is assigned to this node.
 	 */
 	private CompletionStage<List<Activation>> take(Map<String, Activation> waiting) {
 		return this.stored.take(waiting.values()).thenApply((taken) -> {
@@ -107,10 +109,11 @@ public final class MoveRollback {
 	}
 
 	/**
-	 * Run processes. A process with replicated state first acquires its register (the
-	 * replicated record of its state) again if its assignment has changed, because
-	 * another node may have acquired the register in the meantime. That node is either
-	 * the target of the move or a node on the other side of a network partition.
+	 * Start or resume processes with the given function.
+	 * <p>
+	 * If the state of a process is replicated and its assignment has changed, this node
+	 * first acquires the replicated state again. The target of the move, or a node on the
+	 * other side of a network partition, may have acquired it in the meantime.
 	 * @return a stage that completes when all processes have started or failed
 	 */
 	private CompletionStage<?> run(List<Activation> activations,
@@ -140,7 +143,9 @@ public final class MoveRollback {
 		private final UnaryOperator<String> recordIds;
 
 		/**
-		 * The tokens of the assignments under which a suspended instance may resume.
+		 * The tokens that mark an assignment as the return of a process to this node.
+		 * With such an assignment, the suspended instance resumes instead of being
+		 * replaced.
 		 */
 		private final Set<Long> resumableTokens = new HashSet<>();
 
@@ -160,8 +165,9 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Record that a process was assigned with the given token, so that its return to
-		 * this node is recognized.
+		 * Record the token with which a process is assigned to the target. If the target
+		 * assigns the process back, it uses a token derived from this one, and the
+		 * suspended instance may then resume.
 		 */
 		void expectReturn(long token) {
 			this.resumableTokens.add(HandoverRequest.returnToken(token));
@@ -176,8 +182,8 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Mark processes to be reclaimed from a target that left before it confirmed that
-		 * they run.
+		 * Remember processes whose target node left the cluster before it confirmed their
+		 * start. {@link #settle} assigns them back to this node.
 		 * @param records the records that assigned the processes to the target
 		 */
 		void reclaim(Map<String, ProcessRecord> records) {
@@ -185,8 +191,9 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Look up suspended processes in the directory, retrying until it responds, and
-		 * resume or evict each process accordingly.
+		 * Look up suspended processes in the directory, retrying until it responds.
+		 * Resume those that are assigned to this node, and reroute the messages of the
+		 * others.
 		 * @return a stage that completes when none of them is suspended here any more
 		 */
 		CompletionStage<Void> settle(Map<String, CapturedState> waiting) {
@@ -245,9 +252,9 @@ public final class MoveRollback {
 				Assignment own = MoveRollback.this.supervisor.assignment(id);
 				if (own != null && InstanceCheck.of(own, current, context.node().id()) == InstanceCheck.AHEAD) {
 					// The directory has an older epoch than the suspended instance,
-					// because a merge after a network partition has restored an earlier
-					// assignment. Resume under the instance's own assignment; the
-					// reconciler's next sweep corrects the directory
+					// because the merge after a network partition brought back an earlier
+					// assignment. Resume with the instance's epoch and token. The next
+					// sweep writes them back to the directory
 					ProcessRecord ahead = current.withAssignment(own.epoch(), own.token());
 					here.put(id, MoveRollback.this.replicas.activation(ahead, type, process.state()));
 					stageOversized(id, process, own.token());
@@ -286,9 +293,9 @@ public final class MoveRollback {
 			ProcessSupervisor supervisor = MoveRollback.this.supervisor;
 			return run(here, supervisor::resume).thenAccept((failures) -> here.forEach((activation) -> {
 				String id = activation.spec().id();
-				// If the process has come back from the target, have the directory
-				// discard the handover state, which it may still hold for the instance
-				// that never started there
+				// The process was assigned back to this node and runs again. The
+				// directory may still hold the state that was handed over for the target,
+				// so tell it to discard that state
 				if (this.resumableTokens.contains(activation.token()) && supervisor.isUp(id, activation.epoch())) {
 					MoveRollback.this.reports.settled(id, activation.epoch());
 				}
@@ -296,9 +303,14 @@ public final class MoveRollback {
 		}
 
 		/**
-		 * Return whether a process has not run anywhere else since it was suspended. This
-		 * holds if it was returned or reclaimed, or if a network partition has healed and
-		 * the same assignment continues under a higher epoch.
+		 * Return whether the suspended instance may resume under the given record,
+		 * because the process has not run on another node in the meantime. This is the
+		 * case if:
+		 * <ul>
+		 * <li>the target has assigned the process back,</li>
+		 * <li>this node has taken the process back from a target that left, or</li>
+		 * <li>only the epoch has changed, because a network partition has healed.</li>
+		 * </ul>
 		 */
 		private boolean isContinued(ProcessRecord current) {
 			return this.resumableTokens.contains(current.token())

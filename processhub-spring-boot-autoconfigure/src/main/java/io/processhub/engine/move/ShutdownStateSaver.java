@@ -87,9 +87,9 @@ public final class ShutdownStateSaver {
 		if (unbound && !cluster.view().targets().stream().allMatch(cluster::isHere)) {
 			return CompletableFuture.completedStage(null);
 		}
-		// Use the reason SHUTDOWN instead of MIGRATED if it is uncertain that the
-		// processes will resume. No other node accepts them, and the cluster that holds
-		// the directory may stop together with the hub
+		// Report SHUTDOWN rather than MIGRATED if no other node is available. The whole
+		// cluster may then be stopping, and the directory with it, so the processes may
+		// never resume
 		StopReason reason = (unbound || cluster.others().isEmpty()) ? StopReason.SHUTDOWN : StopReason.MIGRATED;
 		List<String> ids = new ArrayList<>(this.supervisor.ids());
 		logUnreadable(ids);

@@ -121,8 +121,8 @@ public final class SpecReplacer {
 			long epoch = (process != null) ? process.epoch() : epochs.getOrDefault(id, 0L);
 			byte[] state = (process != null) ? process.state() : null;
 			if (process != null && state == null) {
-				// The process has no state now, so discard any older handover state that
-				// the directory still holds
+				// The stopped instance has no state. Clear any state that an earlier move
+				// left in the directory, so that the new instance does not start from it
 				operations.add(new SlotOperation.ClearHandover(id, epoch));
 			}
 			operations.add(new SlotOperation.Replace(spec, epoch, node(spec), token, this.copies.handover(id, state)));

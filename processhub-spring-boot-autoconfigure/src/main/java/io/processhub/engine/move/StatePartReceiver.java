@@ -19,8 +19,9 @@ import io.processhub.supervisor.OversizedStates;
 import io.processhub.wire.WireReader;
 
 /**
- * Assembles the parts of states that are too large for the directory, and stages each
- * complete state, which keeps it in memory until its process starts. Thread-safe.
+ * Reassembles a state that another node sends in parts because it is too large for the
+ * directory. The complete state is then <em>staged</em>: it is kept in memory until its
+ * process starts. Thread-safe.
  *
  * @see StatePartSender
  */
@@ -115,8 +116,8 @@ public final class StatePartReceiver {
 		private final int total;
 
 		/**
-		 * The bytes received so far, or {@code null} once the complete state has been
-		 * staged.
+		 * The bytes received so far, or {@code null} once the state is complete and has
+		 * been passed on for the start of its process.
 		 */
 		private byte @Nullable [] bytes;
 

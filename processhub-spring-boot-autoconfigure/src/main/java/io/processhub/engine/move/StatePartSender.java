@@ -49,9 +49,10 @@ public final class StatePartSender {
 	}
 
 	/**
-	 * Send a snapshot.
-	 * @param token the token of the assignment that is to start with the snapshot
-	 * @return completes with an empty string when the target has staged the snapshot, and
+	 * Send a snapshot to the node that its process moves to.
+	 * @param token the token of the move, by which the target matches the snapshot with
+	 * the instance that it starts
+	 * @return completes with an empty string when the target has the whole snapshot, and
 	 * otherwise with the reason why the target cannot accept it. Fails if the target is
 	 * unreachable
 	 */

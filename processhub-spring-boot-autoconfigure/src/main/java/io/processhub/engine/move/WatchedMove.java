@@ -20,9 +20,11 @@ import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * A watchdog around the steps of a move. It stops waiting if the migration strategy does
- * not invoke its next step in time, or if the directory does not respond in time. The
- * watchdog does not time out <em>bounded</em> steps, which are certain to complete. These
- * are all steps except {@link #transfer}.
+ * not invoke its next step in time, or if the directory does not respond in time.
+ * <p>
+ * The only step that the watchdog times out is {@link #transfer}, which waits for the
+ * directory. All other steps are called <em>bounded</em>, because they are certain to
+ * complete by themselves.
  */
 final class WatchedMove implements MigrationStrategy.Move {
 

@@ -36,10 +36,10 @@ import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.time.Backoff;
 
 /**
- * Writes state to the directory for processes that wait for the write to complete. Each
- * slot has at most one command in flight, which batches all writes that have accumulated
- * since the previous one. A failed write is retried for as long as the process instance
- * that requested it exists.
+ * Writes the state of processes to the directory, and lets the caller wait until the
+ * write is acknowledged. Each directory slot has at most one command in flight, which
+ * batches all writes that have accumulated since the previous one. A failed write is
+ * retried for as long as the process instance that requested it exists.
  */
 public final class DirectoryStateWriter implements StateWriter {
 
@@ -133,9 +133,9 @@ public final class DirectoryStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Confirm that the directory still assigns a process to an instance. The check is
-	 * sent as a change that leaves the checkpoint untouched rather than as a query,
-	 * because queries do not reach the backups.
+	 * Confirm that the directory still assigns a process to an instance. The backups must
+	 * confirm this too, but queries do not reach them. The check is therefore sent as a
+	 * write ({@code ClearHandover}) that leaves the checkpoint unchanged.
 	 * @param assignment returns the current assignment of the instance, or {@code null}
 	 * once it has ended
 	 * @return completes when the directory and its backups have accepted the assignment;
@@ -244,12 +244,15 @@ public final class DirectoryStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Handle a write that the directory has rejected. If the assignment continues under a
-	 * higher epoch, the write is retried with that epoch, because the instance may not
-	 * learn of it until the write has completed. If the directory has lost the
-	 * assignment, the assignment is restored. Otherwise another instance owns the
-	 * process, and this one is stopped immediately, because a move may be waiting for the
-	 * write.
+	 * Handle a write that the directory has rejected. There are three cases:
+	 * <ul>
+	 * <li>The instance still owns the process, but under a higher epoch. Retry with that
+	 * epoch, because the instance may not learn of it until the write has completed. A
+	 * {@code SAME_EPOCH} write is abandoned instead.</li>
+	 * <li>The directory has lost the assignment. Restore the assignment and retry.</li>
+	 * <li>The instance no longer owns the process. Stop it immediately, because a move
+	 * may be waiting for the write.</li>
+	 * </ul>
 	 * @return the write to retry, or {@code null} to abandon it
 	 */
 	private @Nullable Write refused(Write write, DirectoryClient.RecordReply reply) {

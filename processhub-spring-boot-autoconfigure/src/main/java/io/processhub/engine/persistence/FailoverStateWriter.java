@@ -45,15 +45,16 @@ import io.processhub.supervisor.persistence.StateWriter;
 public final class FailoverStateWriter implements StateWriter {
 
 	/**
-	 * The lag at which the store is considered unavailable.
+	 * How long requests must have been waiting for the store before it is considered
+	 * unavailable.
 	 */
 	private static final Duration FAILOVER_LAG = Duration.ofSeconds(1);
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
 	/**
-	 * The delay before the last acknowledged state is sent to the store again after a
-	 * refusal.
+	 * The delay before falling back to the last acknowledged state, and writing that to
+	 * the store, after the store has refused a newer one.
 	 */
 	private static final Duration REFUSAL_DELAY = Duration.ofSeconds(1);
 
@@ -75,10 +76,12 @@ public final class FailoverStateWriter implements StateWriter {
 	private final Map<String, Pending> pending = new HashMap<>();
 
 	/**
-	 * The assignments whose epoch was raised while the instance kept running, by process
-	 * id. An entry is added only after the store has confirmed that this node still owns
-	 * the row, which proves that no other side of a network partition had taken the
-	 * process by then.
+	 * The current assignments of instances whose epoch was raised while they kept
+	 * running, by process id. Outage copies may be written under these epochs.
+	 * <p>
+	 * An entry is added only after the store has confirmed that this node still owns the
+	 * database row of the process. This proves that no node on another side of a network
+	 * partition had taken over the process by then.
 	 */
 	private final Map<String, Assignment> renewed = new HashMap<>();
 
@@ -123,11 +126,11 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Confirm that an instance still owns its process. Ownership is checked against the
-	 * row. While the store is unavailable, it is also checked against the directory,
-	 * where the epoch must be unchanged, as for an outage copy.
-	 * @param assignment returns the assignment under which the row was taken, or
-	 * {@code null} once the instance has ended
+	 * Confirm that an instance still owns its process, by checking the epoch in the
+	 * database row. While the store is unavailable, a confirmation from the directory is
+	 * accepted instead, but only if the epoch there is unchanged.
+	 * @param assignment returns the assignment with which the instance claimed the row,
+	 * or {@code null} once the instance has ended
 	 */
 	@Override
 	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {
@@ -175,7 +178,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return whether the directory may have an outage copy that is newer than the row.
+	 * Return whether the directory may hold an outage copy of the process: a state that
+	 * was saved while the store was unavailable, and is newer than the database row.
 	 */
 	synchronized boolean isCopied(String id) {
 		Pending process = this.pending.get(id);
@@ -183,10 +187,11 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return the last acknowledged state of an ended instance, if the store does not have
-	 * it and the next instance runs under the same assignment. That instance would not
-	 * receive the outage copy, because the directory hands over state only when the
-	 * assignment changes.
+	 * Return the state that a restarting process must continue with, if that state was
+	 * acknowledged during an outage of the store and has not reached the store yet.
+	 * <p>
+	 * This applies only to a restart under the same assignment. The directory passes its
+	 * outage copy to a new instance only when the assignment changes.
 	 * @param next the activation of the next instance
 	 * @return the state, or {@code null} if there is none
 	 */
@@ -215,8 +220,9 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Schedule a periodic check for as long as writes or confirmations are pending, and
-	 * fail them over to the directory if the store has become unavailable.
+	 * Schedule a periodic check for as long as writes or ownership confirmations are
+	 * pending. If the check finds the store unavailable, it sends them to the directory
+	 * too.
 	 */
 	private void scheduleCheck() {
 		synchronized (this) {
@@ -250,8 +256,9 @@ public final class FailoverStateWriter implements StateWriter {
 		long epoch;
 		synchronized (this) {
 			save = process.newest;
-			// Skip a state that has already been copied. Also skip a state that the store
-			// has accepted in the meantime, because its copy would never be removed
+			// Skip a state that is already in the directory. Also skip a state that the
+			// store has accepted in the meantime, because nothing would remove its outage
+			// copy from the directory later
 			if (save == process.lastCopied || this.pending.get(process.id) != process) {
 				return;
 			}
@@ -273,9 +280,10 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return the assignment under which outage copies may be written: the one under which
-	 * the row was taken, or a later epoch of it that the store has confirmed. If the
-	 * directory accepts that epoch, no other node can have taken the process.
+	 * Return the assignment whose epoch the directory must still have in order to accept
+	 * an outage copy. This is the assignment with which the instance claimed its database
+	 * row, or its later epoch from {@link #renewed}. If the directory accepts that epoch,
+	 * no other node can have taken over the process.
 	 */
 	private synchronized @Nullable Assignment confirmedAssignment(String id,
 			Supplier<@Nullable Assignment> assignment) {
@@ -286,8 +294,8 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return the current assignment of an instance if its epoch has changed since the row
-	 * was taken, and otherwise {@code null}.
+	 * Return the current assignment of an instance if its epoch has changed since the
+	 * instance claimed its database row, and otherwise {@code null}.
 	 */
 	private @Nullable Assignment renewal(String id, Supplier<@Nullable Assignment> assignment) {
 		Assignment taken = assignment.get();
@@ -322,10 +330,12 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Handle a state that the store has refused permanently, by failing its write and all
-	 * earlier pending ones. An outage copy of that state would prevent the next instance
-	 * from starting. The copy is therefore removed, or replaced by the last acknowledged
-	 * state if the store does not have that yet.
+	 * Handle a state that the store has refused permanently. Fail its write and all
+	 * earlier pending writes of the process.
+	 * <p>
+	 * If the refused state was also written to the directory as an outage copy, that copy
+	 * would prevent the next instance from starting. Replace it with the last
+	 * acknowledged state if the store does not have that yet, and otherwise remove it.
 	 */
 	private void refuse(Pending process, Save save, Throwable refusal) {
 		List<Save> lost;
@@ -347,8 +357,9 @@ public final class FailoverStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Continue after the store has accepted or refused a state. Remove the outage copy
-	 * unless it is newer than that state, and then write the next state if there is one.
+	 * Finish a write that the store has accepted or refused. Remove the outage copy from
+	 * the directory unless it is newer than the given state. Then write the next state of
+	 * the process to the store, if there is one.
 	 */
 	private void written(Pending process, Save save) {
 		boolean newest;
@@ -441,7 +452,8 @@ public final class FailoverStateWriter implements StateWriter {
 		private Save newest;
 
 		/**
-		 * The state of which the directory may have an outage copy.
+		 * The last state that was sent to the directory as an outage copy, or
+		 * {@code null} if none was sent or it has been superseded in the store.
 		 */
 		private @Nullable Save lastCopied;
 

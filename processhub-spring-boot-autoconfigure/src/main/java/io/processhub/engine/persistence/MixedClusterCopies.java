@@ -25,10 +25,10 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Maintains the copies of stored state in the directory that
- * {@link MixedClusterStateWriter} writes for nodes that do not store a process type. The
- * copies must be updated when an instance hands over its state, and when such nodes join
- * or leave.
+ * Maintains extra copies of state in a <em>mixed cluster</em>, in which some nodes keep a
+ * process type in the store and others do not. The latter read the state from the
+ * directory, to which {@link MixedClusterStateWriter} copies it. This class updates those
+ * copies when an instance hands over its state, and when such nodes join or leave.
  */
 public final class MixedClusterCopies {
 
@@ -47,7 +47,8 @@ public final class MixedClusterCopies {
 	private final FailoverStateWriter outages;
 
 	/**
-	 * Whether stored processes fail over to the directory during an outage of the store.
+	 * Whether state is saved in the directory while the store is unavailable
+	 * ({@code when-store-fails: cluster}).
 	 */
 	private final boolean failover;
 
@@ -91,16 +92,18 @@ public final class MixedClusterCopies {
 		if (type != null && this.nodes.cluster().isPartlyStored(type)) {
 			return this.outages.isCopied(id) ? null : this.states.share(type, state);
 		}
-		// Hand over no state if outage copies are enabled for the process, because the
-		// handover would replace its outage copy in the directory
+		// With failover enabled, the directory may hold the state that was saved while
+		// the database was unavailable. Hand over no state for a stored process, because
+		// that would overwrite it
 		return (this.failover && type != null && this.stored.isStored(type.name())) ? null : state;
 	}
 
 	/**
-	 * Copy the state of a type's processes to the directory when the first node joins
-	 * that does not store the type. Remove the copies when the last such node has left,
-	 * because they are no longer updated and the next such node would start from stale
-	 * state.
+	 * React to nodes that do not keep a process type in the store, and read its state
+	 * from the directory instead. When the first such node joins, copy the state of the
+	 * local processes of that type to the directory. When the last one has left, remove
+	 * the copies: they are no longer updated, so a node that joins later would start from
+	 * stale state.
 	 */
 	public void clusterChanged(Cluster before, Cluster after) {
 		if (before.sharedSettings().equals(after.sharedSettings())) {
@@ -119,9 +122,9 @@ public final class MixedClusterCopies {
 	}
 
 	/**
-	 * Remove the row of a process that has ended while some nodes do not store its type.
-	 * If one of those nodes removed the process from the directory, it has left the row
-	 * behind.
+	 * Delete the database row of a process that has ended, if some nodes do not keep its
+	 * type in the store. Such a node may have stopped the process, in which case it has
+	 * removed only the directory record.
 	 * @param before the record before the change, or {@code null}
 	 */
 	public void registryChanged(@Nullable ProcessRecord before, RegistryChange change) {

@@ -21,9 +21,10 @@ import io.processhub.supervisor.persistence.StateTransaction;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
- * Decorates the writer of a stored type. While the cluster has nodes that do not store
- * the type, as it does during a change of {@code durable}, each snapshot is also written
- * to the directory, because one of these nodes may run the next instance.
+ * Decorates the writer of a process type that this node keeps in the store. Other nodes
+ * may not use the store for that type, for example during a rolling deployment that
+ * changes {@code durable}. While there are such nodes, each snapshot is also written to
+ * the directory, because one of them may run the next instance.
  */
 public final class MixedClusterStateWriter implements StateWriter {
 
@@ -56,15 +57,16 @@ public final class MixedClusterStateWriter implements StateWriter {
 			return written;
 		}
 		byte[] copy = this.transcoder.share(this.type, SnapshotFormat.write(snapshot));
-		// Do not overwrite an outage copy: the nodes that store the type recover from it
+		// Do not overwrite a state that was saved in the directory while the store was
+		// unavailable, because the nodes that use the store recover from it
 		return written.thenCompose((done) -> this.outages.isCopied(id) ? CompletableFuture.completedStage(null)
 				: this.directory.save(id, assignment, copy));
 	}
 
 	/**
-	 * Confirm that an instance still owns its process. While some nodes do not store the
-	 * type, the directory is checked as well as the row, because such a node takes over a
-	 * process without changing its row.
+	 * Confirm that an instance still owns its process. If some nodes do not keep the type
+	 * in the store, check the directory as well as the database row, because those nodes
+	 * take over a process without changing its row.
 	 */
 	@Override
 	public CompletionStage<Void> confirm(String id, Supplier<@Nullable Assignment> assignment) {

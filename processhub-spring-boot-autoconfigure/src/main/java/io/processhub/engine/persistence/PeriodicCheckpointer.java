@@ -44,7 +44,8 @@ public final class PeriodicCheckpointer {
 
 	/**
 	 * The delay before the next round, as a multiple of the time that the last round
-	 * took. This limits the capacity that checkpoints take away from calls.
+	 * took. This limits the share of time that the node spends on checkpoints rather than
+	 * calls.
 	 */
 	private static final int DELAY_FACTOR = 25;
 
@@ -124,16 +125,17 @@ public final class PeriodicCheckpointer {
 		if (!this.readiness.isRunning()) {
 			return;
 		}
-		// Write checkpoints even on a single node, so that a joining node does not find a
-		// stale one
+		// Write checkpoints even if this is the only node, so that they are up to date
+		// when another node joins. Write none if the hub runs several replicas per
+		// process
 		boolean saving = this.readiness.mayAct() && this.nodes.cluster().replicas() == 1;
 		if (saving) {
 			copyAgainIfLost();
 		}
 		this.savedBefore = saving;
 		List<String> changed = saving ? this.supervisor.states().takeChanged() : new ArrayList<>();
-		// Sort by slot, so that each slot receives one command rather than one for each
-		// batch
+		// Sort by directory slot, so that the checkpoints of a slot end up in the same
+		// batch and are sent in one command
 		changed.sort(Comparator.comparingInt(Slots::of));
 		CompletionStage<Void> saved = save(new ConcurrentLinkedDeque<>(changed));
 		saved.whenComplete((done, failure) -> start());
@@ -199,8 +201,8 @@ public final class PeriodicCheckpointer {
 				DirectoryClient.RecordReply reply = replies.get(id);
 				return reply == null || !reply.done();
 			}).toList();
-			// Retry the rejected checkpoints: their epochs have just changed, or their
-			// processes are moving to another node
+			// Retry the checkpoints that the directory has rejected. This happens if the
+			// epoch of a process has just changed, or if it is moving to another node
 			this.supervisor.states().requestSnapshots(again);
 			copies.keySet().removeAll(again);
 			this.supervisor.states().onSnapshotsSaved(copies);

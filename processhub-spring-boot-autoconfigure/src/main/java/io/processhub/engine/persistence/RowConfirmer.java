@@ -32,10 +32,12 @@ import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.Backoff;
 
 /**
- * Confirms that instances still own their stored processes. Reading the epoch of the row
- * is sufficient, because a new owner raises that epoch before it handles a message.
- * Confirmations that accumulate while queries are in flight share the next query, and
- * failed queries are retried. An instance whose row has another epoch is stopped.
+ * Confirms that instances still own their processes, by reading the epoch in the database
+ * row of each process. This is sufficient because a new owner raises that epoch before it
+ * handles a message. An instance whose row has another epoch is stopped.
+ * <p>
+ * Confirmations that accumulate while queries are in flight share the next query. Failed
+ * queries are retried.
  */
 final class RowConfirmer {
 
@@ -159,10 +161,10 @@ final class RowConfirmer {
 	 * A request to confirm the ownership of a process.
 	 *
 	 * @param id the process id
-	 * @param assignment returns the assignment under which the row was taken, or
-	 * {@code null} once the instance has ended
-	 * @param done completed when the store has confirmed the ownership or, during an
-	 * outage of the store, the directory has
+	 * @param assignment returns the assignment with which the instance claimed its
+	 * database row, or {@code null} once the instance has ended
+	 * @param done completed when the store has confirmed the ownership. During an outage
+	 * of the store, the directory may confirm it instead
 	 */
 	record Confirmation(String id, Supplier<@Nullable Assignment> assignment, CompletableFuture<Void> done) {
 	}

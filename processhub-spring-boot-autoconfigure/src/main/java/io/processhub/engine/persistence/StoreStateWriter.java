@@ -44,11 +44,11 @@ import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.time.Backoff;
 
 /**
- * Writes state to the store for processes that wait for the write to complete. A few
- * concurrent writers each save, in one batch, the snapshots that have accumulated while
- * they were busy. After a failure they retry with smaller batches, so that one snapshot
- * that cannot be saved does not block the others. A snapshot that the store refuses
- * permanently is not retried.
+ * Writes the state of processes to the store, and lets the caller wait until the write is
+ * committed. A limited number of writer tasks run concurrently, and each saves the queued
+ * snapshots in one batch. After a failure they retry with smaller batches, so that one
+ * snapshot that cannot be saved does not block the others. A snapshot that the store
+ * refuses permanently is not retried.
  */
 public final class StoreStateWriter implements StateWriter {
 
@@ -107,9 +107,9 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	/**
-	 * Return a revision that is higher than all earlier ones of this node. Revisions are
-	 * based on the wall clock, so it is also higher than those that other nodes issued
-	 * some time ago.
+	 * Return the revision number for the next save, which is higher than all earlier ones
+	 * of this node. It is derived from the wall clock, so it also exceeds the revisions
+	 * that other nodes issued earlier, as far as the clocks agree.
 	 */
 	long nextRevision() {
 		long current = this.context.scheduler().currentTimeMillis() << REVISION_BITS;
@@ -134,8 +134,8 @@ public final class StoreStateWriter implements StateWriter {
 
 	/**
 	 * Write a snapshot with the given revision.
-	 * @param assignment returns the assignment under which the row was taken, or
-	 * {@code null} once the instance has ended
+	 * @param assignment returns the assignment with which the instance claimed its
+	 * database row, or {@code null} once the instance has ended
 	 * @return completes when the store has the snapshot, or fails if the store refuses it
 	 * permanently; never completes if the instance ends first
 	 */
@@ -301,8 +301,9 @@ public final class StoreStateWriter implements StateWriter {
 
 		private boolean save(String hub, StateSave save, Snapshot state) {
 			this.written = save;
-			// Track the commit as in doubt even if the snapshot has no durable messages,
-			// because the application may have sent some in the same transaction
+			// Register the save with InDoubtCommits until its outcome is known. That
+			// class tracks commits with durable messages, and the application may have
+			// sent some in this transaction even if the snapshot has none
 			StoreStateWriter.this.store.commits().begin(save);
 			return state.messages().isEmpty() ? this.transaction.save(hub, save)
 					: this.transaction.saveWithMessages(hub, new StateCommit(save, changes(state, save.revision())));

@@ -4,18 +4,21 @@
  */
 
 /**
- * The {@link io.processhub.supervisor.persistence.StateWriter} implementations, which
- * {@code HubParts} composes once for each process type:
+ * The {@link io.processhub.supervisor.persistence.StateWriter} implementations.
+ * {@code HubParts} builds a chain of them for each process type, shown here from the
+ * outermost decorator inwards and without the suffix {@code StateWriter}:
  *
  * <pre>
- * stored:     Monitored - MixedCluster - [Failover] - Store
- * all others: Monitored - Replicated - Directory
+ * types kept in the store: Monitored - MixedCluster - Failover (optional) - Store
+ * all other types:         Monitored - Replicated - Directory
  * </pre>
  *
- * A writer retries until the write has succeeded or its instance has ended. The periodic
- * checkpoints of {@code AUTO} take another path: {@code PeriodicCheckpointer} copies them
- * in batches of limited size, and takes new copies if the directory does not reply,
- * because many processes may have changed and no reply waits for them.
+ * A writer retries until the write has succeeded or the process instance has ended.
+ * <p>
+ * The periodic checkpoints of durability {@code AUTO} do not use these writers, because
+ * many processes may have changed and no reply waits for a checkpoint.
+ * {@code PeriodicCheckpointer} writes them in batches of limited size, and takes new
+ * snapshots if the directory does not reply.
  */
 @NullMarked
 package io.processhub.engine.persistence;

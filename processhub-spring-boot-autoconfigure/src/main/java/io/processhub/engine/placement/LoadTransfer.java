@@ -13,9 +13,10 @@ import io.processhub.strategy.NodeLoad;
 
 /**
  * Calculates how many processes a node migrates to each other node when the hub is
- * rebalanced. The surpluses of overloaded nodes fill the deficits of the other nodes in a
- * fixed node order. Every node can therefore calculate its own transfers without
- * coordination, and all nodes end up with their share.
+ * rebalanced. Nodes that have more processes than their share are matched with nodes that
+ * have fewer, in an order that is the same on all nodes. Every node can therefore
+ * calculate its own transfers without coordination, and all nodes end up with their
+ * share.
  */
 final class LoadTransfer {
 

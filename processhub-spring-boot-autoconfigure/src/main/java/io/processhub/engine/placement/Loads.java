@@ -44,7 +44,8 @@ import io.processhub.wire.WireReader;
 public final class Loads {
 
 	/**
-	 * Uses the logger name that is documented in {@code LoadBalanced}.
+	 * The logger name omits the subpackage, because users know it from the documentation
+	 * of {@code LoadBalanced}.
 	 */
 	private static final Log logger = LogFactory.getLog("io.processhub.engine.Loads");
 
@@ -164,8 +165,8 @@ public final class Loads {
 	}
 
 	/**
-	 * Return the current load of each target, with the process counts from this node's
-	 * registry.
+	 * Return the current load of each node that accepts processes. The capacity comes
+	 * from the leader, and the process count from this node's registry.
 	 */
 	private Map<String, NodeLoad> present(Cluster cluster) {
 		Map<String, NodeLoad> loads = new HashMap<>();
@@ -177,9 +178,10 @@ public final class Loads {
 	}
 
 	/**
-	 * Return load figures on which all nodes agree. They come from the leader, or from
-	 * the registry for nodes that the leader has not reported. Departed nodes are
-	 * included.
+	 * Return the loads by node id for a failover, in which all nodes must calculate with
+	 * the same figures. Use the figures that the leader has published, and the process
+	 * counts of the registry for nodes that the leader has not reported. Departed nodes
+	 * that still have processes in the registry are included.
 	 */
 	private Map<String, NodeLoad> known(Cluster cluster) {
 		Map<String, NodeLoad> loads = new HashMap<>();

@@ -25,11 +25,12 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 
 /**
- * The steps that give a process one instance on each node where it belongs. The <em>first
- * instance</em> is the one with replica number 0. Instances are interchangeable, so none
- * is migrated only because of its replica number. All nodes with the same view calculate
- * the same plan, and each executes its own part. The node of the first instance executes
- * {@code replaced}, {@code dropped} and {@code added}.
+ * The steps that give a process one instance on each node where it belongs. All nodes
+ * with the same view calculate the same plan, and each executes its own part.
+ * <p>
+ * The <em>first instance</em> is the one with replica number 0. Its node executes
+ * {@code replaced}, {@code dropped} and {@code added}. Replica numbers are not tied to
+ * nodes, so an instance is never migrated just to put them in a certain order.
  *
  * @param successor the id of the node that takes over the first instance because its node
  * is gone, preferably a node that already has a replica. If this is set, nothing else is

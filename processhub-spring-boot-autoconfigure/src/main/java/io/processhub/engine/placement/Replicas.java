@@ -141,10 +141,9 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return the node to which an instance can migrate. This is the given target, unless
-	 * that node has failed to read the state of the instance. In that case, return an
-	 * alternative node if this node is leaving, and otherwise {@code null} so that the
-	 * instance stays.
+	 * Return the given migration target, unless that node has failed to read the state of
+	 * the instance. If it has, return another node if this node is leaving, or
+	 * {@code null} if the instance can stay here.
 	 */
 	private @Nullable HubNode targetThatCanRead(Cluster cluster, ProcessRecord here, @Nullable HubNode target) {
 		if (target == null || !this.unreadable.isRefusedBy(target, here.process())) {
@@ -155,10 +154,13 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether this node has pending work for one of its instances. This is the
-	 * case if the instance must migrate or stop, if it is the first instance (replica 0)
-	 * and other replicas must be added, replaced or dropped, or if it is another replica
-	 * and the first instance has permanently failed.
+	 * Return whether this node has pending work for an instance of a process with
+	 * replicas. This is the case if:
+	 * <ul>
+	 * <li>the instance must migrate or stop,</li>
+	 * <li>it is replica 0, and other replicas must be added, replaced or dropped, or</li>
+	 * <li>it is another replica, and replica 0 has permanently failed.</li>
+	 * </ul>
 	 * @param here the record of the instance
 	 */
 	public boolean isUnsettled(Cluster cluster, ProcessRecord here) {
@@ -173,8 +175,9 @@ public final class Replicas {
 	}
 
 	/**
-	 * Return whether processes may stay on this node even though the strategy would place
-	 * them on another node.
+	 * Return whether running processes may stay on this node although a new placement
+	 * would choose another node. This requires a sticky distribution strategy, and that
+	 * this node still accepts processes.
 	 */
 	public boolean mayStay(Cluster cluster) {
 		return this.distribution.isSticky() && cluster.acceptsProcessesHere();

@@ -124,9 +124,9 @@ record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 	}
 
 	/**
-	 * Prepare a copy of an exception for sending. The fields that are sent separately are
-	 * set to {@code null}. The other fields are set to the values of the original
-	 * exception, because copying may have changed them.
+	 * Prepare a copy of an exception for sending. Set the fields whose values this record
+	 * has serialized separately to {@code null}. Reset the other fields to the values of
+	 * the original exception, because copying it may have changed them.
 	 */
 	void prepare(Throwable thrown, Object copy) {
 		for (Field field : fields(thrown.getClass())) {

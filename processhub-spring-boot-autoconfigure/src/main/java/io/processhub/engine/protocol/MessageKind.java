@@ -13,9 +13,10 @@ import io.processhub.wire.WireException;
 public enum MessageKind {
 
 	/**
-	 * Carries the announcement of the sender; the reply has that of the receiver. This
-	 * kind keeps ordinal 0 and its leading fields in every version of the message format,
-	 * so that incompatible nodes can still recognize each other.
+	 * Carries the sender's announcement, in which a node describes itself to the others.
+	 * The reply carries the receiver's announcement. This kind keeps ordinal 0 and its
+	 * leading fields in every version of the message format, so that incompatible nodes
+	 * can still recognize each other.
 	 */
 	ANNOUNCE,
 
@@ -49,10 +50,16 @@ public enum MessageKind {
 	 */
 	DIGESTS,
 
-	/** Carries changes or digests that the receiver forwards to other nodes. */
+	/**
+	 * Wraps a {@link #CHANGES} or {@link #DIGESTS} message that the receiver applies and
+	 * then forwards to other nodes.
+	 */
 	RELAY,
 
-	/** The reply to a control request from another node. */
+	/**
+	 * The reply to a request between nodes, such as {@link #START} or {@link #STOP}. The
+	 * reply of a process is a {@link #REPLY} instead.
+	 */
 	ANSWER,
 
 	/** A message to a process. */
@@ -147,9 +154,9 @@ public enum MessageKind {
 	REGISTER_COMMANDS,
 
 	/**
-	 * Carries digests of the sender's registers of replicated state, one per slot. For
-	 * the slots that differ on the receiver, the reply lists which nodes hold each
-	 * register.
+	 * Asks which nodes hold the replicated state of each process. The request has one
+	 * digest per slot of what the sender already knows, and the reply covers only the
+	 * slots whose digests differ on the receiver.
 	 */
 	REGISTER_SYNC,
 

@@ -15,8 +15,8 @@ package io.processhub.engine.protocol;
 public final class Protocol {
 
 	/**
-	 * The oldest version that this node supports, which is the version of release
-	 * {@code 96ec812d}.
+	 * The oldest protocol version that this node supports. It is the one used by the
+	 * release built from Git commit {@code 96ec812d}.
 	 */
 	public static final int OLDEST = 4;
 

@@ -51,8 +51,8 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 			// computes the message lazily and serialization would lose it
 			Throwable known = (thrown.getClass() == NullPointerException.class)
 					? new NullPointerException(thrown.getMessage()) : thrown;
-			// Allow the exception's class in the codec here, and leave it to the receiver
-			// to decide whether it accepts the class
+			// Add the exception's class to the codec's allow list for sending. The
+			// receiver checks the class against its own allow list
 			PayloadCodec accepting = codec.withExceptions(List.of(known.getClass()));
 			ExceptionFields fields = ExceptionFields.of(known, codec, false);
 			byte[] exception;
@@ -179,8 +179,9 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 				return new ArrayList<>();
 			}
 			if (!(value instanceof Throwable) && !ExceptionFields.isSerializable(value)) {
-				// Drop a value that cannot be serialized, for example the serialization
-				// proxy of a collection that is sent separately
+				// Drop a value that Java serialization cannot handle. An example is the
+				// replacement object that a collection writes for itself, when that
+				// collection is sent separately in ExceptionFields
 				return null;
 			}
 			if (!(value instanceof Throwable) || value == this.thrown) {

@@ -18,9 +18,9 @@ import io.processhub.time.Backoff;
 
 /**
  * Restarts local processes from their last checkpoint after they have crashed and lost
- * their state. The checkpoint is kept in the directory, which returns it together with a
- * new assignment. This node therefore claims the process again, as it would in a
- * takeover.
+ * their state. The directory holds the checkpoint, and returns it when a process gets a
+ * new assignment. To obtain the checkpoint, this node therefore assigns the process to
+ * itself again, as it would in a failover.
  */
 public final class CheckpointRestarter {
 
@@ -50,8 +50,8 @@ public final class CheckpointRestarter {
 	 * @param epoch the epoch of the instance that has crashed
 	 */
 	public void restart(String id, long epoch, Duration backoff) {
-		// Mark the process as busy, or a sweep would start it without its state in the
-		// meantime
+		// Mark the process as busy during the backoff. Otherwise the reconciler would
+		// find it not running, and start it without its state
 		this.busy.mark(Set.of(id));
 		this.context.later(backoff, () -> {
 			ProcessRecord record = this.registry.on(this.context.node().id(), id);

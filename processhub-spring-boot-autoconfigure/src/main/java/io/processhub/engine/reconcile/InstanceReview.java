@@ -72,7 +72,8 @@ public final class InstanceReview {
 	private final Activator activator;
 
 	/**
-	 * The processes that a review has skipped because they were busy.
+	 * The processes whose review is postponed because this node was starting, migrating
+	 * or otherwise changing them ({@link BusyIds}).
 	 */
 	private final Set<String> postponed = new HashSet<>();
 
@@ -108,19 +109,19 @@ public final class InstanceReview {
 			boolean failed = record.state() == ProcessState.FAILED && here != null;
 			boolean behind = InstanceCheck.of(here, record, this.context.node().id()).isBehind();
 			if (failed || (behind && !this.busy.contains(process))) {
-				// Let a sweep start, stop or update the instance. The request to run it
-				// may have been lost, or retried after the process had permanently
-				// failed, or its assignment may have got a new epoch after a network
-				// partition
+				// The local instance does not match its record, so let a sweep start,
+				// stop or update it. Possible causes: the request to run the process was
+				// lost; that request was retried after the process had permanently
+				// failed; or the epoch was raised after a network partition
 				this.trigger.sweep();
 			}
 			return;
 		}
 		ProcessRecord elsewhere = change.record();
 		if (here != null && ReplicaId.isAdditionalReplica(change.id()) && this.registry.get(process) != null) {
-			// Let a sweep check the directory instead of stopping the replica now. It may
-			// have been promoted to the first instance by a change that has not arrived
-			// here yet
+			// Do not stop the replica yet, but let a sweep check the directory. Its
+			// record may be gone only because it was promoted to replica 0, by a change
+			// that has not arrived here yet
 			this.trigger.sweep();
 			return;
 		}
@@ -144,8 +145,9 @@ public final class InstanceReview {
 		}
 		this.registry.onNode(local).forEach((record) -> collectIfMismatched(record.process(), record, mismatched));
 		mismatched.keySet().removeIf(this::postponeIfBusy);
-		// Read the assignments again now that the busy processes are excluded, because an
-		// operation may have been in progress at the first read and finished since
+		// Read the local assignments again. A start or move that was in progress at the
+		// first read may have finished before the busy check above, which would leave an
+		// outdated assignment in the map
 		mismatched.replaceAll((process, here) -> this.supervisor.assignment(process));
 		if (mismatched.isEmpty()) {
 			return CompletableFuture.completedStage(null);
@@ -159,9 +161,10 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Postpone the review of a process if it is busy. The review must not simply be
-	 * skipped, because the operation in progress may leave the process without an
-	 * instance, as does a start that finds the process already assigned.
+	 * If another operation is working on a process, schedule its review for later.
+	 * Skipping the review would not be safe, because that operation may leave the process
+	 * without an instance. For example, a start runs no instance if it finds the process
+	 * already assigned.
 	 * @return whether the process is busy
 	 */
 	private boolean postponeIfBusy(String process) {
@@ -202,9 +205,10 @@ public final class InstanceReview {
 	}
 
 	/**
-	 * Return whether, according to the registry, a local instance keeps running with its
-	 * in-memory state. In all other cases, the directory is also asked for the last
-	 * checkpoint, because an earlier instance may have run under the same assignment.
+	 * Return whether the local instance keeps running with its in-memory state, according
+	 * to the registry. If not, the caller also reads the last checkpoint from the
+	 * directory, because the process may have run here before and a new instance must
+	 * continue from it.
 	 */
 	private boolean isContinued(String process, @Nullable Assignment here) {
 		String local = this.context.node().id();

@@ -62,12 +62,12 @@ public final class OrphanAssigner {
 		List<ProcessRecord> unplaceable = new ArrayList<>();
 		for (SlotReply reply : replies.values()) {
 			for (ProcessRecord orphan : reply.records()) {
-				// Treat the orphan's node as gone only if it was seen to depart or all
-				// members are known. Otherwise it may be present and not have announced
-				// itself yet
+				// A node that is missing from the view may just not have announced itself
+				// yet. Treat it as gone only if it was seen to depart, or if it is known
+				// for every member whether it runs the hub
 				boolean gone = cluster.complete() || this.nodes.isDeparted(orphan.node());
-				// Find a new node only for the first instance (replica 0), because the
-				// node of that instance replaces the other replicas
+				// Find a new node only for replica 0. The node that runs replica 0
+				// replaces the other lost replicas
 				String target = (gone && orphan.replicaNumber() == 0) ? this.replicas.successor(cluster, orphan) : null;
 				if (target != null) {
 					byTarget.computeIfAbsent(target, (node) -> new ArrayList<>()).add(orphan);

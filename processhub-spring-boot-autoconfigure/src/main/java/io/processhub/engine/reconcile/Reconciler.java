@@ -129,7 +129,8 @@ public final class Reconciler {
 	}
 
 	/**
-	 * Run further rounds until the rebalance is complete or this node may no longer act.
+	 * Run further reconciliation rounds until the rebalance is complete or
+	 * {@link #mayAct()} returns {@code false}.
 	 */
 	private CompletableFuture<Void> whenRebalanced() {
 		if (!this.rebalancing.get() || !mayAct()) {
@@ -169,8 +170,8 @@ public final class Reconciler {
 		this.synchronizer.publishDigests();
 		this.trigger.sweep();
 		if (again) {
-			// Schedule another run, because the last of several view changes may have
-			// been too recent for this run to cover it
+			// Several view changes were coalesced into this run, and the last one may be
+			// too recent for this run to cover its effects. Schedule another run
 			scheduleSyncAndSweep();
 		}
 	}

@@ -65,9 +65,9 @@ public final class StoreFailover {
 	}
 
 	/**
-	 * Hand over the processes of the types that this node has announced it cannot run
-	 * without the store. Busy processes are included, because a start or a migration may
-	 * be waiting for the store.
+	 * Reassign the local processes of every type for which this node has announced that
+	 * it lacks the store. Processes that are starting or migrating are included, because
+	 * those operations may be stuck waiting for the store.
 	 */
 	public void handOver() {
 		Cluster cluster = this.loads.batch();
@@ -106,9 +106,9 @@ public final class StoreFailover {
 	}
 
 	/**
-	 * Stop the local instances of the processes that were reassigned. This must be done
-	 * explicitly, because {@link InstanceReview} reacts to the registry change only for
-	 * instances that are not busy.
+	 * Stop the local instances of the processes that were reassigned.
+	 * {@link InstanceReview} normally does this when the registry changes, but it skips
+	 * processes that are starting or migrating.
 	 */
 	private void stopReassigned(List<ProcessRecord> records) {
 		Map<String, Long> epochs = new HashMap<>();

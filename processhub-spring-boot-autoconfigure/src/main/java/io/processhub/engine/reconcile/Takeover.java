@@ -141,10 +141,10 @@ public final class Takeover {
 			ProcessRecord known = this.registry.get(record.id());
 			if (known != null && known.incarnation() == record.incarnation() && known.epoch() > record.epoch()
 					&& cluster.member(known.node()) != null) {
-				// Do not claim the process, because the registry has a newer assignment
-				// to a present node. The directory may have lost that assignment, so
-				// restore it instead: a claim would replace the running instance with an
-				// older state
+				// Do not claim the process: according to the registry, it has already
+				// been reassigned to a live node, and a claim would replace that instance
+				// with one that has older state. Restore the newer assignment instead, in
+				// case the directory has lost it
 				reassigned.add(known);
 			}
 			else if (record.state() != ProcessState.FAILED && this.context.types().get(record.spec().type()) != null

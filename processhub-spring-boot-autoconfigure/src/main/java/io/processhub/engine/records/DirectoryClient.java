@@ -123,8 +123,9 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Add the processes that run here, and the removals that this node knows of, to the
-	 * directory of the side of a network partition that this node has joined.
+	 * Merge this node's knowledge into the directory after a network partition has healed
+	 * and this node has joined the other side. This adds the processes that run here, and
+	 * the removals that this node knows of.
 	 * @param bySlot the processes, for every slot
 	 * @param removed the removed incarnations, by slot and process id
 	 * @param member the current member id of this node
@@ -159,10 +160,10 @@ public final class DirectoryClient {
 	}
 
 	/**
-	 * Read the records of processes, for some of them with the state that a new instance
-	 * starts from.
-	 * @param starting the ids whose records get the last checkpoint as their handover
-	 * state, unless they already have a handover state
+	 * Read the records of processes, and also fetch the state of those that are about to
+	 * start.
+	 * @param starting the ids of the processes that are about to start. Their records
+	 * carry the state that a move has handed over, or else the last checkpoint
 	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, RecordReply>> read(Collection<String> ids, Set<String> starting) {
@@ -278,10 +279,10 @@ public final class DirectoryClient {
 	 * The reply of the directory for one id.
 	 *
 	 * @param outcome the outcome of the change, or the record that was read
-	 * @param slotRevision the revision of the slot. A record that is missing from the
-	 * slot had been removed by this revision, unless the slot may have lost it
+	 * @param slotRevision the revision of the slot when it replied
 	 * @param incompleteUpToRevision the revision up to which the slot may lack records,
-	 * because its data was once lost
+	 * because its data was once lost. A missing record with a later revision, up to
+	 * {@code slotRevision}, was removed rather than lost
 	 */
 	public record RecordReply(Outcome outcome, long slotRevision, long incompleteUpToRevision) {
 
@@ -293,14 +294,15 @@ public final class DirectoryClient {
 		 * Return whether the directory has lost a record, rather than removed or replaced
 		 * it.
 		 * @param known the record in the registry of this node
-		 * @return whether the slot may have lost that revision, and has either no record
-		 * or an older one
+		 * @return {@code true} if the slot has no record or an older one, and the
+		 * revision of {@code known} is among those that the slot may have lost
 		 */
 		public boolean hasLost(ProcessRecord known) {
 			ProcessRecord present = this.outcome.present();
 			if (present != null) {
-				// Do not compare with the slot's revision here, because the registry may
-				// already have a change that was made after this reply
+				// A known revision above slotRevision does not indicate a loss in this
+				// case, because the registry may already have a change that was made
+				// after this reply
 				return present.revision() < known.revision() && known.revision() <= this.incompleteUpToRevision;
 			}
 			return known.revision() > this.slotRevision || known.revision() <= this.incompleteUpToRevision;

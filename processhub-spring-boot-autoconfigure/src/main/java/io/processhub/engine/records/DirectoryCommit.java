@@ -16,8 +16,8 @@ import io.processhub.engine.records.DirectoryClient.RecordReply;
 import io.processhub.registry.RegistryChange;
 
 /**
- * The replies of the directory to a batch of operations, and the changes that the
- * registries of all nodes are to receive as a result. Not thread-safe.
+ * Holds the directory's replies to a batch of operations, and collects the resulting
+ * changes that are to be published to the registries of all nodes. Not thread-safe.
  *
  * @see Synchronizer#commit
  */
@@ -66,16 +66,18 @@ public final class DirectoryCommit {
 	}
 
 	/**
-	 * Add a change to those that are applied and published.
+	 * Add a change that is applied to the local registry and sent to the other nodes when
+	 * the commit ends.
 	 */
 	public void publish(RegistryChange change) {
 		this.changes.add(change);
 	}
 
 	/**
-	 * Publish the removal of any additional replica on the node to which the given first
-	 * instance has just been assigned. The new assignment itself is published by the node
-	 * that starts the instance.
+	 * Publish the removal of any replica that the given record replaces. When the first
+	 * instance (replica 0) of a process is assigned to a node, it replaces the replica
+	 * that was on that node. The new assignment itself is not published here, but by the
+	 * node that starts the instance.
 	 */
 	public void publishReplacedReplicas(ProcessRecord primary) {
 		this.changes.addAll(this.synchronizer.replacedBy(primary));

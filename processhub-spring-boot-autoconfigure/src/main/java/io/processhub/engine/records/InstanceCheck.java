@@ -13,8 +13,7 @@ import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * The result of comparing the local instance of a process with the directory record of
- * that process. Every decision to fence, adopt or keep an instance is based on this
- * result.
+ * that process. The result determines whether the instance is started, stopped or kept.
  */
 public enum InstanceCheck {
 
@@ -34,13 +33,15 @@ public enum InstanceCheck {
 	CURRENT,
 
 	/**
-	 * The instance should continue under a newer epoch, because its assignment was
-	 * carried over after a network partition or a rolled-back migration.
+	 * The instance should keep running, but adopt the newer epoch or the different
+	 * replica number of its record. For example, the epoch is raised after a network
+	 * partition has healed or a migration was rolled back.
 	 */
 	RENEWED,
 
 	/**
-	 * The process got a new assignment to this node while the instance was running.
+	 * The process was assigned to this node anew (with a newer epoch and another token),
+	 * so the running instance belongs to an outdated assignment.
 	 */
 	REPLACED,
 

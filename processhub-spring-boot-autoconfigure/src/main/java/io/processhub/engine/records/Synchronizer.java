@@ -132,8 +132,8 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Apply directory changes that this node has made to its own registry, and publish
-	 * them to the other nodes.
+	 * Apply changes to the local registry, and publish them to the other nodes. This node
+	 * must already have made the changes in the directory.
 	 */
 	public void applyAndPublish(List<RegistryChange> changes) {
 		changes.forEach(this.registry::apply);
@@ -141,14 +141,14 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Publish changes that this node has made to the other nodes.
+	 * Notify the other nodes of changes that this node has made in the directory.
 	 */
 	public void publish(List<RegistryChange> changes) {
 		publish(changes, Set.of());
 	}
 
 	/**
-	 * Publish changes that this node has made to the other nodes.
+	 * Notify the other nodes of changes that this node has made in the directory.
 	 * @param withoutState the ids of the processes that have started without their
 	 * previous state
 	 */
@@ -283,9 +283,10 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return the slots that this node is responsible for. Each slot has exactly one
-	 * responsible node. If every member of the cluster runs the hub, this is the owner of
-	 * the slot. Otherwise, the slots are divided evenly among the nodes.
+	 * Return the directory slots for which this node publishes digests and looks for
+	 * orphaned processes. Each slot has exactly one responsible node. If every member of
+	 * the cluster runs the hub, this is the owner of the slot. Otherwise, the slots are
+	 * divided evenly among the nodes.
 	 */
 	public List<Integer> responsibleSlots(Cluster cluster) {
 		List<HubNode> nodes = cluster.view().nodes();
@@ -397,8 +398,9 @@ public final class Synchronizer {
 			}
 			else if (record == null && current != null && current.replicaNumber() == 0
 					&& this.registry.hasTombstone(current)) {
-				// Remove the process from the directory again. The directory has lost the
-				// removal, because the only copy of the slot that contained it was lost
+				// The registry knows that the process was removed, but the directory
+				// still has it, because the only copy of the slot with the removal was
+				// lost. Repeat the removal
 				lost.add(new SlotOperation.MarkRemoved(current.id(), current.incarnation()));
 			}
 		}
@@ -413,11 +415,11 @@ public final class Synchronizer {
 	/**
 	 * Return the operation that restores a record which the directory has lost.
 	 * <p>
-	 * A failover after the loss may have assigned the process again, so the directory may
-	 * have a competing assignment to a present node. Revisions do not show which of the
-	 * two assignments is newer. Unless this node knows that the lost assignment is still
-	 * valid, the operation therefore contains the directory's own record. The directory
-	 * rejects that operation, and its reply corrects the registry of this node.
+	 * After the loss, a failover may have assigned the process to another live node.
+	 * Revisions do not show which of the two assignments is newer, so the lost one is
+	 * restored only if it {@link #prevails}. Otherwise the operation deliberately carries
+	 * the directory's own record. The directory rejects it, and the reply to the
+	 * rejection corrects the registry of this node.
 	 */
 	private SlotOperation restoration(ProcessRecord lost, @Nullable ProcessRecord current) {
 		boolean competing = current != null && current.incarnation() == lost.incarnation()
@@ -426,9 +428,10 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return whether the lost assignment wins over the directory's current one. It does
-	 * if this node is running the lost assignment, or if the current one points to this
-	 * node but is not running here.
+	 * Return whether an assignment that the directory has lost should replace the one
+	 * that it has now. This is the case if this node runs an instance of the lost
+	 * assignment, or if the current assignment names this node but has no running
+	 * instance here.
 	 */
 	private boolean prevails(ProcessRecord lost, ProcessRecord current) {
 		Assignment here = this.supervisor.assignment(lost.process());
@@ -547,8 +550,9 @@ public final class Synchronizer {
 	}
 
 	/**
-	 * Return a removal for each additional replica that was on the node to which the
-	 * first instance has since been assigned.
+	 * Return the registry changes that remove the replicas which the first instance
+	 * (replica 0) has replaced. A replica is replaced when the first instance is assigned
+	 * to its node.
 	 * @param first the current record of the first instance
 	 */
 	List<RegistryChange> replacedBy(ProcessRecord first) {

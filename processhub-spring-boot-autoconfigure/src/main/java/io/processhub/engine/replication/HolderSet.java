@@ -16,12 +16,12 @@ import io.processhub.wire.WireWriter;
  * The nodes that hold a copy of the state of a process. The set is valid until one with a
  * higher term is published.
  *
- * @param term the term in which the set was published
+ * @param term the term (Paxos ballot number) in which the set was published
  * @param type the name of the process type
- * @param holders the node ids, beginning with the node that maintains the set
- * @param incarnations the most recent incarnations that have used the state, oldest
- * first. There is more than one if a process was started again without having been
- * stopped
+ * @param holders the node ids, beginning with the node that replaces lost holders
+ * @param incarnations the most recent incarnations (starts of the process id) that have
+ * used the state, oldest first. There is more than one if a process was started again
+ * without having been stopped
  */
 record HolderSet(long term, String type, List<String> holders, List<Long> incarnations) {
 

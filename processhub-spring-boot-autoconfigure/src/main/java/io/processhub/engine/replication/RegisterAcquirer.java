@@ -63,8 +63,9 @@ final class RegisterAcquirer {
 	}
 
 	/**
-	 * Ask all nodes to promise a new term, so that they reject lower terms from then on,
-	 * and find out which node has the newest state.
+	 * Run the prepare phase of Paxos: choose a new term (ballot number), and ask all
+	 * nodes to promise that they reject lower terms from then on. The replies also show
+	 * which node has the newest state.
 	 * @param process the process that is to use the state, or {@code null} if the state
 	 * is only to be copied to other holders
 	 */
@@ -111,10 +112,12 @@ final class RegisterAcquirer {
 	}
 
 	/**
-	 * Decide whether a process may use the state of a holder set. A new incarnation
-	 * continues with the state of the previous one, unless that was stopped or had
+	 * Decide whether a process may use the replicated state that exists under its id.
+	 * That state may stem from a previous incarnation, which is an earlier start of the
+	 * same id. The process inherits it, unless that incarnation was stopped or had
 	 * another type.
-	 * @return completes with the set, or with {@code null} if its state must not be used
+	 * @return completes with the holder set, or with {@code null} if its state must not
+	 * be used
 	 */
 	private CompletionStage<@Nullable HolderSet> unlessVoid(@Nullable HolderSet holders, ProcessRecord process) {
 		if (holders == null || holders.lastIncarnation() == process.incarnation()) {
@@ -182,8 +185,9 @@ final class RegisterAcquirer {
 		}
 		RegisterTable.Register register = this.table.find(promises.id());
 		StateCopy local = (register != null) ? register.copy() : null;
-		// Use the local copy if it is the newest. Compare the term rather than the
-		// session, because two attempts of one session can write different states with
+		// Use the local copy if it is the newest. Copies are identified by term and
+		// sequence number. The session id would not do in place of the term, because two
+		// attempts to acquire the register in one session can write different states with
 		// the same sequence number
 		if (local != null && local.term() == newest.term() && local.sequence() == newest.sequence()) {
 			return CompletableFuture.completedStage(local);
@@ -219,9 +223,9 @@ final class RegisterAcquirer {
 		return sendToAll(set, RegisterCommand.write(id, copy.withTerm(set.term())))
 			.thenCompose((written) -> this.channels.broadcast(RegisterCommand.publish(id, set)))
 			.thenApply((responses) -> {
-				// Require every holder to accept the set, in addition to a quorum,
-				// because a holder that does not know the set would delete its copy as
-				// unused
+				// A quorum is not enough: every node that holds a copy of the state must
+				// also accept the new holder set. A holder that does not know the set
+				// would delete its copy as unused
 				if (!areAccepted(responses) || !responses.keySet().containsAll(holders)
 						|| !this.nodes.isQuorum(responses.keySet())
 						|| promises.responders().mayBeBypassed(responses.keySet(), this.nodes)) {

@@ -216,7 +216,8 @@ final class RegisterChannels {
 	 * The response of one node.
 	 *
 	 * @param reply the reply to the command
-	 * @param report the report of the node, which is always present for {@code PREPARE}
+	 * @param report how complete the node's knowledge of the registers is; always present
+	 * for {@code PREPARE}
 	 */
 	record Response(RegisterReply reply, @Nullable RosterReport report) {
 	}

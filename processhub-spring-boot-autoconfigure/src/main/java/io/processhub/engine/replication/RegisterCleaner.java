@@ -16,7 +16,8 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 
 /**
- * Frees the memory of registers that no process needs any more.
+ * Frees the memory of registers (the replicated state of one process each) that no
+ * process needs any more.
  */
 final class RegisterCleaner {
 
@@ -35,9 +36,10 @@ final class RegisterCleaner {
 	private final RemovedIncarnations removed;
 
 	/**
-	 * The promised terms of the registers that looked unused in the previous run, by
-	 * process id. A register is cleaned up only if it looks unused in two consecutive
-	 * runs with the same term, so that operations in flight are not disturbed.
+	 * The registers that looked unused in the previous run of {@link #clean()}: their
+	 * highest promised term, by process id. A register is deleted only if it still looks
+	 * unused in the next run and has the same term, so that operations in flight are not
+	 * disturbed.
 	 */
 	private Map<String, Long> suspects = Map.of();
 
@@ -53,7 +55,8 @@ final class RegisterCleaner {
 	}
 
 	/**
-	 * Delete the register of an incarnation that was stopped.
+	 * Delete the register of a process that was stopped, unless another incarnation
+	 * (start) of the same id has used it too.
 	 */
 	void stopped(String id, long incarnation) {
 		RegisterTable.Register register = this.table.find(id);
@@ -110,8 +113,9 @@ final class RegisterCleaner {
 		else if ((copy == null || copy.state() == null)
 				&& this.context.node().id().equals(RegisterMaintenance.responsibleNode(this.nodes.cluster(), set))) {
 			// The register has no state and its process is not in the registry, so the
-			// start has failed. Delete the local copy before the others, so that any
-			// later write of this term fails
+			// start of the process has failed. Delete the register on this node before
+			// asking the other nodes to, so that a late write with the same term fails
+			// here
 			if (this.table.delete(id, register)) {
 				this.channels.broadcast(RegisterCommand.delete(id, set.term()));
 			}

@@ -77,8 +77,8 @@ record RegisterCommand(Kind kind, String id, long term, @Nullable HolderSet hold
 	enum Kind {
 
 		/**
-		 * Promise to reject lower terms, and return the holder set and the header of the
-		 * local copy of the state.
+		 * Promise to reject commands with a lower term, and return the known holder set
+		 * and the version of the local copy (its header, without the state itself).
 		 */
 		PREPARE,
 
@@ -88,7 +88,10 @@ record RegisterCommand(Kind kind, String id, long term, @Nullable HolderSet hold
 		/** Store a copy of the state, unless the node has a newer one. */
 		WRITE,
 
-		/** Check that no higher term has been promised. */
+		/**
+		 * Check that the node has not promised a higher term, which would mean that the
+		 * register is being acquired again.
+		 */
 		CONFIRM,
 
 		/** Store the holder set. */

@@ -24,9 +24,10 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 
 /**
- * Maintains the registers of this node: synchronizes the holder sets after a change of
- * the view, and replaces holders that have left or are leaving. Unused registers are
- * deleted by {@link RegisterCleaner}.
+ * Keeps replicated state fully replicated when nodes join or leave. Fetches the holder
+ * sets, which list the nodes that hold each state, from the other nodes, and replaces
+ * holders that have left or are leaving. Unused registers are deleted by
+ * {@link RegisterCleaner}.
  */
 final class RegisterMaintenance {
 
@@ -40,9 +41,9 @@ final class RegisterMaintenance {
 	private static final Duration FAILOVER_GRACE = Duration.ofSeconds(1);
 
 	/**
-	 * For how long after a change of the view each round retries the start of the
-	 * processes that wait for missing nodes. One retry is not enough, because other nodes
-	 * may notice the change later.
+	 * For how long after a view change this node keeps retrying to start the processes
+	 * whose state is on missing nodes. One retry is not enough, because other nodes may
+	 * notice the change later.
 	 */
 	private static final Duration RETRY_PERIOD = Duration.ofSeconds(3);
 
@@ -185,8 +186,8 @@ final class RegisterMaintenance {
 			.stream()
 			.map((id) -> repair(id).exceptionally((failure) -> null).toCompletableFuture())
 			.toArray(CompletableFuture[]::new);
-		// Wait with a timeout, because the renewal of a lease never completes if another
-		// instance has taken over
+		// Wait with a timeout, because a repair that calls StateLease.renew() never
+		// completes if another instance has taken over the process
 		return TimeLimit
 			.withTimeout(this.context, CompletableFuture.allOf(repairs), RegisterChannels.TIMEOUT, () -> null)
 			.thenComposeAsync((repaired) -> repair(ids, to), this.context.background());
@@ -208,9 +209,10 @@ final class RegisterMaintenance {
 	}
 
 	/**
-	 * Replace the holders of a process that does not run here. The copy keeps its
-	 * {@linkplain StateCopy#session() session}, so an instance that runs on another node
-	 * is not fenced.
+	 * Copy the state of a process that does not run here to a new set of holders. The
+	 * copy keeps its {@linkplain StateCopy#session() session}, which identifies the
+	 * instance that wrote it. If that instance still runs on another node, it therefore
+	 * does not conclude that it has been replaced.
 	 */
 	private CompletionStage<Void> copyToNewHolders(String id) {
 		return this.acquirer.prepare(id, null)

@@ -27,8 +27,9 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * Copies the holder sets of all other nodes to this one after nodes have joined or left.
- * Only the slots whose digests differ are transferred.
+ * Fetches the holder sets, which list the nodes that hold the replicated state of each
+ * process, from all other nodes after nodes have joined or left. Only the slots whose
+ * digests differ are transferred.
  */
 final class RegisterSynchronizer {
 
@@ -53,10 +54,12 @@ final class RegisterSynchronizer {
 	}
 
 	/**
-	 * Make one attempt to copy the holder sets, and record in the {@link Roster} whether
-	 * this node now knows all of them. Only the replies of nodes that have the same view
-	 * as this one count. That also ensures that those nodes publish later holder sets to
-	 * this node.
+	 * Make one attempt to fetch the holder sets from the other nodes, and record in the
+	 * {@link Roster} whether this node now knows all of them.
+	 * <p>
+	 * A reply counts only if its sender has the same view as this node. The sender then
+	 * has this node in its view, so it also sends this node the holder sets that it
+	 * publishes later.
 	 */
 	CompletionStage<Void> synchronize() {
 		long version = this.roster.version();
@@ -68,8 +71,9 @@ final class RegisterSynchronizer {
 		cluster.members().forEach((node, member) -> {
 			if (!node.equals(local) && !cluster.isForeign(node)) {
 				pulls.add(pull(member, own.present(), 0).thenAccept((report) -> {
-					// Ignore the report of a node with a different view, because that
-					// node has not recorded this attempt in its roster
+					// Count only a node that has the same view. A node with another view
+					// has not recorded this attempt in Roster.attempted(), on which later
+					// checks for a second quorum rely
 					if (report.present().equals(own.present())) {
 						synchronized (reports) {
 							reports.put(node, report);

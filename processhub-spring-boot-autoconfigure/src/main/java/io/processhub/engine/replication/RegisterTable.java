@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.directory.Slots;
 
 /**
- * The registers of this node: the holder set of every replicated process, and a copy of
- * the state of those for which this node is a holder. Thread-safe.
+ * This node's part of the replicated state, with one register per replicated process. A
+ * register lists the nodes that hold the state (the holder set), and contains a copy of
+ * the state if this node is one of them. Thread-safe.
  */
 final class RegisterTable {
 
@@ -42,10 +43,12 @@ final class RegisterTable {
 	private long floor;
 
 	/**
-	 * Create an empty table. The initial term is derived from the start time, and is
-	 * lower the later a node starts. If a new node works alone before it finds the
-	 * cluster, the state of the cluster therefore has higher terms and wins. The clock is
-	 * not used for anything else.
+	 * Create an empty table.
+	 * <p>
+	 * The later a node starts, the lower its initial term. A new node may work alone
+	 * before it finds the cluster, and the state that it writes in that time must lose
+	 * against the cluster's state, which has higher terms. The clock is not used for
+	 * anything else.
 	 * @param startMillis the time at which this node started
 	 * @param replicatedTypes returns whether the table may keep processes of a type
 	 */
@@ -132,8 +135,10 @@ final class RegisterTable {
 	}
 
 	/**
-	 * Replace the local copy with a later state of the same session, even if a higher
-	 * term has been promised in the meantime.
+	 * Store the final state of a suspended instance in the local copy, if that copy was
+	 * written by the same instance ({@code session}) and has a lower sequence number.
+	 * Unlike a {@code WRITE} command, this succeeds even if this node has promised a
+	 * higher term in the meantime.
 	 */
 	synchronized void advance(String id, long session, long sequence, byte @Nullable [] state) {
 		Register register = find(id);

@@ -19,7 +19,8 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.registry.Registry;
 
 /**
- * Finds out which incarnations of a process have been stopped.
+ * Finds out which incarnations of a process have been stopped. An incarnation is one
+ * lifetime of a process id, from a start to the next stop.
  *
  * @param context the context of the hub
  * @param registry the registry, which has the tombstones of recent removals

@@ -126,8 +126,8 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Acquire the registers of processes batch by batch, and start the processes with
-	 * their newest state.
+	 * Take ownership of the replicated state (the register) of each process, in batches,
+	 * and start the processes with their newest state.
 	 * @param activations processes of replicated types that are to run here
 	 * @param start passes activations to the supervisor
 	 * @return completes with the failures by process id
@@ -243,9 +243,10 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Return whether the ownership of a process is to be checked with {@link #confirm}.
+	 * Return whether this node has a lease on the replicated state of a process. If so,
+	 * the ownership of the process must be checked with {@link #confirm}.
 	 * @param id the process id
-	 * @return {@code false} if the instance has never used its register
+	 * @return {@code false} if the instance has never used its replicated state
 	 */
 	public boolean hasLease(String id) {
 		return this.leases.contains(id);
@@ -264,8 +265,9 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Record the state that a suspended instance leaves to its successor. For a
-	 * background process, that state is newer than its last checkpoint.
+	 * Store the final state of a suspended instance in this node's copy of the replicated
+	 * state, where the next instance finds it. For a background process, the final state
+	 * is newer than its last checkpoint.
 	 * @param id the process id
 	 * @param state the serialized state
 	 */
@@ -322,9 +324,10 @@ public final class ReplicatedStates {
 	}
 
 	/**
-	 * Wait until this starting node has copied the holder sets of the cluster. Until
-	 * then, the cluster may not survive the loss of another node. Do not wait if there is
-	 * no quorum or the synchronization is blocked by missing nodes.
+	 * Wait until this starting node has fetched the holder sets, which list the nodes
+	 * that hold the state of each process. Until then, the cluster may not survive the
+	 * loss of another node. Completes immediately if there is no quorum, or if the holder
+	 * sets cannot be fetched because nodes are missing.
 	 * @param deadline the monotonic time at which to stop waiting
 	 * @return completes when the holder sets have been copied, or at the deadline
 	 */

@@ -34,18 +34,23 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return whether the responders are certain to know every holder set that a quorum
-	 * has accepted. A quorum is not enough, because its only overlap with the earlier
-	 * quorum may be a node that has restarted since. One of the following must hold, too:
+	 * Return whether the responders together are certain to know every holder set that a
+	 * quorum has accepted.
+	 * <p>
+	 * The responders must be a quorum, but that is not enough: the only node that they
+	 * share with an earlier quorum may have restarted and forgotten its holder sets. A
+	 * responder is <em>informed</em> if it has fetched the holder sets since it started.
+	 * One of the following must also hold:
 	 * <ul>
-	 * <li>the informed responders are a quorum by themselves</li>
-	 * <li>one responder has been in contact with all others since it was synchronized, so
-	 * no quorum can have worked without it</li>
-	 * <li>all other nodes together are too few to have been a quorum</li>
-	 * <li>every node that could know more has replied or has lost its memory</li>
+	 * <li>An informed responder has lost no node since it fetched the holder sets, and
+	 * all nodes in its view have replied. No quorum can then have worked without it.</li>
+	 * <li>Every node that may still be running has replied.</li>
+	 * <li>The informed responders are a quorum by themselves.</li>
+	 * <li>There is an informed responder, and all nodes other than the informed
+	 * responders are too few to have been a quorum.</li>
 	 * </ul>
-	 * The first and the third condition assume that any two quorums overlap, so they do
-	 * not apply if {@linkplain #mayFaceASecondQuorum a second quorum may exist}.
+	 * The last two conditions assume that any two quorums overlap, so they do not apply
+	 * if {@linkplain #mayFaceASecondQuorum a second quorum may exist}.
 	 */
 	boolean knowAllHolderSets(Nodes nodes) {
 		if (!nodes.isQuorum(ids())) {
@@ -65,23 +70,28 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return whether the absent nodes may be working as a second quorum, on the other
-	 * side of a network partition. Two quorums need not overlap if nodes have joined
-	 * during the partition, or if a dynamic quorum has forgotten lost nodes.
+	 * Return whether the nodes that have not replied may be working as a second quorum,
+	 * on the other side of a network partition. Two disjoint quorums are possible if
+	 * nodes have joined during the partition, or if a dynamic quorum has stopped counting
+	 * lost nodes.
 	 * <p>
-	 * As in dynamic voting, only the side that has the majority of the last synchronized
-	 * view may then continue. Because nodes do not complete a synchronization at the same
-	 * time, that side also needs the majority of each later view in which another node
-	 * may have completed one. The quorum of the other side is evaluated as if that side
-	 * had lost no nodes, because it may have forgotten its losses.
+	 * As in dynamic voting, the responders may continue anyway if they are a majority of
+	 * the last view in which they synchronized their holder sets. They must also be a
+	 * majority of each later view in which another node may have completed a
+	 * synchronization, because nodes do not complete it at the same time.
+	 * <p>
+	 * Without these majorities, this method checks whether the other side is large enough
+	 * for a quorum. It assumes that the other side counts no lost nodes, because that
+	 * side may have forgotten them.
 	 */
 	private boolean mayFaceASecondQuorum(Nodes nodes) {
 		if (this.reports.values().stream().allMatch((report) -> report.confirmsMajority(ids()))) {
 			return false;
 		}
 		List<HubNode> side = otherSide(nodes);
-		// Judge the other side's quorum by the cluster size at the last synchronization,
-		// because it may not know of the nodes that have joined our side since
+		// Use the cluster size from the last synchronization of the holder sets to decide
+		// whether the other side of the partition has a quorum. That side may not know of
+		// the nodes that have joined this side since
 		int largest = this.reports.values().stream().mapToInt(RosterReport::largestAtSync).max().orElse(0);
 		// Never treat a single absent node as a second quorum. If one node suffices for a
 		// quorum, every crash would otherwise block the failover
@@ -90,11 +100,14 @@ record Responders(Map<String, RosterReport> reports) {
 
 	/**
 	 * Return the nodes that may have formed the other side of a network partition. These
-	 * are the absent nodes, and also the nodes that have restarted while they were
-	 * missing, because the absent nodes may have state that was written together with
-	 * them. A restarted node is left out if the node that replaced it is an informed
-	 * responder.
-	 * @return the nodes, or none if no node is absent
+	 * are:
+	 * <ul>
+	 * <li>the nodes that may be running but have not replied, and</li>
+	 * <li>the nodes that have restarted while they were unreachable, because they may
+	 * have helped that side to write state before their restart. Such a node is left out
+	 * if it has since fetched the holder sets and replied.</li>
+	 * </ul>
+	 * @return the nodes, or none if every node that may be running has replied
 	 */
 	private List<HubNode> otherSide(Nodes nodes) {
 		List<HubNode> side = new ArrayList<>(absent(nodes));
@@ -123,8 +136,10 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return whether a second quorum may exist that contains none of the nodes that have
-	 * accepted a holder set. Such a quorum would continue without knowing that set.
+	 * Return whether a newly published holder set could be missed by a second quorum, on
+	 * the other side of a network partition. That quorum would contain none of the
+	 * acceptors, and would continue without knowing the set.
+	 * @param acceptors the ids of the nodes that have accepted the holder set
 	 */
 	boolean mayBeBypassed(Set<String> acceptors, Nodes nodes) {
 		Map<String, RosterReport> accepted = new LinkedHashMap<>(this.reports);
@@ -152,9 +167,9 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return all known nodes except the informed responders. An uninformed responder is
-	 * included, because it may be the restart of a node that was part of an earlier
-	 * quorum.
+	 * Return all known nodes except the responders that have fetched the holder sets
+	 * since they started ({@code informed}). The other responders are included, because
+	 * each may have been part of an earlier quorum before it restarted.
 	 */
 	private List<HubNode> others(Nodes nodes, Set<String> informed) {
 		return Stream
@@ -190,8 +205,8 @@ record Responders(Map<String, RosterReport> reports) {
 	}
 
 	/**
-	 * Return whether asking again would not help, because all present nodes have replied
-	 * and others are missing.
+	 * Return whether a retry would not help: all nodes in the view have replied, and the
+	 * only nodes left to ask are unreachable.
 	 */
 	boolean isBlocked() {
 		return unresponsive().isEmpty() && !missing().isEmpty();
