@@ -37,8 +37,8 @@ final class PayloadHints {
 
 	void register(ResolvableType type) {
 		for (ResolvableType generic : type.getGenerics()) {
-			// Skip type variables, because the actual type argument is registered where
-			// it is specified
+			// Skip type variables such as T. The concrete argument is registered with the
+			// type that supplies it, such as Order in Page<Order>
 			if (!(generic.getType() instanceof TypeVariable<?>)) {
 				register(generic);
 			}

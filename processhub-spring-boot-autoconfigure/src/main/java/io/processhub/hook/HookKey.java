@@ -49,7 +49,9 @@ public enum HookKey {
 	POST_CLUSTER_JOIN(PostClusterJoin.class),
 
 	/**
-	 * Another node is about to leave.
+	 * Another node has stopped accepting processes, for example because it is shutting
+	 * down. If a node is lost without warning, this event is published after the loss,
+	 * just before {@link #POST_CLUSTER_LEAVE}.
 	 */
 	PRE_CLUSTER_LEAVE(PreClusterLeave.class),
 

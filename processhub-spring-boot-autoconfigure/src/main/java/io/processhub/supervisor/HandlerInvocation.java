@@ -263,9 +263,9 @@ final class HandlerInvocation {
 		this.turn.flushMessages();
 		this.turn.observeAsync(this.observation);
 		if (stage instanceof WorkerFuture<?> future) {
-			// For deadlock detection, record only this process as waiting. A caller that
-			// runs this handler on its own thread is not blocked, because it continues
-			// when this method returns
+			// Clear the calling turn, so that deadlock detection sees only this process
+			// as waiting. A process that invoked this handler inline is not blocked: it
+			// continues when this method returns
 			this.turn.callingTurn(null);
 			future.onWaitBegin();
 		}

@@ -63,8 +63,9 @@ public final class Worker {
 	}
 
 	/**
-	 * Mark the start of a new task on the calling thread, if it is a worker. Requests
-	 * that the previous task has left in flight no longer count.
+	 * Mark the start of a new task on the calling thread, if it is a worker. Reset the
+	 * count of requests in flight, so that {@link #isWaiting()} ignores those of the
+	 * previous task.
 	 */
 	public static void nextTask() {
 		nextTask(null);

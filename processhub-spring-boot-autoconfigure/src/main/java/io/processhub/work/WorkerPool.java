@@ -140,8 +140,9 @@ public final class WorkerPool extends ThreadPoolExecutor {
 	protected void beforeExecute(Thread thread, Runnable task) {
 		Worker.nextTask(ReserveThreads.groupOf(task));
 		this.clear.run();
-		// The check in execute() is not enough. Idle threads are woken one at a time, so
-		// all threads may become busy only after the last task of a burst was submitted
+		// Check for congestion here as well as in execute(). Idle threads wake one at a
+		// time, so the pool may become fully busy only after the last execute() call of a
+		// burst
 		scheduleCheckIfCongested();
 	}
 

@@ -66,9 +66,8 @@ public final class MessageBacklog {
 					found.add(new MessageInfo(row.id(), row.processId(), row.name(), row.key(), query.status(),
 							row.sentAt(), row.dueAt(), row.attempts(), row.error()));
 				}
-				// Advance the cursor. A row is unwanted only because of whether its
-				// process can receive messages, so in that case skip all remaining
-				// messages of the process
+				// Advance the cursor. WAITING or STUCK is decided per process, so if this
+				// row has the wrong status, skip all remaining messages of its process
 				at = new Position(row.processId(), wanted ? row.id() : AFTER_ALL);
 			}
 			if (rows.size() < limit) {

@@ -121,8 +121,9 @@ public final class StateMerger {
 		ProcessRecord record = this.registry.get(instance);
 		ProcessRecord assigned = (record != null) ? record : this.rejoin.missingRecord(instance);
 		if (assigned != null && InstanceCheck.isContinued(left.assignment(), assigned)) {
-			// No other instance has replaced the stopped one. Keep its state, because the
-			// process resumes with it when it is started on this node again
+			// The instance that left this unmerged state still has its assignment. Keep
+			// the state, because the process resumes with it when it restarts on this
+			// node
 			return;
 		}
 		// Do not send the state of a replicated process type for merging. Such state

@@ -245,9 +245,10 @@ public final class Activator {
 				continue;
 			}
 			if (isOutdated(record)) {
-				// Do not start an instance for an outdated assignment. Still add the
-				// record to the registry: a replica that is blocked only by another
-				// instance on this node can start once that instance has left
+				// Do not start an outdated assignment, but add it to the registry.
+				// isOutdated() also rejects a replica while this node hosts another
+				// instance of the same process, and that replica can start once the other
+				// instance has left
 				this.registry.apply(RegistryChange.of(record));
 				continue;
 			}

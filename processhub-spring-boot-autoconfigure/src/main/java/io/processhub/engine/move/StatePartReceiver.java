@@ -28,7 +28,9 @@ import io.processhub.wire.WireReader;
 public final class StatePartReceiver {
 
 	/**
-	 * How long the data of a transfer is kept after its most recent part has arrived.
+	 * The interval at which a transfer is checked for progress. A transfer that has
+	 * received nothing since the previous check is discarded, 30 to 60 seconds after its
+	 * last part.
 	 */
 	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 

@@ -44,8 +44,8 @@ import io.processhub.wire.WireReader;
 public final class Loads {
 
 	/**
-	 * The logger name omits the subpackage, because users know it from the documentation
-	 * of {@code LoadBalanced}.
+	 * The documentation of {@code LoadBalanced} gives users this logger name, so the name
+	 * must not follow the package of the class.
 	 */
 	private static final Log logger = LogFactory.getLog("io.processhub.engine.Loads");
 

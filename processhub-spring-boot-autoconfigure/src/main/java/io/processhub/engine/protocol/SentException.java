@@ -47,8 +47,8 @@ public record SentException(byte[] exception, @Nullable String cause, String nod
 	 */
 	public static @Nullable SentException of(Throwable thrown, PayloadCodec codec, String node) {
 		try {
-			// Copy a NullPointerException with an explicit message, because the JVM
-			// computes the message lazily and serialization would lose it
+			// Replace a NullPointerException with a copy that stores its message. The JVM
+			// computes that message lazily, so serialization would lose it
 			Throwable known = (thrown.getClass() == NullPointerException.class)
 					? new NullPointerException(thrown.getMessage()) : thrown;
 			// Add the exception's class to the codec's allow list for sending. The

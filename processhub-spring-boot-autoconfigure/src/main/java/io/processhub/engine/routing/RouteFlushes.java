@@ -132,8 +132,10 @@ public final class RouteFlushes {
 	}
 
 	/**
-	 * Send the flush marker, unless it has already been sent.
-	 * @return {@code true} if sending failed
+	 * Send the flush marker if it has not been sent and both the old and the new node are
+	 * known.
+	 * @return {@code true} only if a send was attempted and failed; {@code false} if it
+	 * succeeded or was not attempted
 	 */
 	private boolean begin(Flush flush) {
 		String member = this.nodes.cluster().member(flush.node);

@@ -43,8 +43,9 @@ final class SerializedReply {
 	}
 
 	/**
-	 * Record that the receiving thread has passed the reply to the call's future. From
-	 * now on, that thread may deserialize the reply like any other thread.
+	 * Record that the reply has been passed to the call's future. From now on
+	 * {@link #delegateTo} returns {@code false} on the receiving thread too, because that
+	 * thread may be the caller waiting for the reply.
 	 */
 	void handedOver() {
 		this.receivingThread = null;

@@ -136,8 +136,9 @@ public final class SupersededInstances {
 			return;
 		}
 		if (this.busy.contains(id)) {
-			// Check again later, because the process may be migrating, and the target
-			// node takes the row while the instance is still here
+			// Do not stop the instance yet. During a migration, the target node becomes
+			// the owner of the database row while the instance still runs here, so check
+			// again later
 			this.context.retryLater(BACKOFF, () -> check(List.of(id)));
 		}
 		else {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.state.Reminders;
 
 /**
- * The view that a {@link StatePersistence} has of its cell. The monitor of this object is
- * the monitor of the cell.
+ * The operations of a cell that a {@link StatePersistence} may use. Synchronizing on this
+ * handle acquires the lock of the cell.
  */
 public interface CellHandle {
 

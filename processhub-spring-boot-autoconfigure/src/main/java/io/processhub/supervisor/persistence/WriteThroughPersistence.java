@@ -149,8 +149,9 @@ final class WriteThroughPersistence extends DurablePersistence {
 				if (!this.committed) {
 					output.discardSentMessages();
 				}
-				// The instance has crashed, so a normal reply must not be sent: its state
-				// changes are lost. Buffer it, and onCrash() fails the message
+				// The instance has crashed and lost its state changes, so do not send a
+				// successful reply. Put the reply in the gate, where onCrash() finds it
+				// and fails the message
 				boolean lost = instance != null && output.error() == null && !instance.isRunnable();
 				if (lost) {
 					this.gate.hold(output, false);

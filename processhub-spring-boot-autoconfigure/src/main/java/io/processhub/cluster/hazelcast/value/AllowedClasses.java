@@ -55,8 +55,9 @@ final class AllowedClasses {
 	}
 
 	/**
-	 * Return a copy that also allows the exceptions that a method declares, with their
-	 * superclasses and subclasses.
+	 * Return a copy that allows the given declared exceptions, with their superclasses
+	 * and subclasses, in place of any given earlier. {@link #GENERAL_EXCEPTIONS} are
+	 * ignored.
 	 */
 	AllowedClasses withExceptions(Collection<Class<?>> declared) {
 		return new AllowedClasses(this.filter,
