@@ -179,6 +179,13 @@ class HubHazelcastConfiguration {
 			throw new InvalidHubPropertyException("processhub.messages.memory-limit", limit,
 					"Use a size of at least 1MB, with its unit, such as 256MB.");
 		}
+		long heap = Runtime.getRuntime().maxMemory();
+		if (limit.toBytes() >= heap) {
+			logger
+				.warn(("The property 'processhub.messages.memory-limit' is %d MB, but the maximum heap is only %d MB, "
+						+ "so the limit cannot prevent an OutOfMemoryError. The default is a third of the heap")
+					.formatted(limit.toMegabytes(), DataSize.ofBytes(heap).toMegabytes()));
+		}
 		return new MemoryBudget(limit.toBytes());
 	}
 

@@ -7,11 +7,15 @@ package io.processhub.autoconfigure;
 
 import java.util.UUID;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.annotation.HubProcess;
 import io.processhub.testing.FreePorts;
@@ -39,6 +43,14 @@ class OverloadPropertiesTests {
 		this.runner.withPropertyValues(property)
 			.run((context) -> assertThat(FailureAnalyses.of(context.getStartupFailure()).getDescription())
 				.contains(text));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void memoryLimitBeyondTheHeapIsWarnedOf(CapturedOutput output) {
+		this.runner.withPropertyValues("processhub.messages.memory-limit=1TB")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("'processhub.messages.memory-limit' is 1048576 MB, but the maximum heap is only");
 	}
 
 	@HubProcess(value = "payment", maxConcurrency = "${limit:8}")

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.Test;
 
+import io.processhub.ProcessUnavailableException;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.engine.LoadedCluster.Hang;
 import io.processhub.engine.LoadedCluster.Work;
@@ -63,6 +64,22 @@ class LoadReportTests {
 		assertThat(JsonPath.<List<Map<String, Object>>>read(report(), "$.problems"))
 			.containsExactly(Map.of("severity", "critical", "type", "counter", "method", "(send)", "text",
 					dropped + " messages were dropped for overload in the last minute."));
+	}
+
+	@Test
+	void messagesThatAFullOutgoingQueueDropsAreCounted() {
+		String id = this.loaded.start(this.other, 1).get(0);
+		this.cluster.dropped = (sent) -> {
+			if (sent.kind() == MessageKind.DELIVER) {
+				throw new ProcessUnavailableException("test", null, "The queue is full");
+			}
+			return false;
+		};
+		IntStream.range(0, 7).forEach((index) -> this.one.hub.send(id, new Hang()));
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(JsonPath.<List<String>>read(report(), "$.problems[?(@.method == '(send)')].text")).singleElement()
+			.asString()
+			.startsWith("7 ");
 	}
 
 	@Test
