@@ -112,8 +112,10 @@ final class StartQueue {
 		Stream.concat(this.running.stream().map(StarterTask::current), this.bypassing.stream())
 			.filter(Objects::nonNull)
 			.forEach((cell) -> starts.merge(cell.load, 1, Integer::sum));
+		// A single type must still keep to a lower configured limit
+		int limit = Math.min(MAX_BYPASSING_STARTS, Math.max(1, this.context.settings.maxConcurrentStarts()));
 		for (Cell cell : this.queue) {
-			if (starts.merge(cell.load, 1, Integer::sum) <= MAX_BYPASSING_STARTS && this.queue.remove(cell)) {
+			if (starts.merge(cell.load, 1, Integer::sum) <= limit && this.queue.remove(cell)) {
 				this.bypassing.add(cell);
 				this.context.execute(GroupedTask.of(cell.load, () -> {
 					cell.start();
