@@ -65,7 +65,7 @@ public final class StatePartSender {
 		if (this.nodes.cluster().protocol() < Protocol.STATE_PARTS) {
 			return CompletableFuture.completedStage("the hub has nodes of an earlier release");
 		}
-		return new Transfer(member, id, token, snapshot).sendFrom(0);
+		return sendFrom(member, id, token, snapshot, 0);
 	}
 
 	private CompletionStage<WireReader> send(String member, StatePart part, int attempt) {
@@ -76,34 +76,15 @@ public final class StatePartSender {
 					: CompletableFuture.failedStage(failure));
 	}
 
-	private final class Transfer {
-
-		private final String member;
-
-		private final String id;
-
-		private final long token;
-
-		private final Snapshot snapshot;
-
-		Transfer(String member, String id, long token, Snapshot snapshot) {
-			this.member = member;
-			this.id = id;
-			this.token = token;
-			this.snapshot = snapshot;
-		}
-
-		CompletionStage<String> sendFrom(int offset) {
-			EncodedState state = Objects.requireNonNull(this.snapshot.state());
-			StatePart part = StatePart.of(this.id, this.token, this.snapshot, state, offset);
-			// Read the end offset here, so that the callback does not capture the part
-			// and keep its bytes from being garbage collected
-			int end = part.end();
-			return send(this.member, part, 1).thenApply(WireReader::readString)
-				.thenCompose((refusal) -> (refusal.isEmpty() && end < state.bytes().length) ? sendFrom(end)
-						: CompletableFuture.completedStage(refusal));
-		}
-
+	private CompletionStage<String> sendFrom(String member, String id, long token, Snapshot snapshot, int offset) {
+		EncodedState state = Objects.requireNonNull(snapshot.state());
+		StatePart part = StatePart.of(id, token, snapshot, state, offset);
+		// Read the end offset here, so that the callback does not capture the part
+		// and keep its bytes from being garbage collected
+		int end = part.end();
+		return send(member, part, 1).thenApply(WireReader::readString)
+			.thenCompose((refusal) -> (refusal.isEmpty() && end < state.bytes().length)
+					? sendFrom(member, id, token, snapshot, end) : CompletableFuture.completedStage(refusal));
 	}
 
 }
