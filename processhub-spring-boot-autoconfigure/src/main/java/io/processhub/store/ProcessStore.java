@@ -35,7 +35,7 @@ public interface ProcessStore {
 	/**
 	 * Take ownership of processes that are about to run: raise their epochs, and return
 	 * their state. An id can be started again after its removal, and the
-	 * <em>incarnation</em> tells these processes apart.
+	 * <em>incarnation</em> distinguishes these processes.
 	 * <ul>
 	 * <li>If the id has no entry, or its entry belongs to another incarnation that was
 	 * removed, a new entry is created.</li>
@@ -44,7 +44,7 @@ public interface ProcessStore {
 	 * takes over the entry with its state. The other side of a network partition may have
 	 * started that incarnation.</li>
 	 * <li>If the requested incarnation has itself been removed, the process is not taken.
-	 * That is never the case for a process that has just been
+	 * This rule never applies to a process that has just been
 	 * {@linkplain TakeCause#STARTED started}.</li>
 	 * </ul>
 	 * @param hub the hub id

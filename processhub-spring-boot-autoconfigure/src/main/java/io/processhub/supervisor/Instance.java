@@ -357,8 +357,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	/**
-	 * Give up reverting the state after a rollback. The application's object continues
-	 * with the changes that could not be reverted, and snapshots contain them again.
+	 * Abandon the attempt to revert the state after a rollback. The application's object
+	 * continues with the changes that could not be reverted, and snapshots contain them
+	 * again.
 	 */
 	void cancelReversal() {
 		this.reversal = null;

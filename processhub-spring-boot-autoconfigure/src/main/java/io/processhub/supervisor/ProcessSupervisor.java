@@ -117,8 +117,8 @@ public final class ProcessSupervisor {
 	 * messages, which wait until it is up.
 	 * <p>
 	 * A process that is already present with the same or a newer epoch is left unchanged.
-	 * One with an older epoch is first stopped as fenced, and its messages wait for the
-	 * new instance. One that is suspended with an older epoch is resumed.
+	 * A process with an older epoch is first stopped as fenced, and its messages wait for
+	 * the new instance. A suspended process with an older epoch is resumed.
 	 * <p>
 	 * The caller keeps the state until a process is up. A process that cannot restore
 	 * that state is never restarted: it fails with an {@link UnreadableStateException},

@@ -33,10 +33,10 @@ import io.processhub.time.HubScheduler;
  * While the hubs of an application start or stop, this time advances automatically at the
  * speed of the system clock.
  * <p>
- * It also advances automatically while the test is blocked on a reply that cannot arrive
- * unless time passes. If a handler hangs, time starts to advance after ten seconds. If a
- * reminder of a passivated process is due, {@code advance} may go beyond the requested
- * time by about one second, until the process has been activated.
+ * The time also advances automatically while the test is blocked on a reply that cannot
+ * arrive unless time passes. If a handler hangs, time starts to advance after ten
+ * seconds. If a reminder of a passivated process is due, {@code advance} may go beyond
+ * the requested time by about one second, until the process has been activated.
  *
  * @since 0.1.0
  */

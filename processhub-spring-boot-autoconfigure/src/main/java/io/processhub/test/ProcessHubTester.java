@@ -159,8 +159,8 @@ public final class ProcessHubTester {
 	/**
 	 * Add a node to the primary hub, and wait until the processes have been
 	 * redistributed. The node has the process types and strategies of this application.
-	 * It runs until it is stopped or killed, or until the test method ends. Manual time
-	 * advances by one second or slightly more.
+	 * The node runs until it is stopped or killed, or until the test method ends. Manual
+	 * time advances by one second or slightly more.
 	 * @param name the name of the node
 	 * @return the new node
 	 * @throws IllegalArgumentException if a node with this name already exists

@@ -90,7 +90,7 @@ final class ArchitectureRules {
 			"control", "durable", "streams");
 
 	/**
-	 * What the names of the public types of a closed package start with.
+	 * The name prefixes that public types may have, by package.
 	 */
 	private static final Map<String, List<String>> PUBLIC_TYPES = Map.of("engine", List.of("HubEngine"),
 			"cluster.netty", List.of("NettyLinks"), "cluster.tls",
@@ -264,7 +264,7 @@ final class ArchitectureRules {
 	}
 
 	private ArchRule nothingDependsOnTestSupport() {
-		// An application has neither that package nor what it is built on
+		// An application does not have the test libraries at run time
 		return noClasses().that()
 			.resideOutsideOfPackage(qualify("test.."))
 			.should()

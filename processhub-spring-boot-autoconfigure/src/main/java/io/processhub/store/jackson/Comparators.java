@@ -44,7 +44,7 @@ final class Comparators {
 	/**
 	 * Return whether the elements of a container are already sorted according to the
 	 * given comparator. Different comparators can have the same class, as those from
-	 * {@code Comparator.comparing} do, and this check tells most of them apart.
+	 * {@code Comparator.comparing} do, and this check distinguishes most of them.
 	 */
 	@SuppressWarnings("unchecked")
 	static boolean agrees(@Nullable Comparator<?> order, Object container) {

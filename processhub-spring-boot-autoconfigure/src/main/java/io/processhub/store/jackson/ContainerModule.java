@@ -171,8 +171,8 @@ final class ContainerModule extends SimpleModule {
 
 		/**
 		 * Return whether a deserialized container can simply replace the existing one.
-		 * That is preferable, because the existing one may be shared with other
-		 * instances.
+		 * Replacement is preferable, because the existing container may be shared with
+		 * other instances.
 		 */
 		private boolean canReplace(Object value, Object current) {
 			return !Modifier.isFinal(((AnnotatedField) getMember()).getModifiers())

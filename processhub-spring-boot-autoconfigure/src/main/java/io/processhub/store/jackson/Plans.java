@@ -227,7 +227,7 @@ final class Plans {
 			if (inner instanceof Optional || inner instanceof NullNode) {
 				// An empty inner Optional or a NullNode is written as null, which would
 				// be read back as an empty outer Optional or AtomicReference. Add a type
-				// hint for the inner value to tell the two apart
+				// hint for the inner value to distinguish the two
 				inspection.hint(inside,
 						(content.type().isJavaLangObject()) ? null : content.type().getRawClass().getName());
 			}

@@ -24,7 +24,7 @@ final class RemovedRows {
 
 	/**
 	 * The offset that is added to the removal time in {@code WAKE_AT}, in milliseconds.
-	 * It amounts to almost nine thousand years.
+	 * The offset is almost nine thousand years.
 	 */
 	private static final long WAKE_AT_OFFSET = 1L << 48;
 

@@ -53,8 +53,8 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	/**
 	 * Whether the store has accepted a snapshot in a transaction of the current handler.
-	 * That proves that the instance still owns the process, even if the transaction later
-	 * rolls back.
+	 * The accepted write proves that the instance still owns the process, even if the
+	 * transaction later rolls back.
 	 */
 	private volatile boolean ownershipConfirmed;
 

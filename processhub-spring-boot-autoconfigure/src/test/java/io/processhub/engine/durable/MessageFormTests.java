@@ -27,8 +27,8 @@ import io.processhub.supervisor.handler.OnMessageHandlers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link DurableMessageSerializer}. What is in {@code messages.jsonl} is in
- * databases, and must open in every later version.
+ * Tests for {@link DurableMessageSerializer}. The rows in {@code messages.jsonl} have a
+ * released format that every later version must read.
  */
 class MessageFormTests {
 
