@@ -96,7 +96,8 @@ final class BeanShape {
 	private BeanShape(Class<?> type, BeanSerializerBase writer, @Nullable BeanDeserializerBase reader, Plans plans) {
 		this.creator = new CreatorCheck(reader, writer);
 		this.ignored = plans.mappers().ignoredProperties(type);
-		boolean symmetric = reader == null || (reader instanceof BeanDeserializer && !reader.hasAnySetter());
+		boolean symmetric = reader == null
+				|| (reader instanceof BeanDeserializer bean && !new AnySetterAccessor(bean).isPresent());
 		this.lenient = symmetric;
 		for (Iterator<PropertyWriter> each = writer.properties(); each.hasNext();) {
 			BeanPropertyWriter property = (BeanPropertyWriter) each.next();
@@ -322,6 +323,22 @@ final class BeanShape {
 			catch (Exception ex) {
 				throw new IllegalStateException("'%s' cannot be read".formatted(writer.getName()), ex);
 			}
+		}
+
+	}
+
+	/**
+	 * Reveals whether a deserializer has an any-setter. Jackson 3.0 has no public method
+	 * for this.
+	 */
+	private static final class AnySetterAccessor extends BeanDeserializer {
+
+		AnySetterAccessor(BeanDeserializer source) {
+			super(source);
+		}
+
+		boolean isPresent() {
+			return this._anySetter != null;
 		}
 
 	}

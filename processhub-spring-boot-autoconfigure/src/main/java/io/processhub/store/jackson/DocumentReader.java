@@ -39,7 +39,7 @@ record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> to
 	@Nullable Object read(Type type, boolean named) {
 		if (!(type instanceof NamedValues fields)) {
 			try (JsonParser parser = this.tokens.apply(this.reader)) {
-				return this.reader.forType(this.reader.constructType(type)).readValue(parser);
+				return forType(this.reader, type).readValue(parser);
 			}
 		}
 		NamedValues.Values values = new NamedValues.Values();
@@ -59,7 +59,7 @@ record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> to
 				String name = fields.nameOf(stored);
 				Type part = (name != null) ? fields.types().get(name) : null;
 				if (name != null && part != null) {
-					put(values, name, readPart(parts.forType(parts.constructType(part)), parser, name));
+					put(values, name, readPart(forType(parts, part), parser, name));
 				}
 				else {
 					parser.skipChildren();
@@ -67,6 +67,10 @@ record DocumentReader(ObjectReader reader, Function<ObjectReader, JsonParser> to
 			}
 		}
 		return values;
+	}
+
+	private static ObjectReader forType(ObjectReader reader, Type type) {
+		return reader.forType(reader.getConfig().getTypeFactory().constructType(type));
 	}
 
 	private static @Nullable Object readPart(ObjectReader reader, JsonParser parser, String name) {

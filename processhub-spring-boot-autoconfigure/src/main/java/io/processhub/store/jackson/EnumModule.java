@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
@@ -23,7 +25,6 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.ValueSerializerModifier;
-import tools.jackson.databind.ser.std.DelegatingSerializer;
 
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -125,30 +126,44 @@ final class EnumModule extends SimpleModule {
 
 	/**
 	 * Records in the {@link Output} that an enum which overrides {@code toString()} has
-	 * been written.
+	 * been written. Jackson's {@code DelegatingSerializer} is not available in Jackson
+	 * 3.0.
 	 */
-	private static final class ReportingSerializer extends DelegatingSerializer {
+	private static final class ReportingSerializer extends ValueSerializer<Object> {
 
+		private final ValueSerializer<Object> delegate;
+
+		@SuppressWarnings("unchecked")
 		ReportingSerializer(ValueSerializer<?> delegate) {
-			super(delegate);
+			this.delegate = (ValueSerializer<Object>) delegate;
 		}
 
 		@Override
-		protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> delegate) {
-			return new ReportingSerializer(delegate);
+		public void resolve(SerializationContext context) {
+			this.delegate.resolve(context);
+		}
+
+		@Override
+		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
+			return new ReportingSerializer(this.delegate.createContextual(context, property));
+		}
+
+		@Override
+		public boolean isEmpty(SerializationContext context, Object value) {
+			return this.delegate.isEmpty(context, value);
 		}
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
 			report(generator);
-			super.serialize(value, generator, context);
+			this.delegate.serialize(value, generator, context);
 		}
 
 		@Override
 		public void serializeWithType(Object value, JsonGenerator generator, SerializationContext context,
 				TypeSerializer types) {
 			report(generator);
-			super.serializeWithType(value, generator, context, types);
+			this.delegate.serializeWithType(value, generator, context, types);
 		}
 
 		private static void report(JsonGenerator generator) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -36,6 +37,11 @@ import io.processhub.value.ValueRefusedException;
  * a {@link Doubt}, or if a {@link Plan} is used for the first time.
  */
 final class ExactCodec implements KeyModule.KeyCodec {
+
+	/**
+	 * Matches an escaped backslash, or the escape sequence of a surrogate.
+	 */
+	private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|u(D[89A-F][0-9A-F]{2}))");
 
 	private final Mappers mappers;
 
@@ -175,8 +181,20 @@ final class ExactCodec implements KeyModule.KeyCodec {
 			if (!text.contains("\\uD")) {
 				throw ex;
 			}
-			return read(document, type, (reader) -> reader.createParser(text));
+			String unescaped = unescapeSurrogates(text);
+			return read(document, type, (reader) -> reader.createParser(unescaped));
 		}
+	}
+
+	/**
+	 * Replace the escape sequences of surrogates with the characters themselves. From
+	 * Jackson 3.1.8 on, the parser for strings accepts a lone surrogate in a map key only
+	 * in that form.
+	 */
+	private static String unescapeSurrogates(String json) {
+		return ESCAPE.matcher(json)
+			.replaceAll((escape) -> (escape.group(1) != null)
+					? Character.toString(Integer.parseInt(escape.group(1), 16)) : "$0");
 	}
 
 	private @Nullable Object read(StoredDocument document, Type type, Function<ObjectReader, JsonParser> parsers) {

@@ -6,8 +6,10 @@
 package io.processhub.store.jackson;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -56,9 +58,9 @@ class StateIntrospector extends LegacyStateIntrospector {
 
 	/**
 	 * Return whether a getter only formats a field for web responses: it has the field's
-	 * name and type, and no Jackson annotations except {@link #WEB_ONLY_ANNOTATIONS}.
-	 * Always {@code false} if its class declares a setter with {@code @JsonProperty} or
-	 * {@code @JsonSetter}, even one for another property.
+	 * name and type, and no Jackson annotations except {@link #WEB_ONLY_ANNOTATIONS}. A
+	 * getter whose property has an annotated setter is not web-only, because the setter
+	 * may reverse the conversion of the getter.
 	 */
 	private static boolean isWebOnlyGetter(AnnotatedMethod getter, PropertyName name) {
 		String property = name(getter, name);
@@ -69,15 +71,32 @@ class StateIntrospector extends LegacyStateIntrospector {
 					.anyMatch(
 							(field) -> field.getName().equals(property) && field.getType() == getter.getRawReturnType())
 				&& Arrays.stream(getter.getDeclaringClass().getDeclaredMethods())
-					.noneMatch((method) -> method.getParameterCount() == 1
-							&& (method.isAnnotationPresent(JsonProperty.class)
-									|| method.isAnnotationPresent(JsonSetter.class)));
+					.flatMap(StateIntrospector::annotatedSetterNames)
+					.noneMatch((set) -> set.equalsIgnoreCase(property)
+							|| set.equalsIgnoreCase(implicitName(getter.getName(), "get")));
+	}
+
+	/**
+	 * Return the names by which Jackson may link an annotated setter to a property, or no
+	 * names if the method is not such a setter.
+	 */
+	private static Stream<String> annotatedSetterNames(Method method) {
+		JsonProperty property = method.getAnnotation(JsonProperty.class);
+		JsonSetter setter = method.getAnnotation(JsonSetter.class);
+		if (method.getParameterCount() != 1 || (property == null && setter == null)) {
+			return Stream.empty();
+		}
+		return Stream.of(implicitName(method.getName(), "set"), (property != null) ? property.value() : "",
+				(setter != null) ? setter.value() : "");
 	}
 
 	private static String name(AnnotatedMethod getter, PropertyName name) {
-		String method = getter.getName();
-		return name.hasSimpleName() ? name.getSimpleName()
-				: method.matches("get[A-Z].*") ? StringUtils.uncapitalize(method.substring(3)) : method;
+		return name.hasSimpleName() ? name.getSimpleName() : implicitName(getter.getName(), "get");
+	}
+
+	private static String implicitName(String method, String prefix) {
+		return method.matches(prefix + "[A-Z].*") ? StringUtils.uncapitalize(method.substring(prefix.length()))
+				: method;
 	}
 
 	@Override

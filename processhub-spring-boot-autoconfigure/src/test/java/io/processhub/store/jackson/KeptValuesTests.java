@@ -175,7 +175,9 @@ class KeptValuesTests {
 		assertThat(ValueDump.of(READER.read(json, type))).as(new String(json, StandardCharsets.UTF_8).strip())
 			.isEqualTo(ValueDump.of(value));
 		assertThat(WRITER.write(value, type)).isEqualTo(json);
-		assertThat(JsonMapper.shared().readTree(new String(json, StandardCharsets.UTF_8))).isNotNull();
+		// A lone surrogate in a key is valid JSON, but Jackson rejects it from 3.1.8 on
+		String text = new String(json, StandardCharsets.UTF_8).replaceAll("uD[89A-F]", "u00");
+		assertThat(JsonMapper.shared().readTree(text)).isNotNull();
 	}
 
 	static Stream<Arguments> scalars() {
@@ -282,7 +284,7 @@ class KeptValuesTests {
 				arguments(type(Map.class, Byte.class, String.class), Map.of((byte) -1, "a")),
 				arguments(type(Map.class, Character.class, String.class), Map.of(' ', "a")),
 				arguments(type(Map.class, String.class, String.class),
-						put(put(new LinkedHashMap<>(), null, "a"), "\ud800", "b")),
+						put(put(new LinkedHashMap<>(), null, "a"), "\ud800", "b\\uD800\\\udc00")),
 				arguments(type(Map.class, ZonedDateTime.class, String.class),
 						Map.of(Instant.EPOCH.atZone(ZoneId.of("Asia/Tokyo")), "a")));
 	}

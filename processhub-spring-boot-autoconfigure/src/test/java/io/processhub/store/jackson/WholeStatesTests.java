@@ -66,7 +66,7 @@ class WholeStatesTests {
 		return Stream.of(new Hidden("a", "b", 3, List.of(), "e", Map.of("f", new Secret("g"))),
 				new Formatted(NOON, Date.from(NOON), LocalDateTime.of(2026, 12, 24, 12, 34, 56), Level.HIGH, 1.25),
 				new Masked("4111", "{", List.of("4112")), new Shown("4111", 3), new HiddenByName("a", "b"),
-				new ShownByName("a", "b"), new Page("a", "b"), new Bean("a", 5));
+				new ShownByName("a", "b"), new Page("a", "b"), new Bean("a", 5), new Payment("4111", "a"));
 	}
 
 	@Test
@@ -167,6 +167,40 @@ class WholeStatesTests {
 		@JsonProperty
 		int getPin() {
 			return 0;
+		}
+
+	}
+
+	/**
+	 * Masks one property, and converts another in both directions.
+	 */
+	static final class Payment {
+
+		private String card = "";
+
+		private String note = "";
+
+		Payment() {
+		}
+
+		Payment(String card, String note) {
+			this.card = card;
+			this.note = note;
+		}
+
+		@JsonProperty
+		String getCard() {
+			return "****";
+		}
+
+		@JsonProperty("note")
+		String prefixedNote() {
+			return "#" + this.note;
+		}
+
+		@JsonProperty
+		void setNote(String note) {
+			this.note = note.substring(1);
 		}
 
 	}
