@@ -100,7 +100,8 @@ public interface ProcessStore {
 	/**
 	 * Remove processes that have ended permanently. Their epochs are kept as tombstones
 	 * for a while, so that an instance that has missed the removal cannot bring them
-	 * back.
+	 * back. A tombstone must not retain the spec, the state or any other data of the
+	 * application except the process id.
 	 * @param hub the hub id
 	 * @param requests the processes
 	 */
@@ -156,7 +157,7 @@ public interface ProcessStore {
 	}
 
 	/**
-	 * Remove those of the given processes that are passivated.
+	 * Remove those of the given processes that are passivated, as {@link #remove} does.
 	 * @param hub the hub id
 	 * @param ids the process ids
 	 * @return the ids of the processes that were removed

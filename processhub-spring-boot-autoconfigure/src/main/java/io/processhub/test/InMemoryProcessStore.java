@@ -160,6 +160,7 @@ public class InMemoryProcessStore implements ProcessStore {
 				entry.removed = true;
 				entry.removedAt = System.nanoTime();
 				entry.state = StoredState.NONE;
+				entry.spec = new byte[0];
 			}
 			else if (request.epoch() == entry.epoch) {
 				entries(hub).remove(request.id());
@@ -228,8 +229,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	public synchronized List<StoredProcess> processes(String hub, int fromSlot, int toSlot) {
 		return entries(hub).values()
 			.stream()
-			.filter((entry) -> !entry.removed && !entry.passivated && entry.request.slot() >= fromSlot
-					&& entry.request.slot() <= toSlot)
+			.filter((entry) -> !entry.removed && !entry.passivated && entry.slot >= fromSlot && entry.slot <= toSlot)
 			.map(Entry::process)
 			.toList();
 	}
@@ -237,7 +237,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	@Override
 	public synchronized Map<Integer, Long> epochs(String hub, Collection<Integer> slots) {
 		Map<Integer, Long> epochs = new HashMap<>();
-		entries(hub).values().forEach((entry) -> epochs.merge(entry.request.slot(), entry.epoch, Math::max));
+		entries(hub).values().forEach((entry) -> epochs.merge(entry.slot, entry.epoch, Math::max));
 		epochs.keySet().retainAll(Set.copyOf(slots));
 		return epochs;
 	}
@@ -246,8 +246,7 @@ public class InMemoryProcessStore implements ProcessStore {
 	public synchronized List<ListedProcess> list(String hub, String prefix, String after, int limit) {
 		return entries(hub).values()
 			.stream()
-			.filter((entry) -> !entry.removed && entry.request.id().startsWith(prefix)
-					&& entry.request.id().compareTo(after) > 0)
+			.filter((entry) -> !entry.removed && entry.id.startsWith(prefix) && entry.id.compareTo(after) > 0)
 			.limit(limit)
 			.map((entry) -> new ListedProcess(entry.process(), entry.passivated, entry.wakeAt,
 					entry.passivated ? null : entry.state.calls(), entry.changedAt))
@@ -283,7 +282,9 @@ public class InMemoryProcessStore implements ProcessStore {
 
 	private static final class Entry {
 
-		private final TakeRequest request;
+		private final String id;
+
+		private final int slot;
 
 		private long incarnation;
 
@@ -314,7 +315,8 @@ public class InMemoryProcessStore implements ProcessStore {
 		private final Set<Long> ended = new HashSet<>();
 
 		private Entry(TakeRequest request) {
-			this.request = request;
+			this.id = request.id();
+			this.slot = request.slot();
 			this.incarnation = request.incarnation();
 			this.epoch = request.epoch();
 			this.node = request.node();
@@ -322,7 +324,7 @@ public class InMemoryProcessStore implements ProcessStore {
 		}
 
 		private StoredProcess process() {
-			return new StoredProcess(this.request.id(), this.incarnation, this.epoch, this.node, this.spec);
+			return new StoredProcess(this.id, this.incarnation, this.epoch, this.node, this.spec);
 		}
 
 		private Set<Long> ended() {

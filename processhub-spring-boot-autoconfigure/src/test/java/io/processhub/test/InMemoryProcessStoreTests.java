@@ -5,8 +5,17 @@
 
 package io.processhub.test;
 
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+
 import io.processhub.contract.MessageStoreContract;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.RemoveRequest;
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the store that other tests use.
@@ -18,6 +27,13 @@ class InMemoryProcessStoreTests extends MessageStoreContract {
 	@Override
 	protected ProcessStore store() {
 		return this.store;
+	}
+
+	@Test
+	void removedProcessLeavesNoSpec() {
+		this.store.take("hub", List.of(new TakeRequest("id", 7, 1, 10, "node", new byte[] { 42 }, TakeCause.STARTED)));
+		this.store.remove("hub", List.of(new RemoveRequest("id", 1, 0, 0)));
+		assertThat(this.store).extracting("hubs.hub.id.spec").isEqualTo(new byte[0]);
 	}
 
 }

@@ -184,13 +184,12 @@ public final class JdbcProcessStore implements ProcessStore {
 		long now = this.clock.millis();
 		this.transaction.executeWithoutResult((status) -> {
 			update(this.jdbc,
-					"UPDATE " + this.table + " SET PHASE = " + REMOVED
-							+ ", STATE = NULL, BOOK = NULL, WAKE_AT = ?, CHANGED_AT = ? "
+					"UPDATE " + this.table + RemovedRows.REMOVE
 							+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND (INCARNATION = ? OR EPOCH < ?)",
 					sorted.stream()
 						.filter((request) -> request.epoch() == 0)
-						.map((request) -> new Object[] { RemovedRows.wakeAtOf(now), now, request.id(), hub,
-								request.incarnation(), request.below() })
+						.map((request) -> new Object[] { RemovedRows.NO_SPEC, RemovedRows.wakeAtOf(now), now,
+								request.id(), hub, request.incarnation(), request.below() })
 						.toList());
 			List<RemoveRequest> ended = sorted.stream().filter((request) -> request.epoch() == 0).toList();
 			Map<String, Row> rows = ended.isEmpty() ? Map.of()

@@ -93,11 +93,10 @@ final class PassivatedRows {
 					new TreeSet<>(ids), (row) -> passivated.add(row.getString(1)));
 			if (!passivated.isEmpty()) {
 				this.jdbc.batchUpdate(
-						"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.REMOVED
-								+ ", STATE = NULL, BOOK = NULL, WAKE_AT = ?, CHANGED_AT = ? "
-								+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.PASSIVATED,
+						"UPDATE " + this.table + RemovedRows.REMOVE + "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = "
+								+ JdbcProcessStore.PASSIVATED,
 						passivated.stream()
-							.map((id) -> new Object[] { RemovedRows.wakeAtOf(now), now, id, hub })
+							.map((id) -> new Object[] { RemovedRows.NO_SPEC, RemovedRows.wakeAtOf(now), now, id, hub })
 							.toList());
 			}
 			return passivated;

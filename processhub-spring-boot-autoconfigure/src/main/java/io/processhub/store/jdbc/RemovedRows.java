@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,18 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * reminders never reads these rows.
  */
 final class RemovedRows {
+
+	/**
+	 * The {@code SET} clause that turns a row into a tombstone without application data.
+	 * Its parameters are {@link #NO_SPEC}, the value of {@link #wakeAtOf}, and the time.
+	 */
+	static final String REMOVE = " SET PHASE = " + JdbcProcessStore.REMOVED
+			+ ", STATE = NULL, BOOK = NULL, SPEC = ?, WAKE_AT = ?, CHANGED_AT = ? ";
+
+	/**
+	 * The value of {@code SPEC} in a tombstone, because the column is not nullable.
+	 */
+	static final byte[] NO_SPEC = {};
 
 	/**
 	 * The offset that is added to the removal time in {@code WAKE_AT}, in milliseconds.
@@ -55,7 +68,7 @@ final class RemovedRows {
 	 * Delete the rows of the processes that were removed up to the given time.
 	 */
 	void purge(String hub, long until) {
-		if (!this.backfilledHubs.contains(hub) && !backfillWakeAt(hub)) {
+		if (!this.backfilledHubs.contains(hub) && !backfill(hub)) {
 			this.backfilledHubs.add(hub);
 		}
 		String old = " WHERE WAKE_AT BETWEEN ? AND ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
@@ -66,19 +79,19 @@ final class RemovedRows {
 		long from = WAKE_AT_OFFSET;
 		do {
 			rows = find(old, from, wakeAtOf(until), hub, until);
-			change("DELETE FROM " + this.table, hub, rows);
+			change("DELETE FROM " + this.table, hub, rows, List.of());
 			from = rows.isEmpty() ? from : wakeAtOf(rows.get(rows.size() - 1).removedAt());
 		}
 		while (rows.size() == BATCH_SIZE);
 	}
 
 	/**
-	 * Set {@code WAKE_AT} in the rows of removed processes that lack it. Nodes of the
-	 * first release do not set it when they remove a process, and such nodes may still be
-	 * running.
+	 * Set {@code WAKE_AT} and erase the spec in the rows of removed processes that lack
+	 * {@code WAKE_AT}. Nodes of the first release do neither when they remove a process,
+	 * and such nodes may still be running.
 	 * @return whether there were any such rows
 	 */
-	private boolean backfillWakeAt(String hub) {
+	private boolean backfill(String hub) {
 		boolean found = false;
 		for (Integer slot = slotAfter(-1); slot != null; slot = slotAfter(slot)) {
 			List<Row> rows = find(
@@ -86,8 +99,8 @@ final class RemovedRows {
 							+ " AND (WAKE_AT IS NULL OR WAKE_AT < " + WAKE_AT_OFFSET + ") LIMIT " + 20 * BATCH_SIZE,
 					slot, hub);
 			for (int from = 0; from < rows.size(); from += BATCH_SIZE) {
-				change("UPDATE " + this.table + " SET WAKE_AT = CHANGED_AT + " + WAKE_AT_OFFSET, hub,
-						rows.subList(from, Math.min(from + BATCH_SIZE, rows.size())));
+				change("UPDATE " + this.table + " SET SPEC = ?, WAKE_AT = CHANGED_AT + " + WAKE_AT_OFFSET, hub,
+						rows.subList(from, Math.min(from + BATCH_SIZE, rows.size())), List.of(NO_SPEC));
 			}
 			found |= !rows.isEmpty();
 		}
@@ -102,14 +115,16 @@ final class RemovedRows {
 
 	/**
 	 * Apply a statement to rows by primary key, so that no other rows are locked.
+	 * @param parameters the parameters of the statement
 	 */
-	private void change(String statement, String hub, List<Row> rows) {
+	private void change(String statement, String hub, List<Row> rows, List<?> parameters) {
 		this.transaction.executeWithoutResult((status) -> JdbcProcessStore.update(this.jdbc,
 				statement + " WHERE PROCESS_ID = ? AND HUB_ID = ? AND CHANGED_AT = ? AND PHASE = "
 						+ JdbcProcessStore.REMOVED,
 				rows.stream()
 					.sorted(Comparator.comparing(Row::id))
-					.map((row) -> new Object[] { row.id(), hub, row.removedAt() })
+					.map((row) -> Stream.concat(parameters.stream(), Stream.of(row.id(), hub, row.removedAt()))
+						.toArray())
 					.toList()));
 	}
 

@@ -70,7 +70,7 @@ final class Tombstones {
 					missing.entrySet()
 						.stream()
 						.map((entry) -> new Object[] { row(entry.getKey(), entry.getValue()), hub, entry.getValue(),
-								new byte[0], RemovedRows.wakeAtOf(now), now })
+								RemovedRows.NO_SPEC, RemovedRows.wakeAtOf(now), now })
 						.toList());
 		}
 	}

@@ -128,6 +128,29 @@ abstract class JdbcStoreContract extends MessageStoreContract {
 	}
 
 	@Test
+	void removedProcessesLeaveNoSpec() {
+		String hub = "erased-" + UUID.randomUUID();
+		byte[] spec = "argument".getBytes(StandardCharsets.UTF_8);
+		store().take(hub,
+				Stream.of("running", "stopped", "passivated", "old")
+					.map((id) -> new TakeRequest(id, 7, 1, 10, "node", spec, TakeCause.STARTED))
+					.toList());
+		store().remove(hub, List.of(new RemoveRequest("stopped", 1, 0, 0)));
+		store().sleep(hub, List.of(new SleepRequest("passivated", 10, null)));
+		store().removeAsleep(hub, List.of("passivated"));
+		JdbcTemplate jdbc = new JdbcTemplate(database());
+		// Remove a process as the first release does
+		transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult(
+				(status) -> jdbc.update("UPDATE PROCESSHUB_PROCESS SET PHASE = 2 WHERE PROCESS_ID = ?", "old"));
+		String withSpec = "SELECT PROCESS_ID FROM PROCESSHUB_PROCESS WHERE HUB_ID = ? AND OCTET_LENGTH(SPEC) > 0";
+		assertThat(jdbc.queryForList(withSpec, String.class, hub)).containsOnly("running", "old");
+		store().forgetRemoved(hub, Duration.ofDays(7));
+		assertThat(jdbc.queryForList(withSpec, String.class, hub)).containsOnly("running");
+		assertThat(jdbc.queryForObject("SELECT COUNT(*) FROM PROCESSHUB_PROCESS WHERE HUB_ID = ?", Integer.class, hub))
+			.isEqualTo(4);
+	}
+
+	@Test
 	void messagesOfASuspendedTransactionComeAfterThoseCommittedMeanwhile() {
 		MessageStore messages = store().messages();
 		messages.add(this.orderHub, List.of(named("earlier", "taken")));
