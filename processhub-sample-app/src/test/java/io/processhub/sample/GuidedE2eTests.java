@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("strategy")
 @Tag("slow")
+@Tag("extended")
 class GuidedE2eTests {
 
 	private static final int SIZE = 100;

@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("strategy")
 @Tag("slow")
+@Tag("extended")
 class HotSwapLimitsE2eTests {
 
 	private static final int SIZE = 16;

@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("strategy")
 @Tag("slow")
+@Tag("extended")
 class HubSettingsE2eTests {
 
 	private static final String OPTION = "--processhub.hubs.default.";

@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for a fleet of 100,000 devices.
  */
 @Tag("slow")
+@Tag("extended")
 class LargeFleetE2eTests {
 
 	private static final int SIZE = 100_000;

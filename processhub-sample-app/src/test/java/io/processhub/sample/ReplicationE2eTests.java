@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.tuple;
  */
 @Tag("strategy")
 @Tag("slow")
+@Tag("extended")
 class ReplicationE2eTests {
 
 	private static final int SIZE = 200;

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("application")
 @Tag("slow")
+@Tag("extended")
 class TlsChangeE2eTests {
 
 	private static final String RELOADED = "The SSL bundle 'nodes' has changed";

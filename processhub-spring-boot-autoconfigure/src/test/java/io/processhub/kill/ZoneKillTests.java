@@ -26,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("strategy")
 @Tag("slow")
+@Tag("extended")
 class ZoneKillTests {
 
 	private static final int KILLS = Integer.getInteger("kill.zones", 2);

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * application.
  */
 @Tag("slow")
+@Tag("extended")
 @Timeout(300)
 class ApplicationLeakTests {
 
