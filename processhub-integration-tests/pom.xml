@@ -29,8 +29,18 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>io.r2dbc</groupId>
+			<artifactId>r2dbc-h2</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.jetbrains.kotlin</groupId>
 			<artifactId>kotlin-reflect</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.jetbrains.kotlinx</groupId>
+			<artifactId>kotlinx-coroutines-reactor</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -54,8 +64,50 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-r2dbc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>tools.jackson.module</groupId>
 			<artifactId>jackson-module-kotlin</artifactId>
+			<scope>test</scope>
+		</dependency>
+
+		<!-- For the applications in example.guest. -->
+		<dependency>
+			<groupId>com.github.ben-manes.caffeine</groupId>
+			<artifactId>jcache</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.h2database</groupId>
+			<artifactId>h2</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.hibernate.orm</groupId>
+			<artifactId>hibernate-jcache</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-actuator</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-cache</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-data-jpa</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-webmvc</artifactId>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
@@ -134,6 +186,31 @@
 							<systemPropertyVariables>
 								<test.kotlin-module>true</test.kotlin-module>
 							</systemPropertyVariables>
+						</configuration>
+					</execution>
+					<execution>
+						<!-- Early releases of Spring Boot 4.0 manage Jackson 3.0. -->
+						<id>with-jackson-3.0</id>
+						<goals>
+							<goal>test</goal>
+						</goals>
+						<configuration>
+							<includes combine.self="override">
+								<include>**/LombokValuesTests.java</include>
+							</includes>
+							<reportNameSuffix>with-jackson-3.0</reportNameSuffix>
+							<classpathDependencyExcludes>
+								<exclude>tools.jackson.core:jackson-core</exclude>
+								<exclude>tools.jackson.core:jackson-databind</exclude>
+								<exclude>tools.jackson.module:jackson-module-kotlin</exclude>
+							</classpathDependencyExcludes>
+							<additionalClasspathDependencies>
+								<additionalClasspathDependency>
+									<groupId>tools.jackson.core</groupId>
+									<artifactId>jackson-databind</artifactId>
+									<version>3.0.4</version>
+								</additionalClasspathDependency>
+							</additionalClasspathDependencies>
 						</configuration>
 					</execution>
 				</executions>

@@ -42,6 +42,21 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>io.projectreactor</groupId>
+			<artifactId>reactor-core</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.jetbrains.kotlin</groupId>
+			<artifactId>kotlin-stdlib</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.jetbrains.kotlinx</groupId>
+			<artifactId>kotlinx-coroutines-reactor</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.reactivestreams</groupId>
 			<artifactId>reactive-streams</artifactId>
 			<optional>true</optional>
@@ -122,11 +137,6 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.yaml</groupId>
-			<artifactId>snakeyaml</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
 			<optional>true</optional>
@@ -203,11 +213,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.jetbrains.kotlin</groupId>
-			<artifactId>kotlin-stdlib</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.junit.platform</groupId>
 			<artifactId>junit-platform-launcher</artifactId>
 			<scope>test</scope>
@@ -250,7 +255,7 @@
 		<dependency>
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-web</artifactId>
-			<scope>test</scope>
+			<optional>true</optional>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -336,6 +341,7 @@
 						<configuration>
 							<includes>
 								<include>io/processhub/contract/**</include>
+								<include>META-INF/LICENSE</include>
 							</includes>
 						</configuration>
 					</execution>
@@ -364,6 +370,30 @@
 				<plugins>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-resources-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>add-licence-to-javadoc</id>
+								<phase>prepare-package</phase>
+								<goals>
+									<goal>copy-resources</goal>
+								</goals>
+								<configuration>
+									<outputDirectory>${project.build.directory}/reports/apidocs/META-INF</outputDirectory>
+									<resources>
+										<resource>
+											<directory>${maven.multiModuleProjectDirectory}</directory>
+											<includes>
+												<include>LICENSE</include>
+											</includes>
+										</resource>
+									</resources>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-javadoc-plugin</artifactId>
 						<executions>
 							<execution>
@@ -383,6 +413,7 @@
 										<sourceFileInclude>io/processhub/*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/annotation/*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/core/*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/dashboard/*Matcher.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/hook/*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/observation/*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/process/*.java</sourceFileInclude>

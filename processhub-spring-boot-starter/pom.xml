@@ -43,6 +43,14 @@
 	<build>
 		<plugins>
 			<plugin>
+				<!-- The starter has no tests, and no test engine that could evaluate the excluded tags. -->
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<skip>true</skip>
+				</configuration>
+			</plugin>
+			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
 				<configuration>
@@ -58,10 +66,29 @@
 
 	<profiles>
 		<profile>
-			<!-- Maven Central wants sources and Javadoc of each jar. There is no code here, so both are empty. -->
+			<!-- Maven Central requires sources and Javadoc for each jar. The starter has no code, so both hold only the licences. -->
 			<id>release</id>
 			<build>
 				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>license-maven-plugin</artifactId>
+						<version>2.7.1</version>
+						<executions>
+							<execution>
+								<id>list-third-party-licences</id>
+								<goals>
+									<goal>add-third-party</goal>
+								</goals>
+								<configuration>
+									<thirdPartyFilename>META-INF/THIRD-PARTY.txt</thirdPartyFilename>
+									<excludedGroups>io\.processhub</excludedGroups>
+									<failOnMissing>true</failOnMissing>
+									<force>true</force>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-jar-plugin</artifactId>

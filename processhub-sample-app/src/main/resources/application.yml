@@ -19,6 +19,9 @@ management:
   endpoint:
     health:
       show-details: always
+    processhub:
+      # The demo starts and stops processes through the endpoint. Use read-only, or Spring Security, in production.
+      access: unrestricted
   endpoints:
     web:
       exposure:

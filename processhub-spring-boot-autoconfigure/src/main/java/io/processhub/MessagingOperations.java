@@ -208,13 +208,15 @@ public interface MessagingOperations {
 	 * runs.
 	 * <p>
 	 * A method that returns a {@link java.util.concurrent.CompletionStage} or a
-	 * {@link CompletableFuture} is asynchronous. Other methods, including {@code void}
-	 * methods, block until the process has replied or the call timeout of the hub has
-	 * elapsed. If the method of the process throws an exception, the client rethrows it.
-	 * If the process runs on another node, the client throws a copy with the same class,
-	 * message and fields. If that class is not allowed to be sent between nodes, the
-	 * client throws a {@link ProcessCallException} with the text of the exception. Other
-	 * failures are the same as for {@link #call(String, Object, Class, Duration)}.
+	 * {@link CompletableFuture} is asynchronous. So is a Kotlin {@code suspend} function,
+	 * and a method that returns a {@code Mono}, which sends a call for each subscription.
+	 * Other methods, including {@code void} methods, block until the process has replied
+	 * or the call timeout of the hub has elapsed. If the method of the process throws an
+	 * exception, the client rethrows it. If the process runs on another node, the client
+	 * throws a copy with the same class, message and fields. If that class is not allowed
+	 * to be sent between nodes, the client throws a {@link ProcessCallException} with the
+	 * text of the exception. Other failures are the same as for
+	 * {@link #call(String, Object, Class, Duration)}.
 	 * <p>
 	 * A method that returns a {@code Flux} or a
 	 * {@link java.util.concurrent.Flow.Publisher} streams its items. It is invoked once

@@ -18,11 +18,13 @@ import io.processhub.annotation.Overflow;
 interface Exchange {
 
 	/**
-	 * Return the present prices, and then each change. A browser that is slow skips some.
-	 * @return the prices
+	 * Return the recent rounds that follow the given one, and then each new round. The
+	 * stream starts with the current round if the given one is 0 or has not happened yet.
+	 * @param after the last round that the subscriber has received
+	 * @return the prices of each round
 	 */
-	@OnOverflow(value = Overflow.LATEST, buffer = 4)
-	Flux<Prices> prices();
+	@OnOverflow(Overflow.ERROR)
+	Flux<Prices> prices(long after);
 
 	/**
 	 * The prices at one moment.

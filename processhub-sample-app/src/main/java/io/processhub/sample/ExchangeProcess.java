@@ -6,6 +6,9 @@
 package io.processhub.sample;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -23,8 +26,8 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 
 /**
- * Makes up prices while somebody watches. Its state is safe before anybody sees them, so
- * they go on where they were when its node is killed.
+ * Generates random prices, and keeps the recent rounds for viewers that reconnect. A
+ * round is backed up before it is sent, so a failover never reuses its number.
  */
 @HubProcess(value = "exchange", onDemand = ExchangeProcess.ID, durable = Durability.CLUSTER)
 @Profile("!memory")
@@ -33,6 +36,16 @@ class ExchangeProcess implements Exchange, ProcessLifecycle {
 	static final String ID = "exchange";
 
 	private static final Duration INTERVAL = Duration.ofMillis(200);
+
+	/**
+	 * The number of rounds that can be replayed.
+	 */
+	private static final int HISTORY = 200;
+
+	/**
+	 * The number of rounds after which trading pauses if there is no subscriber.
+	 */
+	private static final int MAX_UNWATCHED = HISTORY / 2;
 
 	private final Sinks.Many<Prices> changes = Sinks.many().multicast().directBestEffort();
 
@@ -44,36 +57,50 @@ class ExchangeProcess implements Exchange, ProcessLifecycle {
 	@ProcessState
 	private long round;
 
+	@ProcessState
+	private final List<Prices> history = new ArrayList<>();
+
+	private long lastWatched;
+
 	ExchangeProcess(ProcessContext context) {
 		this.context = context;
 	}
 
 	@Override
 	public void started(ProcessContext context) {
+		this.lastWatched = this.round;
 		context.scheduleAtFixedRate(INTERVAL, INTERVAL, new Trade());
 	}
 
 	@OnMessage
 	void trade(Trade timer) {
 		if (this.changes.currentSubscriberCount() > 0) {
-			this.round++;
-			this.cents.replaceAll((symbol, price) -> Math.max(1, price + ThreadLocalRandom.current().nextInt(-9, 10)));
-			this.changes.tryEmitNext(present());
+			this.lastWatched = this.round;
 		}
+		if (this.round - this.lastWatched >= MAX_UNWATCHED) {
+			return;
+		}
+		this.cents.replaceAll((symbol, price) -> Math.max(1, price + ThreadLocalRandom.current().nextInt(-9, 10)));
+		Prices prices = new Prices(++this.round, new LinkedHashMap<>(this.cents), this.context.node().name());
+		this.history.add(prices);
+		if (this.history.size() > HISTORY) {
+			this.history.remove(0);
+		}
+		this.changes.tryEmitNext(prices);
 	}
 
 	@Override
 	@OnMessage(readOnly = true)
-	public Flux<Prices> prices() {
-		return this.changes.asFlux().startWith(present());
-	}
-
-	private Prices present() {
-		return new Prices(this.round, new TreeMap<>(this.cents), this.context.node().name());
+	public Flux<Prices> prices(long after) {
+		long seen = this.context.lastItem(Prices.class).map(Prices::round).orElse(after);
+		// A viewer is ahead if all nodes have restarted, which resets the rounds
+		long first = (seen == 0 || seen > this.round) ? this.round : seen + 1;
+		List<Prices> missed = this.history.stream().filter((prices) -> prices.round() >= first).toList();
+		return this.changes.asFlux().startWith(missed);
 	}
 
 	/**
-	 * It is time for new prices.
+	 * Timer message that starts the next round.
 	 */
 	record Trade() {
 	}

@@ -26,12 +26,14 @@ import javassist.NotFoundException;
 
 /**
  * Finds the types that programs can be written against: those of the API packages, those
- * that applications may define as beans, and whatever their fields and methods show.
+ * that applications may define as beans, the security matchers of the dashboard, and
+ * whatever their fields and methods show.
  */
 final class ApiTypes {
 
 	private static final Pattern PACKAGES = Pattern
-		.compile("io\\.processhub\\.((annotation|process|strategy|hook|observation|core|test)\\.)?[A-Z].*");
+		.compile("io\\.processhub\\.((annotation|process|strategy|hook|observation|core|test)\\.)?[A-Z].*"
+				+ "|io\\.processhub\\.dashboard\\.\\w+Matcher");
 
 	/**
 	 * The beans that applications may define, and the types that those beans receive or

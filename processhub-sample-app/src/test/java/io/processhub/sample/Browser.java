@@ -102,9 +102,10 @@ final class Browser implements AutoCloseable {
 	/**
 	 * Run a script in the page.
 	 * @param script the script
+	 * @return the value that the script returns
 	 */
-	void execute(String script) {
-		this.driver.executeScript(script);
+	Object execute(String script) {
+		return this.driver.executeScript(script);
 	}
 
 	WebElement find(String selector) {

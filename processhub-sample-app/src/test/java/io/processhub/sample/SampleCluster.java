@@ -214,7 +214,7 @@ final class SampleCluster implements BeforeAllCallback, AfterAllCallback, AfterE
 		await(START_TIMEOUT).failFast(node + " ended", () -> !node.isAlive()).until(node::isReady);
 	}
 
-	private SampleNode launch(String... ownArgs) {
+	SampleNode launch(String... ownArgs) {
 		String nodeName = "node-" + (this.nodes.size() + 1);
 		return launch(nodeName, nodeName + ".log", List.of(ownArgs));
 	}

@@ -20,8 +20,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * The method takes the message, optionally followed by a
  * {@link io.processhub.process.ProcessContext}. It may be {@code void}, return the reply,
- * or return a {@link java.util.concurrent.CompletionStage} of the reply. In the last
- * case, the next message is not handled until the stage has completed.
+ * or return a {@link java.util.concurrent.CompletionStage} or a {@code Mono} of the
+ * reply. It may also be a Kotlin {@code suspend} function. The next message is not
+ * handled until an asynchronous handler has completed.
  *
  * @since 0.1.0
  */

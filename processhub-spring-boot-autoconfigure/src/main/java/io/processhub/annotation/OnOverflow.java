@@ -44,7 +44,9 @@ public @interface OnOverflow {
 	/**
 	 * The number of items that are buffered for each subscriber on the node of the
 	 * process. The node of the subscriber has a second buffer of the same size, but of at
-	 * most 256 items.
+	 * most 256 items. With {@link Overflow#ERROR}, the items that the source emits while
+	 * the hub subscribes to it, such as a replayed history, do not count against this
+	 * size.
 	 * @return the buffer size, at least 1
 	 */
 	int buffer() default DEFAULT_BUFFER;

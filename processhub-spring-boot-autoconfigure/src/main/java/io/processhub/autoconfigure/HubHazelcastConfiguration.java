@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -37,6 +38,7 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
@@ -46,6 +48,7 @@ import org.springframework.util.unit.DataSize;
 
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.autoconfigure.bind.Suggestions;
+import io.processhub.autoconfigure.hazelcast.ApplicationHazelcast;
 import io.processhub.autoconfigure.hazelcast.ClusterStartFailures;
 import io.processhub.autoconfigure.hazelcast.HazelcastEngineFactory;
 import io.processhub.autoconfigure.hazelcast.HazelcastLog;
@@ -56,6 +59,7 @@ import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastCluster;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterLoggerFactory;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterRuntimeHints;
 import io.processhub.cluster.hazelcast.discovery.HazelcastClusterVersionException;
@@ -104,7 +108,23 @@ class HubHazelcastConfiguration {
 	/**
 	 * The bean name of the auto-configured Hazelcast member.
 	 */
-	private static final String MEMBER = "processHubHazelcastInstance";
+	private static final String MEMBER = ApplicationHazelcast.HUB_MEMBER;
+
+	/**
+	 * The bean name under which a test exposes the member for injection.
+	 */
+	private static final String TEST_MEMBER = MEMBER + "ForTest";
+
+	/**
+	 * The property that is true if a test context has enabled {@link #OWN_INSTANCE},
+	 * although the application itself does not.
+	 */
+	private static final String OWN_INSTANCE_FOR_TEST = "io.processhub.test.own-instance";
+
+	/**
+	 * The property with the unique cluster name that a test context has generated.
+	 */
+	private static final String CLUSTER_NAME_FOR_TEST = "io.processhub.test.cluster-name";
 
 	private static final String ENGINES = "processHubEngineFactory";
 
@@ -190,6 +210,7 @@ class HubHazelcastConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnBooleanProperty(name = OWN_INSTANCE, havingValue = false, matchIfMissing = true)
 	static BeanPostProcessor processHubShutdownHookPostProcessor() {
 		return new BeanPostProcessor() {
 
@@ -235,12 +256,6 @@ class HubHazelcastConfiguration {
 	 */
 	private static HazelcastInstance start(ListableBeanFactory beanFactory, ResourceLoader resourceLoader,
 			Consumer<Config> changes) {
-		if (Arrays.stream(beanFactory.getBeanNamesForType(HazelcastInstance.class, true, false))
-			.allMatch(MEMBER::equals)) {
-			// Reduce Hazelcast's logging only if the application has no other Hazelcast
-			// instance, because the log levels apply to all instances
-			beanFactory.getBeanProvider(LoggingSystem.class).ifAvailable(HazelcastLog::reduceLogging);
-		}
 		ProcessHubProperties properties = beanFactory.getBean(ProcessHubProperties.class);
 		ClusterSettings settings = ClusterSettingsMapper.map(properties.cluster(), properties.nodeName(),
 				applicationPackages(beanFactory),
@@ -255,12 +270,15 @@ class HubHazelcastConfiguration {
 			HazelcastClusterConfig.check(config);
 			if (properties.cluster().name() == null) {
 				return logMemberAddress(
-						join(beanFactory,
+						joinQuietly(beanFactory, config,
 								(refused) -> HazelcastClusterMember.start(config, settings, tls(beanFactory), refused)),
 						settings);
 			}
-			HazelcastInstance member = join(beanFactory,
-					(refused) -> HazelcastClusterMember.start(config, tls(beanFactory), refused));
+			boolean alone = settings.name()
+				.equals(beanFactory.getBean(Environment.class).getProperty(CLUSTER_NAME_FOR_TEST));
+			HazelcastInstance member = joinQuietly(beanFactory, config,
+					(refused) -> alone ? HazelcastClusterMember.startAlone(config, settings, tls(beanFactory), refused)
+							: HazelcastClusterMember.start(config, tls(beanFactory), refused));
 			logger.info("This node is in the cluster '%s', as 'processhub.cluster.name' says"
 				.formatted(config.getClusterName()));
 			return logMemberAddress(member, settings);
@@ -279,6 +297,20 @@ class HubHazelcastConfiguration {
 				.formatted(settings.port(), port));
 		}
 		return member;
+	}
+
+	/**
+	 * Join with a member that logs only problems, unless the application uses Hazelcast
+	 * itself or has configured its log level.
+	 */
+	private static HazelcastInstance joinQuietly(ListableBeanFactory beanFactory, Config config,
+			Function<Runnable, HazelcastInstance> member) {
+		LoggingSystem system = beanFactory.getBeanProvider(LoggingSystem.class).getIfAvailable();
+		if (system == null || !HazelcastLog.hasDefaultLevel(system) || ApplicationHazelcast.isDefined(beanFactory)) {
+			return join(beanFactory, member);
+		}
+		HazelcastLog.withoutModuleWarning(system, () -> HazelcastClusterLoggerFactory.initializeStaticLoggers(config));
+		return HazelcastClusterLoggerFactory.applyTo(config, () -> join(beanFactory, member));
 	}
 
 	private static HazelcastInstance join(BeanFactory beanFactory, Function<Runnable, HazelcastInstance> member) {
@@ -326,17 +358,40 @@ class HubHazelcastConfiguration {
 
 	/**
 	 * Provides a dedicated Hazelcast instance for the hubs. The bean is not a default
-	 * candidate, so it is never injected in place of the application's instance.
+	 * candidate, so it is never injected in place of the application's instance. As a
+	 * fallback, it is also not the bean that a test replaces with a mock.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnBooleanProperty(name = OWN_INSTANCE)
 	static class OwnInstanceConfiguration {
 
 		@Bean(name = MEMBER, destroyMethod = "shutdown", defaultCandidate = false)
+		@Fallback
 		@Lazy
-		HazelcastInstance processHubHazelcastInstance(ListableBeanFactory beanFactory, ResourceLoader resourceLoader) {
+		HazelcastInstance processHubHazelcastInstance(ListableBeanFactory beanFactory, ResourceLoader resourceLoader,
+				ObjectProvider<ConfigChange> changes) {
 			return start(beanFactory, resourceLoader, (created) -> {
+				if (beanFactory.containsBean(TEST_MEMBER) && !ApplicationHazelcast.isDefined(beanFactory)) {
+					// Customize the member as in production, but keep the test contexts
+					// apart
+					String clusterName = created.getClusterName();
+					changes.orderedStream().forEach((change) -> change.apply(created));
+					created.setClusterName(clusterName).setInstanceName(null);
+				}
 			});
+		}
+
+		/**
+		 * Expose the member in a test if it can be injected in production. This is a
+		 * separate bean so that a test can replace it with a mock without affecting the
+		 * hubs.
+		 */
+		@Bean(name = TEST_MEMBER, destroyMethod = "")
+		@Lazy
+		@ConditionalOnBooleanProperty(OWN_INSTANCE_FOR_TEST)
+		@ConditionalOnMissingBean
+		HazelcastInstance processHubHazelcastInstanceForTest(@Qualifier(MEMBER) HazelcastInstance member) {
+			return member;
 		}
 
 	}
@@ -356,6 +411,7 @@ class HubHazelcastConfiguration {
 
 		@Bean
 		@Order(0)
+		@ConditionalOnBooleanProperty(name = OWN_INSTANCE, havingValue = false, matchIfMissing = true)
 		HazelcastConfigCustomizer processHubShutdownHookCustomizer() {
 			return HubHazelcastConfiguration::leaveShutdownToSpring;
 		}

@@ -24,9 +24,11 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
@@ -41,9 +43,11 @@ import io.processhub.autoconfigure.bind.MapKeyWarnings;
 import io.processhub.autoconfigure.bind.PropertyChecks;
 import io.processhub.autoconfigure.bind.StaticArguments;
 import io.processhub.autoconfigure.bind.TypedBinder;
+import io.processhub.autoconfigure.bind.UnknownPropertyWarnings;
 import io.processhub.autoconfigure.bind.ValueBindHandler;
 import io.processhub.autoconfigure.strategy.StrategyBeans;
 import io.processhub.autoconfigure.strategy.StrategyOptions;
+import io.processhub.context.ClientBeanPostProcessor;
 import io.processhub.context.HookEventPublisher;
 import io.processhub.context.HookRegistrar;
 import io.processhub.context.HubBeanOrder;
@@ -52,6 +56,8 @@ import io.processhub.context.HubProcesses;
 import io.processhub.context.InheritedHubsCheck;
 import io.processhub.context.ManagedHub;
 import io.processhub.context.ManagedProcessHubs;
+import io.processhub.context.ProcessInjectionCheck;
+import io.processhub.context.UnmanagedInstanceWarning;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
 import io.processhub.engine.HubEngineFactory;
@@ -79,6 +85,7 @@ import io.processhub.time.HubScheduler;
 		beforeName = "org.springframework.boot.hazelcast.autoconfigure.health.HazelcastHealthContributorAutoConfiguration")
 @ConditionalOnClass(name = "com.hazelcast.core.HazelcastInstance")
 @ConditionalOnBooleanProperty(name = "processhub.enabled", matchIfMissing = true)
+@Conditional(SpringBootVersionCheck.class)
 @EnableConfigurationProperties(ProcessHubProperties.class)
 @Import({ HubThreadConfiguration.class, HubHazelcastConfiguration.class, HubTemplateRegistrar.class })
 public final class ProcessHubAutoConfiguration {
@@ -92,6 +99,8 @@ public final class ProcessHubAutoConfiguration {
 			ObjectProvider<HubScheduler> schedulers, ObjectProvider<StoreCodec> codecs) {
 		MapKeyWarnings.warn(environment);
 		EnvironmentVariableHubCheck.check(environment, properties.hubs().keySet());
+		UnknownPropertyWarnings.warn(environment, ConfigurationPropertyName.of(ProcessHubProperties.PREFIX),
+				ProcessHubProperties.class);
 		ConfiguredHubs configured = ConfiguredHubs.of(properties.hubs());
 		Map<String, HubProcesses> found = HubProcessScanner.scan(beanFactory, configured.ids(), configured.primary(),
 				DurationStyle::detectAndParse);
@@ -213,6 +222,21 @@ public final class ProcessHubAutoConfiguration {
 	@Bean
 	static ConfigurationPropertiesBindHandlerAdvisor processHubBindHandlerAdvisor() {
 		return ValueBindHandler::new;
+	}
+
+	@Bean
+	ProcessInjectionCheck processHubInjectionCheck(DefaultListableBeanFactory beanFactory) {
+		return new ProcessInjectionCheck(beanFactory);
+	}
+
+	@Bean
+	static UnmanagedInstanceWarning processHubUnmanagedInstanceWarning(ConfigurableListableBeanFactory beanFactory) {
+		return new UnmanagedInstanceWarning(beanFactory);
+	}
+
+	@Bean
+	static ClientBeanPostProcessor processHubClientBeanPostProcessor() {
+		return new ClientBeanPostProcessor();
 	}
 
 	@Bean

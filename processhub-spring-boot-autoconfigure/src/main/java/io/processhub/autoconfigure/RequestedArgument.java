@@ -61,7 +61,7 @@ final class RequestedArgument {
 	}
 
 	private static String problem(RuntimeException failure) {
-		FailureAnalysis explained = new HubConfigurationFailureAnalyzer().analyze(failure);
+		FailureAnalysis explained = new HubConfigurationFailureAnalyzer(null).analyze(failure);
 		FailureAnalysis analysis = (explained != null) ? explained
 				: new HubPropertiesFailureAnalyzer().analyze(failure);
 		if (analysis == null) {

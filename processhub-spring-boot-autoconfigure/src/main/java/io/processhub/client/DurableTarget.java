@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.SendOptions;
+import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
@@ -48,9 +49,24 @@ record DurableTarget(ReferenceTarget delegate, @Nullable Class<?> interfaceType,
 	}
 
 	@Override
+	public boolean isDurable() {
+		return true;
+	}
+
+	@Override
+	public CompletableFuture<?> sendAsync(Object message) {
+		return this.delegate.sendDurable(this.interfaceType, message, this.options);
+	}
+
+	@Override
+	public Propagation propagation() {
+		return this.delegate.propagation();
+	}
+
+	@Override
 	public void send(Object message) {
 		try {
-			this.delegate.sendDurable(this.interfaceType, message, this.options).join();
+			sendAsync(message).join();
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;

@@ -12,6 +12,8 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -19,21 +21,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
+import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.DeclaredCollections;
 import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 import io.processhub.supervisor.handler.Publishers;
+import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.work.WorkerFuture;
 
 /**
@@ -41,6 +50,8 @@ import io.processhub.work.WorkerFuture;
  * into a message to one process.
  */
 public final class ProcessProxy implements InvocationHandler {
+
+	private static final Log logger = LogFactory.getLog(ProcessProxy.class);
 
 	private static final List<String> STREAMS = List.of("java.util.concurrent.Flow$Publisher",
 			"org.reactivestreams.Publisher", "java.util.stream.BaseStream", "java.util.Iterator");
@@ -130,19 +141,19 @@ public final class ProcessProxy implements InvocationHandler {
 	private static String findUnsupportedMethod(Class<?> type) {
 		for (Method method : type.getMethods()) {
 			Class<?> returned = method.getReturnType();
-			Class<?>[] types = method.getParameterTypes();
-			if (types.length > 0 && types[types.length - 1].getName().equals("kotlin.coroutines.Continuation")) {
-				return "%s cannot be called through %s: suspending functions are not supported"
-					.formatted(method.getName(), type.getName());
+			String problem = ReactiveTypes.findSuspensionProblem(method, type);
+			if (Modifier.isAbstract(method.getModifiers()) && problem != null) {
+				return "%s cannot be called through %s: %s".formatted(method.getName(), type.getName(), problem);
 			}
 			if (Modifier.isAbstract(method.getModifiers()) && Future.class.isAssignableFrom(returned)
 					&& returned != CompletableFuture.class) {
 				return "%s cannot be called through %s: it must return a CompletableFuture, not a %s"
 					.formatted(method.getName(), type.getName(), returned.getSimpleName());
 			}
-			if (Modifier.isAbstract(method.getModifiers()) && isStream(returned) && !Publishers.isStream(returned)) {
+			if (Modifier.isAbstract(method.getModifiers()) && isStream(returned) && !Publishers.isStream(returned)
+					&& !ReactiveTypes.isSingle(returned)) {
 				return ("%s cannot be called through %s, because a %s cannot be sent: it must return a value, a "
-						+ "CompletableFuture, a Flux or a Flow.Publisher")
+						+ "CompletableFuture, a Mono, a Flux or a Flow.Publisher")
 					.formatted(method.getName(), type.getName(), returned.getSimpleName());
 			}
 		}
@@ -164,11 +175,16 @@ public final class ProcessProxy implements InvocationHandler {
 			return invokeObjectMethod(proxy, method, arguments);
 		}
 		MethodMetadata metadata = METHOD_METADATA.get(this.type)
-			.computeIfAbsent(method, (each) -> new MethodMetadata(MethodInvocation.of(this.type, each, null),
-					ResolvableType.forMethodReturnType(each, this.type), Publishers.isStream(each.getReturnType())));
+			.computeIfAbsent(method, (each) -> MethodMetadata.of(this.type, each));
+		if (metadata.deferred()) {
+			return invokeDeferred(method, metadata, arguments);
+		}
 		MethodInvocation message = metadata.invocation().with(arguments);
 		Class<?> returned = method.getReturnType();
 		if (returned == void.class && this.mode != Mode.CLIENT) {
+			if (this.target.isDurable()) {
+				warnIfThreadMustNotBlock(method, metadata);
+			}
 			this.target.send(message);
 			return null;
 		}
@@ -177,9 +193,12 @@ public final class ProcessProxy implements InvocationHandler {
 			return isClient() ? asDeclared(reply, metadata.returned().getGeneric(0)) : reply;
 		}
 		if (isClient() && metadata.streams()) {
-			return Publishers.as(returned,
-					new ClientStream(this.target.stream(message), metadata.returned().getGeneric(0), this::unwrap));
+			Supplier<Flow.Publisher<Object>> stream = () -> new ClientStream(this.target.stream(message),
+					metadata.returned().getGeneric(0), this::unwrap);
+			return Publishers.as(returned, (ReactiveTypes.REACTOR_PRESENT && returned != Flow.Publisher.class)
+					? ReactorCall.stream(this.target.propagation(), stream) : stream.get());
 		}
+		warnIfThreadMustNotBlock(method, metadata);
 		boolean fitting = returned == void.class || DeclaredCollections.needsConversion(returned);
 		try {
 			return DeclaredCollections.convert(this.target.call(message, fitting ? null : returned).join(),
@@ -187,6 +206,51 @@ public final class ProcessProxy implements InvocationHandler {
 		}
 		catch (CompletionException ex) {
 			throw withCallerStack(throwableFor(unwrap(ex), ex, method));
+		}
+	}
+
+	/**
+	 * Invoke a method that suspends or returns a single-value reactive type. A method
+	 * without a value is the equivalent of a {@code void} method.
+	 */
+	private @Nullable Object invokeDeferred(Method method, MethodMetadata metadata,
+			@Nullable Object @Nullable [] arguments) {
+		MethodInvocation template = metadata.invocation();
+		int count = template.parameterTypes().length;
+		@Nullable Object[] all = (arguments != null) ? arguments : new Object[0];
+		Class<?> replyType = metadata.returned().toClass();
+		boolean empty = replyType == Void.class;
+		Class<?> expected = (empty || DeclaredCollections.needsConversion(replyType)) ? null : replyType;
+		ReactorCall call = new ReactorCall(this.target, () -> {
+			MethodInvocation message = template.with(Arrays.copyOf(all, count));
+			return (empty && this.mode != Mode.CLIENT) ? this.target.sendAsync(message)
+					: this.target.call(message, expected);
+		}, (value) -> empty ? null : DeclaredCollections.convert(value, metadata.returned()), this::unwrapDeferred);
+		if (!KotlinDetector.isSuspendingFunction(method)) {
+			return call.as(method.getReturnType());
+		}
+		return SuspendingCalls.await(call, empty, Objects.requireNonNull(all[count]));
+	}
+
+	/**
+	 * Like {@link #unwrap}, except that a {@link CancellationException} of the process
+	 * stays wrapped, because a coroutine would take it for its own cancellation and end
+	 * silently.
+	 */
+	private Throwable unwrapDeferred(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
+				: failure;
+		Throwable thrown = unwrap(cause);
+		return (thrown instanceof CancellationException) ? cause : thrown;
+	}
+
+	private void warnIfThreadMustNotBlock(Method method, MethodMetadata metadata) {
+		if (ReactiveTypes.REACTOR_PRESENT && ReactorCall.isNonBlockingThread()
+				&& metadata.warned().compareAndSet(false, true)) {
+			logger.warn(("%s.%s blocks the non-blocking thread '%s', which delays all other requests on that thread. "
+					+ "Let the method return a Mono or a CompletableFuture, make it a suspending function, or call it "
+					+ "on Schedulers.boundedElastic(). This is logged once for each method")
+				.formatted(this.type.getName(), method.getName(), Thread.currentThread().getName()));
 		}
 	}
 
@@ -277,10 +341,20 @@ public final class ProcessProxy implements InvocationHandler {
 	 *
 	 * @param invocation a template for invocations, without arguments
 	 * @param returned the return type, resolved against the type arguments of the
-	 * interface
+	 * interface; for a deferred method, the type of its value
 	 * @param streams whether the return type is a stream
+	 * @param deferred whether the method suspends or returns a single-value reactive type
+	 * @param warned whether a call on a non-blocking thread has been logged
 	 */
-	private record MethodMetadata(MethodInvocation invocation, ResolvableType returned, boolean streams) {
+	private record MethodMetadata(MethodInvocation invocation, ResolvableType returned, boolean streams,
+			boolean deferred, AtomicBoolean warned) {
+
+		static MethodMetadata of(Class<?> type, Method method) {
+			boolean deferred = ReactiveTypes.isDeferred(method);
+			return new MethodMetadata(MethodInvocation.of(type, method, null),
+					deferred ? ReactiveTypes.replyType(method, type) : ResolvableType.forMethodReturnType(method, type),
+					Publishers.isStream(method.getReturnType()), deferred, new AtomicBoolean());
+		}
 
 	}
 
@@ -350,6 +424,29 @@ public final class ProcessProxy implements InvocationHandler {
 		 * Send a one-way message to the process.
 		 */
 		void send(Object message);
+
+		/**
+		 * Send a one-way message without blocking.
+		 * @return a future that completes when {@link #send} would have returned
+		 */
+		default CompletableFuture<?> sendAsync(Object message) {
+			send(message);
+			return CompletableFuture.completedFuture(null);
+		}
+
+		/**
+		 * Return whether one-way messages are durable, so that {@link #send} blocks.
+		 */
+		default boolean isDurable() {
+			return false;
+		}
+
+		/**
+		 * Return the propagation with which the hub captures the values of a sender.
+		 */
+		default Propagation propagation() {
+			return Propagation.NONE;
+		}
 
 	}
 

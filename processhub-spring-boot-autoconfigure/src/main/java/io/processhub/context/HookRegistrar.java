@@ -35,6 +35,8 @@ import io.processhub.hook.HookHandler;
 import io.processhub.hook.HookKey;
 import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
+import io.processhub.supervisor.handler.ReactiveTypes;
+import io.processhub.supervisor.handler.ReactorReply;
 
 /**
  * Registers {@link HookHandler} beans, {@link ChildDataAlterer} beans and
@@ -160,7 +162,12 @@ public final class HookRegistrar implements SmartInitializingSingleton, Disposab
 	private @Nullable Object invoke(String beanName, Method method, HookPayload payload) throws Exception {
 		Object bean = ProxyTargets.receiver(this.beanFactory.getBean(beanName), method);
 		try {
-			return (method.getParameterCount() == 0) ? method.invoke(bean) : method.invoke(bean, payload);
+			Object result = (method.getParameterCount() == 0) ? method.invoke(bean) : method.invoke(bean, payload);
+			if (result != null && ReactiveTypes.isReactive(result.getClass())) {
+				ReactorReply.await(result);
+				return null;
+			}
+			return result;
 		}
 		catch (ReflectiveOperationException ex) {
 			ReflectionUtils.rethrowException((ex.getCause() != null) ? ex.getCause() : ex);

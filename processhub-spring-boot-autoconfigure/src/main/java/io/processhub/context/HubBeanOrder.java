@@ -123,15 +123,16 @@ public final class HubBeanOrder
 	}
 
 	/**
-	 * Destroy the beans that use the hubs, and then the hubs. {@code Executor} beans are
-	 * also destroyed before the hubs, because they may wait for tasks that use the hubs.
-	 * The beans that processes depend on are left for Spring to destroy afterwards.
+	 * Destroy the beans that use the hubs, and then the hubs. The executors of those
+	 * beans are also destroyed before the hubs, because they may wait for tasks that use
+	 * the hubs. All other beans, including those that processes depend on, are left for
+	 * Spring to destroy afterwards.
 	 */
 	private void destroyHubs() {
 		Set<String> needs = this.relations.dependencies();
 		Set<String> users = new HashSet<>(this.relations.users());
 		users.addAll(this.relations.lazyUsers());
-		Collections.addAll(users, this.beanFactory.getBeanNamesForType(Executor.class, false, false));
+		users.addAll(this.relations.executorsOf(users));
 		users.removeAll(needs);
 		latestFirst(users).forEach(this.beanFactory::destroySingleton);
 		if (this.hubs.hasProcesses()) {

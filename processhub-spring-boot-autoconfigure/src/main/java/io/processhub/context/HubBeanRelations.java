@@ -5,6 +5,7 @@
 
 package io.processhub.context;
 
+import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,10 +14,17 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.ReflectionUtils;
 
 import io.processhub.annotation.HubProcess;
 import io.processhub.core.ProcessHubTemplate;
@@ -67,6 +75,45 @@ final class HubBeanRelations {
 			.filter((bean) -> this.beanFactory.containsBeanDefinition(bean)
 					&& this.injected.types(bean).stream().anyMatch(HubBeanRelations::isHub))
 			.toList();
+	}
+
+	/**
+	 * Return the names of the {@link Executor} beans to which the given beans can submit
+	 * tasks, directly or through their dependencies. Spring records no dependency on the
+	 * executor of an {@code @Async} or {@code @Scheduled} method, so such a method counts
+	 * as a use of every executor.
+	 */
+	List<String> executorsOf(Collection<String> beans) {
+		List<String> executors = List.of(this.beanFactory.getBeanNamesForType(Executor.class, false, false));
+		Set<String> reachable = new LinkedHashSet<>(beans);
+		beans.stream()
+			.filter(this.beanFactory::containsBeanDefinition)
+			.forEach((bean) -> reachable.addAll(this.injected.names(bean)));
+		reachable.addAll(closure(reachable, (bean) -> List.of(this.beanFactory.getDependenciesForBean(bean))));
+		return reachable.stream().anyMatch(this::hasBackgroundMethods) ? executors
+				: executors.stream().filter(reachable::contains).toList();
+	}
+
+	private boolean hasBackgroundMethods(String bean) {
+		Object singleton = this.beanFactory.getSingleton(bean);
+		if (singleton == null) {
+			return false;
+		}
+		Class<?> type = AopUtils.getTargetClass(singleton);
+		try {
+			return isBackground(type) || Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(type))
+				.anyMatch(HubBeanRelations::isBackground);
+		}
+		catch (IllegalStateException | LinkageError ex) {
+			// The class refers to a missing class, so Spring cannot have found such
+			// methods
+			return false;
+		}
+	}
+
+	private static boolean isBackground(AnnotatedElement element) {
+		MergedAnnotations annotations = MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY);
+		return annotations.isPresent(Async.class) || annotations.isPresent(Scheduled.class);
 	}
 
 	private static boolean isHub(ResolvableType type) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 import io.processhub.ProcessSpec;
@@ -151,6 +152,7 @@ public final class HubProcessScanner {
 			@Nullable StateFields fields) {
 		String beanName = methods.beanName();
 		methods.rejectListeners(hub);
+		new ForeignThreadCheck(this.beanFactory, beanName, hub).check(methods.userClass());
 		ProxyTargets targets = new ProxyTargets(methods.userClass());
 		ProcessType onWorkers = new ProcessType(type, annotation.restart(),
 				duration(beanName, "shutdownTimeout", annotation.shutdownTimeout(), hub), resolve(annotation.tag()),
@@ -160,6 +162,9 @@ public final class HubProcessScanner {
 			.withErrorPolicy(annotation.onError());
 		ProcessType processType = annotation.callerRuns() ? onWorkers.withCallerRuns() : onWorkers;
 		Durability durability = methods.durability(hub, annotation.durable(), fields);
+		if (ClassUtils.isPresent("org.springframework.transaction.TransactionManager", getClass().getClassLoader())) {
+			ReactiveTransactionCheck.check(this.beanFactory, methods, hub, durability == Durability.STORE);
+		}
 		return processType
 			.withPersistence(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields))
 			.withOnDemand(onDemand(methods, annotation, hub, durability, fields))

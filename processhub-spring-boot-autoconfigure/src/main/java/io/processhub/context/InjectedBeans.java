@@ -24,6 +24,7 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
@@ -60,61 +61,71 @@ final class InjectedBeans {
 	}
 
 	/**
-	 * Return the types of the injection points of a bean, as far as its class and factory
-	 * method reveal them.
+	 * Return the bean types that the injection points of a bean ask for.
 	 */
 	List<ResolvableType> types(String beanName) {
-		List<ResolvableType> types = new ArrayList<>();
+		return points(beanName).stream()
+			.map((point) -> beanType(point.getResolvableType()))
+			.filter((type) -> type.resolve(Object.class) != Object.class)
+			.toList();
+	}
+
+	/**
+	 * Return the injection points of a bean, as far as its class and factory method
+	 * reveal them. The parameters of all constructors are included.
+	 */
+	List<DependencyDescriptor> points(String beanName) {
+		List<DependencyDescriptor> points = new ArrayList<>();
 		try {
-			addTypes(types, beanName);
+			addPoints(points, beanName);
 		}
 		catch (IllegalStateException | LinkageError ex) {
 			logger.debug("The class of the bean '" + beanName + "' refers to a missing class", ex);
 		}
-		return types;
+		return points;
 	}
 
-	private void addTypes(List<ResolvableType> types, String beanName) {
+	private void addPoints(List<DependencyDescriptor> points, String beanName) {
 		Method factoryMethod = (this.beanFactory
 			.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)
 					? definition.getResolvedFactoryMethod() : null;
 		if (factoryMethod != null) {
-			addParameters(types, factoryMethod);
+			addParameters(points, factoryMethod);
 		}
 		Class<?> target = AutoProxyUtils.determineTargetClass(this.beanFactory, beanName);
 		if (target != null) {
 			Class<?> userClass = ClassUtils.getUserClass(target);
 			if (factoryMethod == null) {
 				for (Constructor<?> constructor : userClass.getDeclaredConstructors()) {
-					addParameters(types, constructor);
+					addParameters(points, constructor);
 				}
 			}
-			ReflectionUtils.doWithFields(userClass, (field) -> add(types, ResolvableType.forField(field, userClass)),
-					InjectedBeans::isInjected);
-			ReflectionUtils.doWithMethods(userClass, (method) -> addParameters(types, method),
+			ReflectionUtils.doWithFields(userClass, (field) -> {
+				DependencyDescriptor point = new DependencyDescriptor(field, true);
+				point.setContainingClass(userClass);
+				points.add(point);
+			}, InjectedBeans::isInjected);
+			ReflectionUtils.doWithMethods(userClass, (method) -> addParameters(points, method),
 					InjectedBeans::isInjected);
 		}
 	}
 
-	private static boolean isInjected(AnnotatedElement element) {
+	static boolean isInjected(AnnotatedElement element) {
 		return Arrays.stream(element.getAnnotations())
 			.anyMatch((annotation) -> ANNOTATIONS.contains(annotation.annotationType().getName()));
 	}
 
-	private static void addParameters(List<ResolvableType> types, Executable executable) {
+	private static void addParameters(List<DependencyDescriptor> points, Executable executable) {
 		for (int i = 0; i < executable.getParameterCount(); i++) {
-			add(types, ResolvableType.forMethodParameter(MethodParameter.forExecutable(executable, i)));
+			points.add(new DependencyDescriptor(MethodParameter.forExecutable(executable, i), true));
 		}
 	}
 
-	private static void add(List<ResolvableType> types, ResolvableType type) {
+	private static ResolvableType beanType(ResolvableType type) {
 		Class<?> raw = type.resolve(Object.class);
 		boolean holder = raw == Optional.class || ObjectFactory.class.isAssignableFrom(raw)
 				|| Collection.class.isAssignableFrom(raw) || Map.class.isAssignableFrom(raw);
-		ResolvableType held = holder ? type.getGeneric(Math.max(0, type.getGenerics().length - 1)) : type;
-		if (held.resolve(Object.class) != Object.class) {
-			types.add(held);
-		}
+		return holder ? type.getGeneric(Math.max(0, type.getGenerics().length - 1)) : type;
 	}
 
 }

@@ -73,7 +73,9 @@ final class InjectedContext {
 		MissingContextException() {
 			super("", "A ProcessContext was requested, but no process is being created.",
 					"Inject it into the constructor of a @HubProcess class, or of a prototype bean that is created for it, and "
-							+ "do not obtain it from an ObjectProvider later: each process has its own.");
+							+ "do not obtain it from an ObjectProvider later: each process has its own. If a bean injects a "
+							+ "process class or its interface, let that bean call the process through hub.client(type, id) instead. "
+							+ "A process must not implement an interface whose beans Spring collects, such as HealthIndicator.");
 		}
 
 	}

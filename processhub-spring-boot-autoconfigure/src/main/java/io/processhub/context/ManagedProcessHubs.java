@@ -168,6 +168,14 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	}
 
 	/**
+	 * Return whether any hub {@linkplain TransactionListener#isWorkOfHandler would
+	 * subscribe} to the value that a method has returned on the calling thread.
+	 */
+	public boolean isWorkOfHandler(String name, Object value) {
+		return this.hubs.values().stream().anyMatch((hub) -> hub.hub().transactions().isWorkOfHandler(name, value));
+	}
+
+	/**
 	 * Begin the application shutdown by moving the local processes to other nodes. The
 	 * hubs keep running until this bean is destroyed.
 	 */

@@ -53,7 +53,7 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 
 	@Override
 	public Object create() {
-		return this.targets.instance(this.beanFactory.getBean(this.beanName));
+		return this.targets.instance(UnmanagedInstanceWarning.createManaged(this.beanFactory, this.beanName));
 	}
 
 	@Override

@@ -15,6 +15,7 @@ import io.processhub.SendOptions;
 import io.processhub.client.ProcessAddress;
 import io.processhub.client.ReferenceTarget;
 import io.processhub.engine.HubEngine;
+import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
@@ -53,6 +54,11 @@ record EngineTarget(HubEngine engine, ProcessAddress address) implements Referen
 	@Override
 	public Flow.Publisher<Object> stream(MethodInvocation message) {
 		return this.engine.stream(id(), this.address.creation(), message, this.address.timeout());
+	}
+
+	@Override
+	public Propagation propagation() {
+		return this.engine.propagation();
 	}
 
 	@Override

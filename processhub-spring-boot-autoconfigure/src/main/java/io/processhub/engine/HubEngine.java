@@ -56,6 +56,7 @@ import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.streams.Inlets;
 import io.processhub.hook.HookDispatcher;
+import io.processhub.propagation.Propagation;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.TransactionListener;
 import io.processhub.supervisor.definition.ProcessType;
@@ -347,6 +348,13 @@ public final class HubEngine {
 	}
 
 	/**
+	 * Return the propagation with which the values of a sender are captured.
+	 */
+	public Propagation propagation() {
+		return this.ports.propagation();
+	}
+
+	/**
 	 * Return a publisher of the items of a streaming method. The method is invoked once
 	 * for each subscriber.
 	 * @param creation the spec to start if the process does not exist, or {@code null}
@@ -609,6 +617,29 @@ public final class HubEngine {
 			active.addAll(hub.busy.ids());
 			return active;
 		}, Set.of());
+	}
+
+	/**
+	 * Return whether a process on this node is busy, or is due for passivation within the
+	 * given time.
+	 */
+	public boolean hasWorkWithin(Duration duration) {
+		return !activeProcesses(false).isEmpty()
+				|| read((hub) -> !hub.supervisor.idleAt(hub.context.now() + duration.toNanos()).isEmpty(), false);
+	}
+
+	/**
+	 * Return whether a call from this node is waiting for its reply.
+	 */
+	public boolean hasPendingCalls() {
+		return read((hub) -> hub.callTable.size() > 0, false);
+	}
+
+	/**
+	 * Return whether a subscriber on this node is waiting for its stream to be opened.
+	 */
+	public boolean hasPendingSubscriptions() {
+		return read((hub) -> hub.inlets.isConnecting(), false);
 	}
 
 }

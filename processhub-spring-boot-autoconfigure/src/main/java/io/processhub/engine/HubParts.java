@@ -249,7 +249,7 @@ final class HubParts {
 
 	final QuorumGuard quorum;
 
-	final ShutdownStateSaver parking;
+	final ShutdownStateSaver stateSaver;
 
 	final PeriodicCheckpointer saver;
 
@@ -348,7 +348,8 @@ final class HubParts {
 		this.replicas = new Replicas(this.context, this.registry, this.nodes, this.supervisor, this.unreadable,
 				strategies.distribution(), strategies.redundancy(), pins);
 		this.waitProbes = new DeadlockDetector(this.context, this.registry, this.nodes, this.supervisor, this.requests);
-		this.calls = new CallContext(settings.hubId(), ports.continuations(), this.supervisor, this.waitProbes);
+		this.calls = new CallContext(settings.hubId(), ports.continuations(), this.supervisor, this.waitProbes,
+				ports.propagation());
 		this.lookup = new ProcessLookup(payloads, types, this.registry, this.nodes, this.replicas, unreachable,
 				settings.supervisor().shutdownTimeout());
 		this.history = new History(this.context, this.nodes);
@@ -391,10 +392,10 @@ final class HubParts {
 				this::sendDurable);
 		StreamTransport line = new StreamTransport(this.context, payloads, ports.membership(), ports.messaging(),
 				this::dispatchStreamFrame);
-		this.outlets = new Outlets(line, ports.workers(), ports.monitor());
+		this.outlets = new Outlets(line, ports.workers(), ports.monitor(), ports.memory());
 		this.inlets = new Inlets(line, this.registry,
 				new StreamCalls(this.context, this.sender, this.synchronizer, this.sleeping, ports.continuations()),
-				ports.continuations());
+				ports.continuations(), ports.propagation());
 		this.savedStates = new StateInfoLookup(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 
 		HubEngineDurability durability = settings.durability();
@@ -492,7 +493,7 @@ final class HubParts {
 				onQuorumRestored);
 		this.saver = new PeriodicCheckpointer(this.context, this.directory, this.nodes, this.supervisor, readiness,
 				ports.membership(), durability.checkpointInterval(), ports.memory());
-		this.parking = new ShutdownStateSaver(this.context, this.registry, this.synchronizer, this.nodes,
+		this.stateSaver = new ShutdownStateSaver(this.context, this.registry, this.synchronizer, this.nodes,
 				this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies);
 		StoreFailover storeFailover = new StoreFailover(this.context, this.registry, this.supervisor, this.loads,
 				this.unreadable, redirector);

@@ -238,7 +238,7 @@ final class NodeSession {
 	}
 
 	private void every(Duration interval, Runnable task) {
-		this.hub.ports.scheduler().schedule(interval, () -> {
+		this.hub.ports.scheduler().housekeeping().schedule(interval, () -> {
 			if (this.status != Status.DOWN) {
 				this.hub.ports.background().execute(task);
 				every(interval, task);
@@ -251,7 +251,7 @@ final class NodeSession {
 	 * thread, because other tasks could delay them on the background executor.
 	 */
 	private void scheduleHeartbeat(Duration interval) {
-		this.hub.ports.scheduler().schedule(interval, () -> {
+		this.hub.ports.scheduler().housekeeping().schedule(interval, () -> {
 			if (this.status != Status.DOWN) {
 				scheduleHeartbeat(interval);
 				if (this.hub.nodes.beat()) {
@@ -305,9 +305,13 @@ final class NodeSession {
 			.thenCompose((moved) -> {
 				this.hub.reconciler.stop();
 				this.joined = false;
-				return this.hub.parking.stopAndSave(TimeLimit.remaining(this.hub.context, from + timeout.toNanos()));
+				return this.hub.stateSaver.stopAndSave(TimeLimit.remaining(this.hub.context, from + timeout.toNanos()));
 			})
-			.thenCompose((parked) -> {
+			.thenCompose((saved) -> {
+				// A stop without a timeout does not intend to hand anything over
+				if (!timeout.isZero()) {
+					this.hub.stateSaver.logUnsaved();
+				}
 				CompletionStage<Void> stopped = this.hub.supervisor.shutdown(StopReason.SHUTDOWN);
 				abandonUnsavedIfBlocked(stopped.toCompletableFuture());
 				return stopped;

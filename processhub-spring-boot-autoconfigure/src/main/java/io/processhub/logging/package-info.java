@@ -4,8 +4,8 @@
  */
 
 /**
- * Logging utilities: rate limiting, safe handling of exceptions from user code, and
- * reports of slow startup steps.
+ * Logging utilities: rate limiting, safe handling of exceptions from user code, reports
+ * of slow startup steps, and suggestions for misspelt names.
  */
 @NullMarked
 package io.processhub.logging;

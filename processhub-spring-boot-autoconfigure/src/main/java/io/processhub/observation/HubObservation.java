@@ -51,6 +51,14 @@ public final class HubObservation {
 	}
 
 	/**
+	 * Return the underlying observation, to make it the parent of work on other threads.
+	 * @return the observation, which is {@link Observation#NOOP} for {@link #NONE}
+	 */
+	public Observation observation() {
+		return this.observation;
+	}
+
+	/**
 	 * Open a scope that makes this the current observation of the calling thread.
 	 * @return {@code false} if this is {@link #NONE}
 	 */

@@ -36,13 +36,30 @@ record AccessorValue(ThreadLocalAccessor<Object> accessor) implements ThreadValu
 	}
 
 	@Override
-	public void set(@Nullable Object value) {
-		if (value != null) {
-			this.accessor.setValue(value);
+	public void set(Object value) {
+		this.accessor.setValue(value);
+	}
+
+	@Override
+	public void restore(@Nullable Object previous) {
+		if (previous != null) {
+			this.accessor.restore(previous);
 		}
 		else {
 			this.accessor.restore();
 		}
+	}
+
+	@Override
+	public void checkClearable() {
+		try {
+			// An accessor may keep a stack, so each restore needs a preceding setValue
+			this.accessor.setValue();
+		}
+		catch (IllegalStateException ex) {
+			// The default implementation has thrown. Overriding restore() is sufficient
+		}
+		this.accessor.restore();
 	}
 
 }

@@ -7,6 +7,7 @@ package io.processhub.propagation;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /**
  * Captures thread-local values from the sender of a message, and sets them on the thread
@@ -56,10 +57,26 @@ public interface Propagation {
 	}
 
 	/**
-	 * Set the values captured from a sender on the calling thread.
+	 * Set the values captured from a sender on the calling thread. The thread keeps its
+	 * {@linkplain #label label}.
 	 * @return a scope that restores the previous values
 	 */
 	Scope open(Map<String, Object> values);
+
+	/**
+	 * Wrap an executor so that its tasks run with the values that the calling thread has
+	 * now.
+	 */
+	default Executor bind(Executor executor) {
+		return executor;
+	}
+
+	/**
+	 * Wrap an executor so that its tasks run with the given values.
+	 */
+	default Executor bind(Executor executor, Map<String, Object> values) {
+		return executor;
+	}
 
 	/**
 	 * Add the hub id and the process id to the logging context (MDC) of the calling

@@ -5,10 +5,12 @@
 
 package io.processhub.propagation;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -68,8 +70,10 @@ public final class ThreadPropagation implements Propagation {
 		if (values.isEmpty()) {
 			return Scope.NONE;
 		}
-		List<Runnable> restored = new ArrayList<>();
-		Scope scope = () -> restored.forEach(Runnable::run);
+		String hub = MDC.get(HUB);
+		String processId = MDC.get(PROCESS_ID);
+		Deque<Runnable> restores = new ArrayDeque<>(this.names.size());
+		Scope scope = () -> restores.forEach(Runnable::run);
 		for (String name : this.names) {
 			Object value = values.get(name);
 			if (value != null) {
@@ -77,13 +81,10 @@ public final class ThreadPropagation implements Propagation {
 					ThreadValue current = value(name);
 					Object before = current.get();
 					if (before == null) {
-						// Try clearing the value before setting it, to fail early if the
-						// accessor cannot clear it. The value would otherwise leak to the
-						// next task on this thread
-						current.set(null);
+						current.checkClearable();
 					}
-					restored.add(() -> restore(name, current, before));
 					current.set(value);
+					restores.push(() -> restore(name, current, before));
 				}
 				catch (RuntimeException | Error ex) {
 					scope.close();
@@ -91,12 +92,51 @@ public final class ThreadPropagation implements Propagation {
 				}
 			}
 		}
+		if (processId != null) {
+			// An accessor may have replaced the whole MDC with that of the sender
+			MdcValue.set(HUB, hub);
+			MdcValue.set(PROCESS_ID, processId);
+		}
 		return scope;
+	}
+
+	@Override
+	public Executor bind(Executor executor) {
+		try {
+			return bind(executor, capture());
+		}
+		catch (IllegalStateException ex) {
+			// The engine also makes requests, on threads that an accessor may reject
+			logger.debug("Callbacks run without propagated values", ex);
+			return executor;
+		}
+	}
+
+	@Override
+	public Executor bind(Executor executor, Map<String, Object> values) {
+		return values.isEmpty() ? executor : (task) -> executor.execute(() -> run(task, values));
+	}
+
+	private void run(Runnable task, Map<String, Object> values) {
+		Scope scope = Scope.NONE;
+		try {
+			scope = open(values);
+		}
+		catch (IllegalStateException ex) {
+			// Run the task nevertheless, because a future would otherwise never complete
+			logger.error("A callback runs without its propagated values", ex);
+		}
+		try {
+			task.run();
+		}
+		finally {
+			scope.close();
+		}
 	}
 
 	private static void restore(String name, ThreadValue value, @Nullable Object before) {
 		try {
-			value.set(before);
+			value.restore(before);
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("The propagated value '%s' could not be reset after a handler and stays on a thread"
@@ -135,7 +175,19 @@ public final class ThreadPropagation implements Propagation {
 
 		@Nullable Object get();
 
-		void set(@Nullable Object value);
+		void set(Object value);
+
+		/**
+		 * Undo the last {@link #set}.
+		 */
+		void restore(@Nullable Object previous);
+
+		/**
+		 * Fail if a value could not be removed again, and would therefore leak to the
+		 * next task on this thread. Called only while the thread has no value.
+		 */
+		default void checkClearable() {
+		}
 
 	}
 
@@ -147,8 +199,13 @@ public final class ThreadPropagation implements Propagation {
 		}
 
 		@Override
-		public void set(@Nullable Object value) {
-			set(this.key, (value != null) ? value.toString() : null);
+		public void set(Object value) {
+			MDC.put(this.key, value.toString());
+		}
+
+		@Override
+		public void restore(@Nullable Object previous) {
+			set(this.key, (String) previous);
 		}
 
 		private static void set(String key, @Nullable String value) {

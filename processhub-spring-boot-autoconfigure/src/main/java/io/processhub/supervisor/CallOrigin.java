@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor;
 
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -21,7 +22,7 @@ public final class CallOrigin {
 	/**
 	 * The origin of a call that is made outside of any handler.
 	 */
-	static final CallOrigin OUTSIDE = new CallOrigin(0, List.of(), new ThreadLocal<>());
+	static final CallOrigin OUTSIDE = new CallOrigin(0, List.of(), new ThreadLocal<>(), null);
 
 	private final int flags;
 
@@ -29,7 +30,18 @@ public final class CallOrigin {
 
 	private final ThreadLocal<@Nullable CallOrigin> inherited;
 
-	CallOrigin(int flags, List<Bulkhead.Permit> permits, ThreadLocal<@Nullable CallOrigin> inherited) {
+	private final @Nullable Turn turn;
+
+	/**
+	 * The message whose handler made the call. The reference is weak, or else processes
+	 * that keep calling each other would retain the whole chain of their calls.
+	 */
+	private final WeakReference<@Nullable Envelope> message;
+
+	CallOrigin(int flags, List<Bulkhead.Permit> permits, ThreadLocal<@Nullable CallOrigin> inherited,
+			@Nullable Turn turn) {
+		this.turn = turn;
+		this.message = new WeakReference<>((turn != null) ? turn.current() : null);
 		this.flags = flags;
 		this.permits = permits;
 		this.inherited = inherited;
@@ -45,6 +57,21 @@ public final class CallOrigin {
 			permit.recordCall(reply);
 		}
 		return this.flags;
+	}
+
+	/**
+	 * Return the id of the calling process if it may be part of a deadlock: the handler
+	 * that made the call is still running, and a call from a handler has been queued
+	 * behind it. The cell is read without its monitor, because the result only serves as
+	 * a hint in an error message.
+	 */
+	public @Nullable String blockedProcess() {
+		Envelope handled = this.message.get();
+		if (this.turn == null || handled == null || this.turn.current() != handled) {
+			return null;
+		}
+		Cell cell = this.turn.cell();
+		return (!cell.isEmpty() && (cell.callers() & Bulkhead.FROM_HANDLER) != 0) ? cell.id : null;
 	}
 
 	/**

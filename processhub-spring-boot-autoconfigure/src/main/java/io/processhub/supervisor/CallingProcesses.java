@@ -107,7 +107,7 @@ public final class CallingProcesses {
 				permits.add(permit);
 			}
 		}
-		return new CallOrigin(flags, permits, this.inheritedOrigin);
+		return new CallOrigin(flags, permits, this.inheritedOrigin, current);
 	}
 
 	/**

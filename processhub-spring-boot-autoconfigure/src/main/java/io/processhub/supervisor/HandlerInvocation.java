@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -24,6 +25,7 @@ import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.propagation.Propagation;
 import io.processhub.state.CallDeduplicationTable.RecordedReply;
+import io.processhub.supervisor.handler.DeferredReply;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.Publishers;
 import io.processhub.supervisor.persistence.StatePersistence;
@@ -191,6 +193,11 @@ final class HandlerInvocation {
 			await(stage);
 			return null;
 		}
+		if (outcome.value() instanceof HandlerContinuations continuations) {
+			this.turn.observeAsync(this.observation);
+			continuations.suspend(this.readOnly);
+			return null;
+		}
 		this.observation.end(outcome.error());
 		recordEnd(now);
 		return finishMessage(outcome);
@@ -219,9 +226,11 @@ final class HandlerInvocation {
 	}
 
 	private Outcome call(MessageHandler handler, Object message) {
+		Map<String, Object> values;
 		Propagation.Scope scope;
 		try {
-			scope = this.context.propagation.open(this.envelope.context());
+			values = this.envelope.context();
+			scope = this.context.propagation.open(values);
 		}
 		catch (Throwable ex) {
 			return Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex);
@@ -232,15 +241,24 @@ final class HandlerInvocation {
 			}
 			Object result = invoke(handler, message);
 			if (this.stream != null) {
-				result = this.context.listener.stream(this.stream, new StreamSource(Publishers.from(result),
-						handler.overflow(), this.readOnly, this.instance.streams()));
+				result = this.context.listener.stream(this.stream,
+						new StreamSource(Publishers.from(result), handler.overflow(), this.readOnly,
+								this.instance.streams(), this.context.propagation.bind(Runnable::run, values)));
 			}
-			return Outcome.handled(this.envelope, result);
+			DeferredReply deferred = DeferredReply.of(result, this.envelope.isCall());
+			return (deferred != null) ? start(deferred, values) : Outcome.handled(this.envelope, result);
 		}
 		catch (Throwable ex) {
 			InstanceCallbacks.restoreInterrupt(ex);
 			return Outcome.failed(this.envelope, ex);
 		}
+	}
+
+	private Outcome start(DeferredReply deferred, Map<String, Object> values) {
+		HandlerContinuations continuations = new HandlerContinuations(this.turn, this.envelope, values,
+				this.observation, deferred, this::complete);
+		Outcome outcome = continuations.start();
+		return (outcome != null) ? outcome : Outcome.suspended(this.envelope, continuations);
 	}
 
 	private @Nullable Object invoke(MessageHandler handler, Object message) throws Throwable {
@@ -278,7 +296,7 @@ final class HandlerInvocation {
 		AtomicBoolean done = new AtomicBoolean();
 		BiConsumer<@Nullable Object, @Nullable Throwable> completion = (value, error) -> {
 			if (done.compareAndSet(false, true)) {
-				complete(value, error);
+				complete(Outcome.completed(this.envelope, value, error));
 			}
 		};
 		try {
@@ -289,8 +307,7 @@ final class HandlerInvocation {
 		}
 	}
 
-	private void complete(@Nullable Object value, @Nullable Throwable error) {
-		Outcome outcome = Outcome.completed(this.envelope, value, error);
+	private void complete(Outcome outcome) {
 		this.observation.end(outcome.error());
 		this.turn.observeAsync(HubObservation.NONE);
 		this.context.waits.end(this.cell);

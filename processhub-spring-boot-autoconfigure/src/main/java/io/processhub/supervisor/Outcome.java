@@ -57,6 +57,13 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 		}
 	}
 
+	/**
+	 * Return the outcome of a reactive or suspending handler that has not ended yet.
+	 */
+	static Outcome suspended(Envelope envelope, HandlerContinuations continuations) {
+		return new Outcome(Kind.PENDING, envelope, continuations, null);
+	}
+
 	static Outcome completed(Envelope envelope, @Nullable Object value, @Nullable Throwable error) {
 		if (error == null) {
 			return new Outcome(Kind.HANDLED, envelope, value, null);
@@ -169,7 +176,7 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 		FAILED,
 
 		/**
-		 * The handler returned a stage that has not completed.
+		 * The handler returned a stage that has not completed, or is suspended.
 		 */
 		PENDING,
 

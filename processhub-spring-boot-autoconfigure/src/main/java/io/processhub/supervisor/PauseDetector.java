@@ -30,6 +30,8 @@ final class PauseDetector implements Runnable {
 
 	private final HubScheduler scheduler;
 
+	private final HubScheduler housekeeping;
+
 	private final Runnable onStall;
 
 	private final AtomicBoolean stalled = new AtomicBoolean();
@@ -39,6 +41,12 @@ final class PauseDetector implements Runnable {
 	private volatile long lastHeartbeat;
 
 	/**
+	 * The time of the last heartbeat on the {@linkplain HubScheduler#housekeeping()
+	 * housekeeping clock}.
+	 */
+	private volatile long lastHousekeepingHeartbeat;
+
+	/**
 	 * The offset of the wall clock from the monotonic clock at the last heartbeat, in
 	 * milliseconds. The monotonic clock does not advance while a machine is suspended.
 	 */
@@ -46,6 +54,7 @@ final class PauseDetector implements Runnable {
 
 	PauseDetector(HubScheduler scheduler, Runnable onStall) {
 		this.scheduler = scheduler;
+		this.housekeeping = scheduler.housekeeping();
 		this.onStall = onStall;
 	}
 
@@ -53,9 +62,9 @@ final class PauseDetector implements Runnable {
 	 * Start the heartbeat. No pause is detected before this call.
 	 */
 	void start() {
-		recordHeartbeat(this.scheduler.nanoTime());
+		recordHeartbeat(this.housekeeping.nanoTime(), this.scheduler.nanoTime());
 		this.running = true;
-		this.scheduler.schedule(INTERVAL, this);
+		this.housekeeping.schedule(INTERVAL, this);
 	}
 
 	void stop() {
@@ -65,10 +74,13 @@ final class PauseDetector implements Runnable {
 	@Override
 	public void run() {
 		if (this.running) {
+			// Read both clocks before the check, so that a pause that follows the check
+			// is not recorded as part of this heartbeat
+			long housekeepingNow = this.housekeeping.nanoTime();
 			long now = this.scheduler.nanoTime();
 			mayHandleMessages(now);
-			recordHeartbeat(now);
-			this.scheduler.schedule(INTERVAL, this);
+			recordHeartbeat(housekeepingNow, now);
+			this.housekeeping.schedule(INTERVAL, this);
 		}
 	}
 
@@ -78,11 +90,19 @@ final class PauseDetector implements Runnable {
 	 * @return whether messages may be handled
 	 */
 	boolean mayHandleMessages(long now) {
-		if (this.running && (now - this.lastHeartbeat > PAUSE_THRESHOLD.toNanos() || isSuspended(now))
-				&& this.stalled.compareAndSet(false, true)) {
+		if (this.running && (isHeartbeatOverdue(now) || isSuspended(now)) && this.stalled.compareAndSet(false, true)) {
 			this.onStall.run();
 		}
 		return !this.stalled.get();
+	}
+
+	/**
+	 * Return whether the heartbeat is overdue. The first check avoids reading a clock for
+	 * every message, and the second one disregards idle time that a test has skipped.
+	 */
+	private boolean isHeartbeatOverdue(long now) {
+		return now - this.lastHeartbeat > PAUSE_THRESHOLD.toNanos()
+				&& this.housekeeping.nanoTime() - this.lastHousekeepingHeartbeat > PAUSE_THRESHOLD.toNanos();
 	}
 
 	/**
@@ -99,9 +119,10 @@ final class PauseDetector implements Runnable {
 		return this.scheduler.currentTimeMillis() - now / 1_000_000;
 	}
 
-	private void recordHeartbeat(long now) {
+	private void recordHeartbeat(long housekeepingNow, long now) {
 		this.clockOffset = clockOffset(now);
 		this.lastHeartbeat = now;
+		this.lastHousekeepingHeartbeat = housekeepingNow;
 	}
 
 	boolean isStalled() {
@@ -112,7 +133,7 @@ final class PauseDetector implements Runnable {
 	 * Resume message handling after a pause.
 	 */
 	void recover() {
-		recordHeartbeat(this.scheduler.nanoTime());
+		recordHeartbeat(this.housekeeping.nanoTime(), this.scheduler.nanoTime());
 		this.stalled.set(false);
 	}
 

@@ -276,7 +276,14 @@ public final class ProcessSupervisor {
 	 * passivated.
 	 */
 	public List<String> idle() {
-		long now = this.context.scheduler.nanoTime();
+		return idleAt(this.context.scheduler.nanoTime());
+	}
+
+	/**
+	 * Return the processes that will be {@linkplain #idle() idle} at a time on the
+	 * monotonic clock, unless they receive a message first.
+	 */
+	public List<String> idleAt(long now) {
 		List<String> idle = new ArrayList<>();
 		this.context.cells.forEach((id, cell) -> {
 			if (cell.isIdle(now)) {

@@ -31,12 +31,6 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 final class ReminderScheduler implements Runnable {
 
-	/**
-	 * The longest timer delay. The wall clock is checked again after this time, because
-	 * it may have been adjusted.
-	 */
-	private static final long MAX_DELAY_MILLIS = Duration.ofMinutes(10).toMillis();
-
 	private static final long RETRY_MILLIS = 100;
 
 	private final Cell cell;
@@ -192,7 +186,7 @@ final class ReminderScheduler implements Runnable {
 
 	private void setTimerTo(long due, long delay) {
 		this.timerDueAt = due;
-		this.timer = scheduler().schedule(Duration.ofMillis(Math.max(0, Math.min(delay, MAX_DELAY_MILLIS))), this);
+		this.timer = scheduler().scheduleByWallClock(Duration.ofMillis(Math.max(0, delay)), this);
 	}
 
 	private void cancelTimer() {

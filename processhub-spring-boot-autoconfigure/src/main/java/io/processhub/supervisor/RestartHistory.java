@@ -142,8 +142,9 @@ final class RestartHistory {
 	 * Return whether the backoff has reached its maximum with the latest restart.
 	 */
 	boolean isAtLimit(Backoff backoff) {
-		double nanos = backoff.initialDelay().toNanos() * Math.pow(backoff.multiplier(), steps());
-		return nanos >= backoff.maxDelay().toNanos() && nanos / backoff.multiplier() < backoff.maxDelay().toNanos();
+		int steps = steps();
+		return backoff.nominalDelay(steps).equals(backoff.maxDelay())
+				&& backoff.nominalDelay(steps - 1).compareTo(backoff.maxDelay()) < 0;
 	}
 
 	/**

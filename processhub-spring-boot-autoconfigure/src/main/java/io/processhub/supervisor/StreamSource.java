@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,10 @@ import io.processhub.annotation.OnOverflow;
  * declares none
  * @param readOnly whether the method leaves the state unchanged
  * @param instance the streams of the publishing instance
+ * @param inContext runs a task on the calling thread with the propagated values of the
+ * subscriber
  */
 public record StreamSource(Flow.Publisher<?> publisher, @Nullable OnOverflow overflow, boolean readOnly,
-		InstanceStreams instance) {
+		InstanceStreams instance, Executor inContext) {
 
 }

@@ -163,7 +163,8 @@ final class SupervisorContext {
 		this.preparedInstances = new PreparedInstances(this);
 		this.retainedRestarts = new RetainedRestartHistories(scheduler::nanoTime);
 		this.pauseDetector = new PauseDetector(scheduler, listener::stalled);
-		this.persistence = new PersistenceContext(hub, codec, scheduler, this::execute, this.changed, memory);
+		this.persistence = new PersistenceContext(hub, codec, scheduler, this::execute, this.changed, memory,
+				propagation);
 	}
 
 	TypeLoad load(ProcessType type) {

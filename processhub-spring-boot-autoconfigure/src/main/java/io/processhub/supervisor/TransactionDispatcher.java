@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.supervisor.handler.DeferredReply;
+import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.supervisor.persistence.StoreCommits;
 
 /**
@@ -92,7 +94,15 @@ final class TransactionDispatcher implements TransactionListener {
 	 */
 	private static boolean isRecordedReply(@Nullable Envelope envelope, @Nullable Object value) {
 		return envelope != null && envelope.callId() != 0 && !(envelope.message() instanceof StreamCall)
-				&& !(value instanceof CompletionStage);
+				&& !(value instanceof CompletionStage) && (value == null || !ReactiveTypes.isSingle(value.getClass()));
+	}
+
+	@Override
+	public boolean isWorkOfHandler(String name, Object value) {
+		Turn turn = this.context.waits.currentTurn();
+		Envelope envelope = (turn != null && turn.isAroundHandler(name)) ? turn.current() : null;
+		return envelope != null && !(envelope.message() instanceof StreamCall)
+				&& DeferredReply.of(value, envelope.isCall()) != null;
 	}
 
 	@Override

@@ -45,6 +45,16 @@ public interface TransactionListener {
 	}
 
 	/**
+	 * Return whether a method is the current handler, and has returned a reactive value
+	 * to which the hub would subscribe in order to handle the message.
+	 * @param name the qualified name of the method
+	 * @param value the return value
+	 */
+	default boolean isWorkOfHandler(String name, Object value) {
+		return false;
+	}
+
+	/**
 	 * A transaction is about to commit. An exception rolls it back.
 	 * @param name the name of the transaction, which may be empty
 	 */

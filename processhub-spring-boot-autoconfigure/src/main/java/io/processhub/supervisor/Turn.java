@@ -68,6 +68,12 @@ final class Turn implements GroupedTask {
 	private HubObservation asyncObservation = HubObservation.NONE;
 
 	/**
+	 * Cancels the current handler, if it is a reactive or suspending one that has not
+	 * ended yet.
+	 */
+	private volatile @Nullable Runnable cancellation;
+
+	/**
 	 * The messages from the current handler that are buffered until the state has been
 	 * persisted, or {@code null} if messages are sent immediately.
 	 */
@@ -167,11 +173,20 @@ final class Turn implements GroupedTask {
 		this.asyncObservation = observation;
 	}
 
+	void onAbandon(@Nullable Runnable cancellation) {
+		this.cancellation = cancellation;
+	}
+
 	/**
-	 * End the observation of an asynchronous handler whose result is no longer awaited.
+	 * End the observation of an asynchronous handler whose result is no longer awaited,
+	 * and cancel the handler if that is possible.
 	 */
 	void abandon() {
 		this.asyncObservation.end(ObservationOutcome.UNKNOWN, null);
+		Runnable cancel = this.cancellation;
+		if (cancel != null) {
+			cancel.run();
+		}
 	}
 
 	/**
@@ -444,6 +459,26 @@ final class Turn implements GroupedTask {
 		synchronized (this.cell) {
 			leaveThread();
 			return this.cell.phase() != Phase.GONE;
+		}
+	}
+
+	/**
+	 * Continue a {@linkplain #park() parked} turn on the calling thread. The task must
+	 * park or release the turn again.
+	 */
+	void resume(Runnable task) {
+		synchronized (this.cell) {
+			this.thread = Thread.currentThread();
+		}
+		run(task);
+	}
+
+	/**
+	 * Return whether the cell has terminated without waiting for this turn.
+	 */
+	boolean isLost() {
+		synchronized (this.cell) {
+			return this.cell.phase() == Phase.GONE;
 		}
 	}
 

@@ -5,6 +5,7 @@
 
 package io.processhub.test;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +21,7 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNotFoundException;
+import io.processhub.MessageStatus;
 import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
@@ -154,11 +156,47 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 * has not been picked up yet.
 	 */
 	boolean hasOverdueWork() {
-		Instant now = Instant.ofEpochMilli(this.scheduler.currentTimeMillis());
+		return isDueWithin(Duration.ZERO);
+	}
+
+	private boolean isDueWithin(Duration duration) {
+		Instant until = Instant.ofEpochMilli(this.scheduler.currentTimeMillis()).plus(duration);
 		return this.hubs.values()
 			.stream()
-			.anyMatch((hub) -> (hub.canPassivate() && !this.store.due(hub.id(), now, 1).isEmpty())
-					|| (this.store instanceof InMemoryProcessStore inMemory && inMemory.hasDueMessages(hub.id(), now)));
+			.anyMatch((hub) -> (hub.canPassivate() && !this.store.due(hub.id(), until, 1).isEmpty())
+					|| (this.store instanceof InMemoryProcessStore inMemory
+							&& inMemory.hasDueMessages(hub.id(), until)));
+	}
+
+	/**
+	 * Return whether a process is busy, or the polls of the hubs may find something to do
+	 * within the given time.
+	 */
+	boolean hasWorkWithin(Duration duration) {
+		return isDueWithin(duration) || all().stream().anyMatch((engine) -> engine.hasWorkWithin(duration))
+				|| hasDelayedMessagesInOtherStore();
+	}
+
+	/**
+	 * Return whether a store other than the in-memory one has any delayed message. The
+	 * store interface cannot report which message is due first.
+	 */
+	private boolean hasDelayedMessagesInOtherStore() {
+		try {
+			return !(this.store instanceof InMemoryProcessStore) && this.hubs.keySet()
+				.stream()
+				.anyMatch((hub) -> !this.store.messages().listAfter(hub, MessageStatus.DELAYED, "", 1).isEmpty());
+		}
+		catch (UnsupportedOperationException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Return the engines of all nodes of all hubs.
+	 */
+	List<HubEngine> all() {
+		return hubs().stream().flatMap((hub) -> hub.nodes().stream()).map(InMemoryNode::engine).toList();
 	}
 
 	TaskTracker work() {

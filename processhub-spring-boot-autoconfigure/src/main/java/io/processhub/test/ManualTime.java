@@ -11,9 +11,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -22,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.context.CronTimes;
+import io.processhub.test.TaskQueue.Task;
 import io.processhub.time.Durations;
 import io.processhub.time.HubScheduler;
 
@@ -33,10 +33,11 @@ import io.processhub.time.HubScheduler;
  * While the hubs of an application start or stop, this time advances automatically at the
  * speed of the system clock.
  * <p>
- * The time also advances automatically while the test is blocked on a reply that cannot
- * arrive unless time passes. If a handler hangs, time starts to advance after ten
- * seconds. If a reminder of a passivated process is due, {@code advance} may go beyond
- * the requested time by about one second, until the process has been activated.
+ * The time also advances automatically while the test is blocked on a reply, or on the
+ * opening of a stream, that cannot arrive unless time passes. If a handler hangs, time
+ * starts to advance after ten seconds. If a reminder of a passivated process is due,
+ * {@code advance} may go beyond the requested time by about one second, until the process
+ * has been activated.
  *
  * @since 0.1.0
  */
@@ -50,8 +51,9 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 
 	private final Object advancing = new Object();
 
-	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
-			Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::number));
+	private final TaskQueue tasks = new TaskQueue();
+
+	private final HubScheduler housekeeping = new Housekeeping();
 
 	private final Instant origin;
 
@@ -59,11 +61,11 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 
 	private long nowNanos;
 
-	private long number;
-
 	private @Nullable AutoAdvancer flow;
 
 	private volatile BooleanSupplier overdueCheck = () -> false;
+
+	private volatile IdleTime idleTime = IdleTime.NONE;
 
 	/**
 	 * Create an instance that advances without waiting for the effects of the tasks that
@@ -112,14 +114,16 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	 * and their effects complete before time advances further. When this method returns,
 	 * timer messages have been handled and due restarts have taken place. If a reminder
 	 * of a passivated process is due, time advances by up to about one more second, until
-	 * the process has been activated.
+	 * the process has been activated. Periods in which the hubs have nothing to do are
+	 * skipped, so the cost depends on the number of timers and reminders that fire rather
+	 * than on the duration.
 	 * @param duration the amount of time, which must not be negative
 	 * @throws IllegalStateException if the hubs are still busy after ten seconds, for
 	 * example because a handler hangs, or if time is currently advancing automatically
 	 */
 	public void advance(Duration duration) {
 		synchronized (this.advancing) {
-			advance(duration, this.settle);
+			advance(duration, this.settle, this.idleTime);
 			for (int i = 0; i < MAX_STEPS && this.overdueCheck.getAsBoolean(); i++) {
 				advance(STEP, this.settle);
 			}
@@ -138,12 +142,15 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	/**
-	 * Set the check for overdue work that the hubs discover only by polling. While the
-	 * check returns {@code true}, {@link #advance(Duration)} keeps advancing in small
-	 * steps, up to a limit, so that the next poll takes place.
+	 * Set the checks for work that the hubs discover only by polling.
+	 * @param overdue while this check returns {@code true}, {@link #advance(Duration)}
+	 * keeps advancing in small steps, up to a limit, so that the next poll takes place
+	 * @param within tests whether there may be work within a duration, which is then not
+	 * skipped
 	 */
-	void setOverdueCheck(BooleanSupplier late) {
-		this.overdueCheck = late;
+	void setWorkChecks(BooleanSupplier overdue, Predicate<Duration> within) {
+		this.overdueCheck = overdue;
+		this.idleTime = new IdleTime(within);
 	}
 
 	/**
@@ -162,18 +169,39 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	 * @param settle run before time advances, and after each task that was due
 	 */
 	public void advance(Duration duration, Runnable settle) {
+		advance(duration, settle, IdleTime.NONE);
+	}
+
+	private void advance(Duration duration, Runnable settle, IdleTime idle) {
 		Assert.notNull(duration, "'duration' must not be null");
 		Assert.isTrue(!duration.isNegative(), "'duration' must not be negative");
 		synchronized (this.advancing) {
 			Assert.state(!isAutoAdvancing(), "Time cannot be advanced while hubs start or stop");
 			settle.run();
 			long until = nanoTime() + duration.toNanos();
+			long settledAt = nanoTime() + IdleTime.SETTLING_NANOS;
 			for (Task task = next(until); task != null; task = next(until)) {
 				task.action().run();
 				settle.run();
+				boolean settled = task.housekeeping() && nanoTime() >= settledAt;
+				if (settled) {
+					skipIdle(idle.nanos(until - IdleTime.FINAL_NANOS - nanoTime()));
+				}
+				if (settled || !task.housekeeping()) {
+					settledAt = nanoTime() + IdleTime.SETTLING_NANOS;
+				}
 			}
 			reach(until);
 		}
+	}
+
+	/**
+	 * Skip time without housekeeping, but not beyond the next regular task.
+	 */
+	private synchronized void skipIdle(long nanos) {
+		long skipped = Math.max(0, Math.min(nanos, this.tasks.firstRegularDueNanos() - this.nowNanos));
+		this.nowNanos += skipped;
+		this.tasks.postponeHousekeeping(skipped);
 	}
 
 	/**
@@ -213,9 +241,23 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	@Override
-	public synchronized Cancellable schedule(Duration delay, Runnable task) {
-		Task scheduled = new Task(nanoTime() + Math.max(0, Durations.bounded(delay).toNanos()), this.number++, task);
-		this.tasks.add(scheduled);
+	public Cancellable schedule(Duration delay, Runnable task) {
+		return schedule(delay, false, task);
+	}
+
+	@Override
+	public Cancellable scheduleByWallClock(Duration delay, Runnable task) {
+		return schedule(delay, task);
+	}
+
+	@Override
+	public HubScheduler housekeeping() {
+		return this.housekeeping;
+	}
+
+	private synchronized Cancellable schedule(Duration delay, boolean housekeeping, Runnable task) {
+		Task scheduled = this.tasks.add(nanoTime() + Math.max(0, Durations.bounded(delay).toNanos()), housekeeping,
+				task);
 		notifyAll();
 		return () -> cancel(scheduled);
 	}
@@ -233,12 +275,12 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	private synchronized @Nullable Task next(long untilNanos) {
-		Task task = this.tasks.peek();
-		if (task == null || task.dueNanos() - untilNanos > 0) {
+		Task task = this.tasks.first();
+		if (task == null || this.tasks.dueNanos(task) - untilNanos > 0) {
 			return null;
 		}
-		this.tasks.remove();
-		this.nowNanos = Math.max(this.nowNanos, task.dueNanos());
+		this.tasks.remove(task);
+		reach(this.tasks.dueNanos(task));
 		return task;
 	}
 
@@ -283,16 +325,34 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 			if (task != null) {
 				return task;
 			}
-			Task first = this.tasks.peek();
-			wait((first != null) ? Math.max(1, Duration.ofNanos(first.dueNanos() - now).toMillis()) : 0);
+			Task first = this.tasks.first();
+			wait((first != null) ? Math.max(1, Duration.ofNanos(this.tasks.dueNanos(first) - now).toMillis()) : 0);
 		}
 		return null;
 	}
 
 	/**
-	 * A scheduled task. Its number orders tasks that are due at the same time.
+	 * The view for heartbeats and polls, whose monotonic clock excludes idle time that
+	 * has been skipped.
 	 */
-	private record Task(long dueNanos, long number, Runnable action) {
+	private final class Housekeeping implements HubScheduler {
+
+		@Override
+		public long nanoTime() {
+			synchronized (ManualTime.this) {
+				return ManualTime.this.nanoTime() - ManualTime.this.tasks.postponedNanos();
+			}
+		}
+
+		@Override
+		public long currentTimeMillis() {
+			return ManualTime.this.currentTimeMillis();
+		}
+
+		@Override
+		public Cancellable schedule(Duration delay, Runnable task) {
+			return ManualTime.this.schedule(delay, true, task);
+		}
 
 	}
 

@@ -86,9 +86,10 @@ public final class ProcessHubTestAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(InMemoryEngineFactory.class)
-	ProcessHubTester processHubTester(InMemoryEngineFactory engines, ProcessHubs hubs,
-			ObjectProvider<ManualTime> time) {
-		time.ifAvailable((manual) -> manual.setOverdueCheck(engines::hasOverdueWork));
+	ProcessHubTester processHubTester(InMemoryEngineFactory engines, ProcessHubs hubs, ObjectProvider<ManualTime> time,
+			ObjectProvider<TestWatch> watch) {
+		time.ifAvailable((manual) -> manual.setWorkChecks(engines::hasOverdueWork, engines::hasWorkWithin));
+		watch.ifAvailable((each) -> each.setEngines(engines::all));
 		return new ProcessHubTester(engines, hubs, time.getIfAvailable());
 	}
 

@@ -22,7 +22,6 @@ import org.springframework.util.Assert;
 
 import io.processhub.ProcessInfo;
 import io.processhub.core.ProcessHubs;
-import io.processhub.engine.HubEngine;
 
 /**
  * Lets a test inspect and control the hubs of its application: access process instances,
@@ -133,13 +132,14 @@ public final class ProcessHubTester {
 		if (!this.engines.work().await(left)) {
 			return false;
 		}
-		CompletableFuture<?>[] settling = all().stream()
+		CompletableFuture<?>[] settling = this.engines.all()
+			.stream()
 			.map((engine) -> engine.settle().toCompletableFuture())
 			.toArray(CompletableFuture[]::new);
 		CompletableFuture<Void> settled = CompletableFuture.allOf(settling).exceptionally((failure) -> null);
 		boolean waiting = this.time == null;
 		return this.engines.work().await(Duration.ofNanos(until - System.nanoTime())) && settled.isDone()
-				&& all().stream().allMatch((engine) -> engine.activeProcesses(waiting).isEmpty());
+				&& this.engines.all().stream().allMatch((engine) -> engine.activeProcesses(waiting).isEmpty());
 	}
 
 	private String describe() {
@@ -289,10 +289,6 @@ public final class ProcessHubTester {
 	private static void discard(InMemoryHub hub, InMemoryNode node) {
 		hub.remove(node);
 		node.engine().stop(Duration.ZERO).toCompletableFuture().join();
-	}
-
-	private List<HubEngine> all() {
-		return this.engines.hubs().stream().flatMap((hub) -> hub.nodes().stream()).map(InMemoryNode::engine).toList();
 	}
 
 	private String primary() {

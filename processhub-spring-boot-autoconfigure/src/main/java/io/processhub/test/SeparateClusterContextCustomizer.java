@@ -28,11 +28,27 @@ record SeparateClusterContextCustomizer() implements ContextCustomizer {
 
 	private static final String TEST_PROPERTIES = TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME;
 
+	private static final String OWN_INSTANCE = "processhub.cluster.own-instance";
+
+	/**
+	 * The property that makes the auto-configuration expose the separate member for
+	 * injection, as it exposes the member in production.
+	 */
+	private static final String OWN_INSTANCE_FOR_TEST = "io.processhub.test.own-instance";
+
+	/**
+	 * The property from which the auto-configuration knows that the cluster has no other
+	 * members, unless the test overrides the cluster name.
+	 */
+	private static final String CLUSTER_NAME_FOR_TEST = "io.processhub.test.cluster-name";
+
 	@Override
 	public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration mergedConfig) {
 		MutablePropertySources sources = context.getEnvironment().getPropertySources();
-		MapPropertySource name = new MapPropertySource("processHubTest", Map.of("processhub.cluster.name",
-				"test-" + UUID.randomUUID(), "processhub.cluster.own-instance", "true"));
+		boolean onlyForTest = !context.getEnvironment().getProperty(OWN_INSTANCE, Boolean.class, false);
+		String cluster = "test-" + UUID.randomUUID();
+		MapPropertySource name = new MapPropertySource("processHubTest", Map.of("processhub.cluster.name", cluster,
+				CLUSTER_NAME_FOR_TEST, cluster, OWN_INSTANCE, "true", OWN_INSTANCE_FOR_TEST, onlyForTest));
 		if (sources.contains(TEST_PROPERTIES)) {
 			sources.addAfter(TEST_PROPERTIES, name);
 		}

@@ -70,12 +70,26 @@ final class TaskTracker {
 
 			@Override
 			public Cancellable schedule(Duration delay, Runnable task) {
-				return scheduler.schedule(delay, () -> {
-					begin();
-					run(task);
-				});
+				return scheduler.schedule(delay, tracked(task));
 			}
 
+			@Override
+			public Cancellable scheduleByWallClock(Duration delay, Runnable task) {
+				return scheduler.scheduleByWallClock(delay, tracked(task));
+			}
+
+			@Override
+			public HubScheduler housekeeping() {
+				return track(scheduler.housekeeping());
+			}
+
+		};
+	}
+
+	private Runnable tracked(Runnable task) {
+		return () -> {
+			begin();
+			run(task);
 		};
 	}
 

@@ -6,17 +6,21 @@
 package io.processhub.test;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.engine.HubEngine;
 import io.processhub.work.WorkerFuture;
 
 /**
  * Advances manual time at the speed of the system clock while the test thread is blocked
- * on a reply that cannot arrive unless time passes. Without this, the test would wait
- * forever.
+ * on a reply or a stream that cannot arrive unless time passes. Without this, the test
+ * would wait forever.
  */
 final class TestWatch {
 
@@ -24,11 +28,15 @@ final class TestWatch {
 
 	private static final Duration STEP = Duration.ofMillis(10);
 
+	private static final List<String> REACTIVE_PACKAGES = List.of("reactor.", "kotlinx.coroutines.");
+
 	private final ManualTime time;
 
 	private final TaskTracker work;
 
 	private final long hangTimeoutNanos;
+
+	private volatile Supplier<List<HubEngine>> engines = List::of;
 
 	/**
 	 * The thread that watches the current test.
@@ -44,6 +52,10 @@ final class TestWatch {
 		this.time = time;
 		this.work = work;
 		this.hangTimeoutNanos = hangTimeout.toNanos();
+	}
+
+	void setEngines(Supplier<List<HubEngine>> engines) {
+		this.engines = engines;
 	}
 
 	/**
@@ -66,12 +78,12 @@ final class TestWatch {
 		boolean before = false;
 		while (this.watch == Thread.currentThread()) {
 			pause();
-			boolean waiting = isWaiting(test);
+			boolean waiting = isWaiting(test) || isWaitingForStream(test);
 			if (!waiting || !before) {
 				busyUntil = System.nanoTime() + this.hangTimeoutNanos;
 			}
 			else if (!this.time.isAutoAdvancing()
-					&& (this.work.isStuck(TestWatch::isWaiting) || busyUntil - System.nanoTime() <= 0)) {
+					&& (this.work.isStuck(this::isWaiting) || busyUntil - System.nanoTime() <= 0)) {
 				advanceTime();
 			}
 			before = waiting;
@@ -97,13 +109,38 @@ final class TestWatch {
 	}
 
 	/**
-	 * Return whether a thread is blocked on a reply from a hub.
+	 * Return whether a thread is blocked on a reply from a hub, either on its future or
+	 * on a {@code Mono} or a coroutine.
 	 */
-	private static boolean isWaiting(Thread thread) {
-		return (thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.TIMED_WAITING)
-				&& TaskTracker.topFrame(thread)
-					.filter((frame) -> frame.getClassName().startsWith(WorkerFuture.class.getPackageName()))
-					.isPresent();
+	private boolean isWaiting(Thread thread) {
+		String blocker = blocker(thread);
+		return blocker != null && (blocker.startsWith(WorkerFuture.class.getPackageName())
+				|| (REACTIVE_PACKAGES.stream().anyMatch(blocker::startsWith) && anyEngine(HubEngine::hasPendingCalls)));
+	}
+
+	/**
+	 * Return whether the test may be blocked on a stream that has not been opened yet. A
+	 * subscriber can signal the test in any way, so every wait counts, except those of
+	 * the methods that control the time themselves.
+	 */
+	private boolean isWaitingForStream(Thread test) {
+		String blocker = anyEngine(HubEngine::hasPendingSubscriptions) ? blocker(test) : null;
+		return blocker != null && !blocker.equals(TaskTracker.class.getName())
+				&& !blocker.equals(ProcessHubTester.class.getName());
+	}
+
+	private boolean anyEngine(Predicate<HubEngine> condition) {
+		return this.engines.get().stream().anyMatch(condition);
+	}
+
+	/**
+	 * Return the name of the class in which a thread waits, or {@code null} if the thread
+	 * is not waiting.
+	 */
+	private static @Nullable String blocker(Thread thread) {
+		Thread.State state = thread.getState();
+		return (state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING)
+				? TaskTracker.topFrame(thread).map(StackTraceElement::getClassName).orElse(null) : null;
 	}
 
 }

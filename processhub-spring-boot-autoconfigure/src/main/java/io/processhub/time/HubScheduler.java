@@ -76,6 +76,30 @@ public interface HubScheduler {
 	Cancellable schedule(Duration delay, Runnable task);
 
 	/**
+	 * Schedule a task that waits for a time on the wall clock. Because that clock can be
+	 * adjusted, the task runs after ten minutes at the latest, and must check the clock
+	 * again. A scheduler whose wall clock is never adjusted can wait for the whole delay.
+	 * @param delay the time from now
+	 * @param task the task to run
+	 * @return a handle to cancel the task
+	 */
+	default Cancellable scheduleByWallClock(Duration delay, Runnable task) {
+		Duration limit = Duration.ofMinutes(10);
+		return schedule((delay.compareTo(limit) < 0) ? delay : limit, task);
+	}
+
+	/**
+	 * Return the scheduler for heartbeats and polls, which recur even if the hub has
+	 * nothing to do. A test may skip such idle time. The monotonic clock of the returned
+	 * scheduler then stands still, so code that checks the age of a heartbeat must use
+	 * that clock.
+	 * @return the scheduler, by default this one
+	 */
+	default HubScheduler housekeeping() {
+		return this;
+	}
+
+	/**
 	 * A handle to a scheduled task.
 	 */
 	@FunctionalInterface

@@ -6,10 +6,12 @@
 package io.processhub.aot;
 
 import java.io.Serializable;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -17,13 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.GenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -33,6 +36,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.javapoet.ClassName;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 import io.processhub.annotation.HubProcess;
@@ -66,14 +70,25 @@ class RuntimeHintsTests {
 	}
 
 	private static RuntimeHints process(Class<?> configuration, String... properties) {
-		DefaultGenerationContext generation = new DefaultGenerationContext(
-				new ClassNameGenerator(ClassName.get("io.processhub.aot", "Generated")), new InMemoryGeneratedFiles());
+		GenerationContext generation = generationContext();
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			TestPropertyValues.of(properties).applyTo(context);
 			context.register(configuration);
 			new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
 		}
 		return generation.getRuntimeHints();
+	}
+
+	// Spring Framework 7.1 has renamed the class of the first argument
+	private static GenerationContext generationContext() {
+		Constructor<?> constructor = Stream.of(DefaultGenerationContext.class.getConstructors())
+			.filter((candidate) -> candidate.getParameterCount() == 2)
+			.findFirst()
+			.orElseThrow();
+		Object names = BeanUtils.instantiateClass(
+				ClassUtils.getConstructorIfAvailable(constructor.getParameterTypes()[0], ClassName.class),
+				ClassName.get("io.processhub.aot", "Generated"));
+		return (GenerationContext) BeanUtils.instantiateClass(constructor, names, new InMemoryGeneratedFiles());
 	}
 
 	@Test

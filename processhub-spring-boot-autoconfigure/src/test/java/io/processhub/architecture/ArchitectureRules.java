@@ -64,8 +64,8 @@ final class ArchitectureRules {
 			"engine.move", "engine.reconcile", "engine.heal", "engine.control", "engine.durable", "engine.streams",
 			"core", "health", "metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure",
 			"autoconfigure.bind", "autoconfigure.hazelcast", "autoconfigure.strategy", "autoconfigure.threads",
-			"autoconfigure.yaml", "autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health",
-			"autoconfigure.metrics", "autoconfigure.store", "autoconfigure.web", "test");
+			"autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics",
+			"autoconfigure.store", "autoconfigure.web", "test");
 
 	/**
 	 * The packages that run without Spring Boot, from the root through {@code core}.
@@ -104,7 +104,8 @@ final class ArchitectureRules {
 			"CompletionThreads", "ConfiguredTypes", "HazelcastClusterRuntimeHints", "InstanceSerialization",
 			"JoinGuard", "JoinProgress", "JoinRejectionDetector", "KubernetesApi", "KubernetesJson",
 			"MastershipWatchdog", "MemberPortCheck", "MemberRejoin", "MemberZones", "MergePrecheck", "PromotionGuard",
-			"SharedSchemas", "TlsInbound", "TlsLink", "TlsMember", "TlsNodeContext", "TlsOutbound");
+			"MemberNodeContext", "SharedSchemas", "ShutdownAnnouncer", "ShutdownLogFilter", "TlsInbound", "TlsLink",
+			"TlsMember", "TlsNodeContext", "TlsOutbound");
 
 	private static final Set<String> AMBIENT_CLOCK_CONSTRUCTORS = Set.of(Date.class.getName(), "java.util.Timer",
 			"java.util.GregorianCalendar");

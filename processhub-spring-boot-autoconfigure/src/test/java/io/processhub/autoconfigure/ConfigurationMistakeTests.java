@@ -247,8 +247,8 @@ class ConfigurationMistakeTests {
 				new Mistake("two hubs and no primary one", """
 						processhub:
 						  hubs:
-						    orders: {}
-						    devices: {}
+						    orders:
+						    devices:
 						""", "There are 2 hubs, and none of them is the primary one.",
 						"processhub.hubs.<hub-id>.primary"),
 				new Mistake("a process of a type that does not exist", """
@@ -404,13 +404,6 @@ class ConfigurationMistakeTests {
 						    interface: 203.0.113.7
 						""", "no network interface with the address '203.0.113.7'", "'processhub.cluster.interface'",
 						"Use an address of this machine"),
-				new Mistake("a line that is not YAML", """
-						processhub:
-						  hubs:
-						    orders:
-						    call-timeout: 1s: 2s
-						""", "cannot be parsed at line 4, column 21: mapping values are not allowed here.",
-						"call-timeout: 1s: 2s", "Check the indentation there"),
 				new Mistake("no hubs for who needs one", """
 						processhub:
 						  enabled: false
@@ -421,20 +414,20 @@ class ConfigurationMistakeTests {
 				new Mistake("another hub than the one that is needed", """
 						processhub:
 						  hubs:
-						    devcies: {}
+						    devcies:
 						""",
 						"needs the ProcessHubOperations of hub 'devices', but the application has no hub of this id.",
 						"Did you mean 'devcies'? Use one of 'devcies' in the @Qualifier", NeedsDevices.class),
 				new Mistake("another hub than the one of which a role is needed", """
 						processhub:
 						  hubs:
-						    devcies: {}
+						    devcies:
 						""", "needs the QueryOperations of hub 'devices', but the application has no hub of this id.",
 						"Did you mean 'devcies'?", QueriesDevices.class),
 				new Mistake("another hub than that of a process type", """
 						processhub:
 						  hubs:
-						    order: {}
+						    order:
 						""", "is for hub 'orders', but this application has only [order]", "processhub.hubs.orders",
 						Order.class));
 	}
@@ -460,12 +453,13 @@ class ConfigurationMistakeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "application.yml", "application-default.yaml", "" })
-	void fileThatIsNotInUtf8IsNamed(String name, CapturedOutput output) throws IOException {
-		Path file = this.directory.resolve(name.isEmpty() ? "other.yml" : name);
-		Files.writeString(file, "processhub.node-name: Büro", Charset.forName("windows-1252"));
-		assertThat(run(name.isEmpty() ? file : this.directory, output)).contains(file.getFileName().toString(),
-				"is not in UTF-8", "Save it as UTF-8");
+	@ValueSource(strings = { "shop.name: a: b", "shop.name: Büro" })
+	void yamlErrorIsLeftToSpringBoot(String yml, CapturedOutput output) throws IOException {
+		Path file = Files.writeString(this.directory.resolve("application.yml"), yml, Charset.forName("windows-1252"));
+		SpringApplication application = new SpringApplication(Application.class);
+		assertThatThrownBy(() -> application.run("--spring.config.location=" + file.toUri()))
+			.satisfies((failure) -> assertThat(failure.getSuppressed()).isEmpty());
+		assertThat(output).contains("org.yaml.snakeyaml").doesNotContain("APPLICATION FAILED TO START");
 	}
 
 	private String run(String yml, CapturedOutput output, Class<?>... more) throws IOException {

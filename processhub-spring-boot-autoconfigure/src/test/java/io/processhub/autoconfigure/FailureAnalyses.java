@@ -25,8 +25,12 @@ public final class FailureAnalyses {
 	}
 
 	public static FailureAnalysis of(Throwable failure) {
+		return of(failure, new MockEnvironment());
+	}
+
+	public static FailureAnalysis of(Throwable failure, Environment environment) {
 		ArgumentResolver arguments = ArgumentResolver.of(BeanFactory.class, new DefaultListableBeanFactory())
-			.and(Environment.class, new MockEnvironment());
+			.and(Environment.class, environment);
 		return SpringFactoriesLoader.forDefaultResourceLocation()
 			.load(FailureAnalyzer.class, arguments, (type, name, ex) -> {
 				// Some of Spring Boot's are for libraries that are not there

@@ -203,6 +203,7 @@ class HubHazelcastConfigurationTests {
 				assertThat(context.getBean("processHubHazelcastInstance", HazelcastInstance.class).getConfig())
 					.returns(this.clusterName, Config::getClusterName)
 					.returns(null, Config::getInstanceName);
+				assertThat(context.getBean(Config.class).getProperty("hazelcast.shutdownhook.enabled")).isNull();
 			});
 		then(application).shouldHaveNoInteractions();
 	}

@@ -88,6 +88,13 @@ class StaticArgumentTests {
 	}
 
 	@Test
+	void emptySectionOfAnArgumentHasItsDefaults() {
+		this.poller.withPropertyValues(ARGUMENT + ".retry=")
+			.run((context) -> assertThat(argument(context.getBean(RecordingHubFactory.class))).extracting("retry")
+				.isEqualTo(new Retry(3, Duration.ofSeconds(1))));
+	}
+
+	@Test
 	void processOfAnAnnotationHasTheDefaults() {
 		this.runner.withUserConfiguration(Single.class)
 			.run((context) -> assertThat(argument(context.getBean(RecordingHubFactory.class)))

@@ -34,6 +34,8 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 import io.processhub.MessagingOperations;
@@ -107,10 +109,18 @@ class HubBeanOrderTests {
 		assertThat(this.log.lines).endsWith("processes move", "late user is destroyed", "hub stops");
 	}
 
-	@Test
-	void executorEndsItsTasksBeforeTheHubStops() {
-		run(true, Tasks.class);
+	@ParameterizedTest
+	@ValueSource(classes = { Submitter.class, LateSubmitter.class, IndirectSubmitter.class, AsyncUser.class,
+			ScheduledUser.class })
+	void executorOfAUserEndsItsTasksBeforeTheHubStops(Class<?> user) {
+		run(true, Tasks.class, Jobs.class, user);
 		assertThat(this.log.lines).containsExactly("hub starts", "processes move", "task ends", "hub stops");
+	}
+
+	@Test
+	void unrelatedExecutorEndsInTheOrderOfSpring() {
+		run(true, Tasks.class, LateUser.class);
+		assertThat(this.log.lines).endsWith("late user is destroyed", "hub stops", "task ends");
 	}
 
 	@Test
@@ -341,6 +351,30 @@ class HubBeanOrderTests {
 		@Override
 		public void destroy() {
 			this.log.add("late user is destroyed");
+		}
+
+	}
+
+	record Jobs(ThreadPoolTaskExecutor executor) {
+	}
+
+	record Submitter(ThreadPoolTaskExecutor executor, ProcessHubTemplate hub) {
+	}
+
+	record LateSubmitter(ObjectProvider<ThreadPoolTaskExecutor> executor, ObjectProvider<ProcessHubTemplate> hub) {
+	}
+
+	record IndirectSubmitter(Jobs jobs, ProcessHubTemplate hub) {
+	}
+
+	@Async
+	record AsyncUser(ProcessHubTemplate hub) {
+	}
+
+	record ScheduledUser(ProcessHubTemplate hub) {
+
+		@Scheduled(fixedDelay = 1000)
+		void poll() {
 		}
 
 	}

@@ -11,9 +11,17 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.BeanNameGenerator;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.ConfigurationClassPostProcessor;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.type.AnnotationMetadata;
 
 import io.processhub.annotation.HubProcess;
 import io.processhub.context.samename.Caches;
@@ -39,6 +47,44 @@ class HubProcessBeanNamesTests {
 			assertThat(found.get("devices").types()).containsOnlyKeys("cache");
 			assertThat(context.getBeanNamesForType(Caches.class)).containsExactly("caches");
 		}
+	}
+
+	@Test
+	void registrarsReceiveTheDefaultGenerator() {
+		SpringApplication application = new SpringApplication(Caches.class, WithRegistrar.class);
+		application.setWebApplicationType(WebApplicationType.NONE);
+		try (ConfigurableApplicationContext context = application.run()) {
+			assertThat(context.getBean("generatorOfRegistrar"))
+				.isSameAs(ConfigurationClassPostProcessor.IMPORT_BEAN_NAME_GENERATOR);
+		}
+	}
+
+	@Test
+	void initializerOfTheApplicationCanSetAGenerator() {
+		SpringApplication application = new SpringApplication(Caches.class);
+		application.setWebApplicationType(WebApplicationType.NONE);
+		application.addInitializers((AnnotationConfigApplicationContext context) -> context
+			.setBeanNameGenerator((definition, registry) -> "my." + definition.getBeanClassName()));
+		try (ConfigurableApplicationContext context = application.run()) {
+			assertThat(context.getBeanNamesForAnnotation(HubProcess.class)).hasSize(2)
+				.allMatch((name) -> name.startsWith("my."));
+		}
+	}
+
+	@Import(Registrar.class)
+	static class WithRegistrar {
+
+	}
+
+	static class Registrar implements ImportBeanDefinitionRegistrar {
+
+		@Override
+		public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry,
+				BeanNameGenerator generator) {
+			registry.registerBeanDefinition("generatorOfRegistrar",
+					new RootBeanDefinition(BeanNameGenerator.class, () -> generator));
+		}
+
 	}
 
 }

@@ -15,7 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
@@ -26,6 +31,7 @@ import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
 import io.processhub.engine.move.MoveBatches;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.registry.RegistryChange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -106,6 +112,70 @@ class MoveBatchesTests {
 		assertThat(this.refused).isNotEmpty();
 		this.cluster.advance(Duration.ofSeconds(20));
 		assertThat(this.cluster.<Object>await(this.first.hub.call(this.refused, "get"))).isEqualTo(1L);
+	}
+
+	@Test
+	void processThatIsReassignedToItsNodeDuringItsMoveStartsWithTheStateOfThatAssignment() {
+		startProcesses();
+		this.first.parts().supervisor().ids().forEach((id) -> this.cluster.await(this.first.hub.call(id, "add")));
+		this.cluster.commands = (command) -> {
+			if (command instanceof SlotCommand.Change change && this.refused.isEmpty()
+					&& change.operations().get(0) instanceof SlotOperation.Assign move) {
+				this.refused = move.id();
+				reassign(move.id(), move.handover());
+			}
+		};
+		this.cluster.join("m2");
+		assertThat(this.refused).isNotEmpty();
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(this.cluster.<Object>await(this.first.hub.call(this.refused, "get"))).isEqualTo(1L);
+	}
+
+	@Test
+	void instanceThatHasBeenReplacedIsMergedInsteadOfMoved() {
+		startProcesses();
+		Member second = this.cluster.join("m2");
+		String id = this.first.parts().supervisor().ids().iterator().next();
+		this.cluster.await(this.first.hub.call(id, "add"));
+		this.first.parts().registry().apply(RegistryChange.of(reassign(id, null)));
+		this.first.parts().mover().move(id, second.hub.localNode());
+		this.cluster.advance(Duration.ofSeconds(20));
+		assertThat(this.cluster.<Object>await(this.first.hub.call(id, "get"))).isEqualTo(1L);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void shutdownThatCannotSaveTheStatesInTimeIsLogged(CapturedOutput output) {
+		startProcesses();
+		this.cluster.join("m2");
+		int count = this.first.parts().supervisor().size();
+		this.cluster.heldUp = true;
+		this.first.engine.stop(Duration.ofSeconds(10));
+		this.cluster.advance(Duration.ofSeconds(9));
+		assertThat(output).doesNotContain("was handed over");
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(output).contains("before the state of %d processes was handed over".formatted(count));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void immediateStopIsNotLoggedAsALoss(CapturedOutput output) {
+		startProcesses();
+		this.cluster.join("m2");
+		this.cluster.await(this.first.engine.stop(Duration.ZERO));
+		assertThat(output).doesNotContain("was handed over");
+	}
+
+	/**
+	 * Assign a process anew to the node that runs it, as the other side of a network
+	 * partition does when it moves its own instance to a node that has just rejoined.
+	 */
+	private ProcessRecord reassign(String id, byte @Nullable [] state) {
+		ProcessRecord record = Objects.requireNonNull(this.cluster.directory().get(id));
+		Objects.requireNonNull(this.cluster.slots.get(Slots.of(id)))
+			.execute(new SlotCommand.Change(0,
+					List.of(new SlotOperation.Assign(id, record.epoch(), record.node(), 5, state))));
+		return Objects.requireNonNull(this.cluster.directory().get(id));
 	}
 
 	private void atTheFirstAssignment(SlotCommand command, IntConsumer withItsSlot) {

@@ -101,6 +101,54 @@ class StreamsTests {
 		assertThat(strict.error).isInstanceOf(StreamOverflowException.class);
 	}
 
+	@ParameterizedTest
+	@EnumSource(value = Durability.class, names = { "NONE", "CLUSTER" })
+	void replayIsSentAtThePaceOfTheSubscriberAndMissesNoLiveItem(Durability durability) {
+		start(durability);
+		this.cluster.await(ticker(this.here).tick(10_500));
+		Watcher watcher = Watcher.slow(ticker(this.there).replayed());
+		this.cluster.run();
+		tick(3);
+		assertThat(watcher.items).containsExactly(1L);
+		assertThat(this.there.memory.used()).isPositive();
+		watcher.requestUnbounded();
+		this.cluster.run();
+		assertThat(watcher.items).isEqualTo(range(1, 10_503));
+		assertThat(watcher.error).isNull();
+		assertThat(this.there.memory.used()).isZero();
+	}
+
+	@ParameterizedTest
+	@EnumSource(value = Durability.class, names = { "NONE", "CLUSTER" })
+	void subscriberOverflowsIfItFallsFurtherBehindDuringAReplay(Durability durability) {
+		start(durability);
+		this.cluster.await(ticker(this.here).tick(100));
+		Watcher watcher = Watcher.slow(ticker(this.here).replayed());
+		this.cluster.run();
+		tick(20);
+		watcher.requestUnbounded();
+		this.cluster.run();
+		assertThat(watcher.items).isEqualTo(range(1, 104));
+		assertThat(watcher.error).isInstanceOf(StreamOverflowException.class);
+	}
+
+	@Test
+	void replayIsLimitedByTheMemoryBudgetAndReturnsItsMemory() {
+		this.cluster.memoryLimit = 100_000;
+		start(Durability.NONE);
+		this.cluster.await(ticker(this.here).tick(5000));
+		Watcher cancelling = Watcher.slow(ticker(this.here).replayed());
+		this.cluster.run();
+		assertThat(this.there.memory.used()).isBetween(40_000L, 50_000L);
+		cancelling.cancel();
+		this.cluster.run();
+		assertThat(this.there.memory.used()).isZero();
+		Watcher watcher = Watcher.of(ticker(this.here).replayed());
+		this.cluster.run();
+		assertThat(watcher.items).hasSizeBetween(500, 2000).isEqualTo(range(1, watcher.items.size()));
+		assertThat(watcher.error).isInstanceOf(StreamOverflowException.class);
+	}
+
 	@Test
 	void subscriberFollowsItsProcessUntilThatIsStopped() {
 		start(Durability.CLUSTER);

@@ -39,6 +39,12 @@ interface Ticker {
 	Flux<Long> all();
 
 	/**
+	 * Return all counts from the first, without backpressure.
+	 */
+	@OnOverflow(value = Overflow.ERROR, buffer = 4)
+	Flux<Long> replayed();
+
+	/**
 	 * Return numbers that are made when they are asked for.
 	 */
 	Flow.Publisher<Long> upTo(long last);

@@ -117,6 +117,11 @@ final class TickerProcess implements Ticker, HandoverAware<Long>, ProcessLifecyc
 	}
 
 	@Override
+	public Flux<Long> replayed() {
+		return live().startWith(Flux.fromStream(LongStream.rangeClosed(next(), this.count).boxed()));
+	}
+
+	@Override
 	public Flow.Publisher<Long> upTo(long last) {
 		return FlowAdapters.toFlowPublisher(
 				Flux.fromStream(LongStream.rangeClosed(next(), last).boxed()).doOnNext((each) -> this.seen.made++));

@@ -12,7 +12,10 @@ import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import io.processhub.CallTimeoutException;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.engine.protocol.MessageKind;
@@ -36,6 +39,11 @@ class WaitProbesTests {
 	private String here = "";
 
 	private String there = "";
+
+	/**
+	 * Whether handlers wait through {@code allOf}, which deadlock detection cannot see.
+	 */
+	private boolean hidden;
 
 	@BeforeEach
 	void start() {
@@ -72,6 +80,32 @@ class WaitProbesTests {
 		assertThat(call.handle((answer, failure) -> failure).join()).hasMessageContaining("did not answer in time");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void timeoutNamesADeadlockThatIsHiddenByAllOf(boolean remote) {
+		if (!remote) {
+			this.cluster.leave(this.second);
+		}
+		this.hidden = true;
+		CompletableFuture<Object> call = this.first.hub.call(this.here,
+				String.join(" ", this.here, this.there, this.here), Object.class, Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofSeconds(15));
+		assertThat(call).isDone();
+		assertThat(call.handle((answer, failure) -> failure).join()).isInstanceOf(CallTimeoutException.class)
+			.hasMessageContaining("may be a deadlock: process '" + this.here + "'");
+	}
+
+	@Test
+	void timeoutDoesNotNameADeadlockIfOnlyOutsideCallsAreQueued() {
+		this.hidden = true;
+		CompletableFuture<Object> call = this.first.hub.call(this.here,
+				String.join(" ", this.here, this.there, "nobody"), Object.class, Duration.ofMinutes(1));
+		ask(this.here);
+		this.cluster.advance(Duration.ofSeconds(15));
+		assertThat(call).isDone();
+		assertThat(call.handle((answer, failure) -> failure).join()).hasMessageEndingWith("did not answer in time");
+	}
+
 	/**
 	 * Have a process ask the next one, which is to ask the one after it, and so on.
 	 */
@@ -100,7 +134,9 @@ class WaitProbesTests {
 			if (ids.get(1).equals("nobody")) {
 				return new CompletableFuture<>();
 			}
-			return this.member.hub.call(ids.get(1), String.join(" ", ids.subList(1, ids.size())));
+			CompletableFuture<Object> reply = this.member.hub.call(ids.get(1),
+					String.join(" ", ids.subList(1, ids.size())));
+			return WaitProbesTests.this.hidden ? CompletableFuture.allOf(reply) : reply;
 		}
 
 	}

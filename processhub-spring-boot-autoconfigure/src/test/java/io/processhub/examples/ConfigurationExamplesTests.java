@@ -23,10 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -40,6 +42,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.ProcessHubProperties;
 import io.processhub.autoconfigure.ProcessHubProperties.AcceptProcesses;
+import io.processhub.autoconfigure.bind.ValueBindHandler;
 import io.processhub.cluster.ClusterSettings.Detection;
 import io.processhub.cluster.ClusterSettings.FailureDetection;
 import io.processhub.core.ProcessHubs;
@@ -263,6 +266,11 @@ class ConfigurationExamplesTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableConfigurationProperties(ProcessHubProperties.class)
 	static class Properties {
+
+		@Bean
+		static ConfigurationPropertiesBindHandlerAdvisor advisor() {
+			return ValueBindHandler::new;
+		}
 
 	}
 

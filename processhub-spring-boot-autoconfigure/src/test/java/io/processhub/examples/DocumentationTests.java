@@ -25,13 +25,15 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DocumentationTests {
 
-	private static final Pattern SNIPPET = Pattern.compile("(?s)```(?:java|yaml)\n(.*?)```");
+	private static final Pattern SNIPPET = Pattern.compile("(?s)```(?:java|js|yaml)\n(.*?)```");
 
 	private static final Pattern IGNORED = Pattern
 		.compile("(?m)^\\s*/\\*(?s:.*?)\\*/|^package .*;$|//.*|\\bprivate\\b|\\s");
 
 	private static final List<Path> EXAMPLES = List.of(Path.of("src/test/java/io/processhub/examples"),
-			Path.of("src/test/resources/io/processhub/examples"));
+			Path.of("src/test/resources/io/processhub/examples"),
+			Path.of("../processhub-sample-app/src/main/resources/static/subscribe.js"),
+			Path.of("../processhub-sample-app/src/test/java/io/processhub/sample/PostgresProfileTests.java"));
 
 	@ParameterizedTest
 	@ValueSource(strings = { "../README.md", "durable-messages.md", "getting-started.md", "hooks.md", "many-hubs.md",

@@ -67,8 +67,11 @@ final class HistoryApplication {
 	private static String status(ApplicationContext context) {
 		ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 		HazelcastInstance member = context.getBean(HazelcastInstance.class);
-		return status(member.getCluster().getMembers().size(), hub.nodes().stream().filter(hub::takesProcesses).count(),
-				hub.isPartitioned(), member.getPartitionService().isClusterSafe());
+		// A method reference would be linked to the interface that declares the method,
+		// which the last release does not have
+		long active = hub.nodes().stream().filter((node) -> hub.takesProcesses(node)).count();
+		return status(member.getCluster().getMembers().size(), active, hub.isPartitioned(),
+				member.getPartitionService().isClusterSafe());
 	}
 
 	private static Object handle(ProcessHubOperations hub, String[] request) {

@@ -39,7 +39,7 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 
 /**
- * A node with a process that emits 1,000 numbers a second, and with subscribers.
+ * A node with a process that emits up to 1,000 numbers a second, and with subscribers.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration({ ConfigurationPropertiesAutoConfiguration.class, DataSourceAutoConfiguration.class,
@@ -85,6 +85,8 @@ final class FeedNode {
 
 		private static final Duration INTERVAL = Duration.ofMillis(10);
 
+		private static final int MAX_ITEMS_PER_ROUND = 200;
+
 		private final Sinks.Many<Long> numbers = Sinks.many().multicast().directBestEffort();
 
 		private long emittedUntil;
@@ -100,7 +102,12 @@ final class FeedNode {
 
 		@OnMessage
 		void emit(String tick) {
-			for (long now = System.currentTimeMillis(); this.emittedUntil < now; this.emittedUntil++) {
+			long now = System.currentTimeMillis();
+			// Limit the catch-up. On a machine that cannot keep the rate, each round
+			// would otherwise take longer than the one before, and no round would end in
+			// time
+			this.emittedUntil = Math.max(this.emittedUntil, now - MAX_ITEMS_PER_ROUND);
+			for (; this.emittedUntil < now; this.emittedUntil++) {
 				this.numbers.tryEmitNext(++this.count);
 			}
 		}

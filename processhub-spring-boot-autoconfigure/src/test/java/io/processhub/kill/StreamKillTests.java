@@ -34,7 +34,7 @@ class StreamKillTests {
 	 */
 	private static final int ITEMS = Integer.getInteger("kill.items", 4000);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60).plusMillis(2L * ITEMS);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60).plusMillis(2L * ITEMS);
 
 	@Test
 	void subscribersGoOnInOrderWhenTheNodeOfTheProcessIsKilled() throws IOException {
@@ -42,7 +42,7 @@ class StreamKillTests {
 		try (Nodes nodes = new Nodes(new SharedClasses(FeedNode.class, directory), "jdbc:h2:mem:unused", directory,
 				(node) -> {
 				})) {
-			Awaitility.await().atMost(PATIENCE).until(nodes::areReady);
+			Awaitility.await().atMost(TIMEOUT).until(nodes::areReady);
 			List<NodeJvm> all = IntStream.range(0, Nodes.COUNT).mapToObj(nodes::get).toList();
 			IntStream.range(0, 99).forEach((number) -> all.get(number % all.size()).ask("subscribe 0").join());
 			awaitItems(all, 1);
@@ -68,11 +68,10 @@ class StreamKillTests {
 	 */
 	private static void awaitItems(List<NodeJvm> nodes, long count) {
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.pollInterval(Duration.ofMillis(500))
-			.until(() -> nodes.stream()
-				.flatMap((node) -> seen(node).stream().limit(33))
-				.allMatch((seen) -> seen.got() >= count));
+			.untilAsserted(() -> assertThat(nodes.stream().flatMap((node) -> seen(node).stream().limit(33)))
+				.allMatch((seen) -> seen.got() >= count, "has received " + count));
 	}
 
 	private static void report(String when, List<NodeJvm> nodes) {

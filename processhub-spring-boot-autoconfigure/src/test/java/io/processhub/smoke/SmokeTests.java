@@ -78,7 +78,8 @@ class SmokeTests {
 				"-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath(libraries), SmokeApplication.class.getName(),
 				"--processhub.cluster.port=" + FreePorts.next(), "--processhub.cluster.discovery=none",
 				"--processhub.dashboard.enabled=true", "--server.port=0",
-				"--management.endpoints.web.exposure.include=health,processhub", "--logging.level.root=warn",
+				"--management.endpoints.web.exposure.include=health,processhub",
+				"--management.endpoint.processhub.access=read-only", "--logging.level.root=warn",
 				"--logging.level.com.hazelcast=error")
 			.redirectErrorStream(true)
 			.redirectOutput(output.toFile())

@@ -9,6 +9,8 @@ import java.time.Duration;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.test.ManualTime;
 import io.processhub.time.HubScheduler;
@@ -25,6 +27,8 @@ class PauseDetectorTests {
 	private Duration ahead = Duration.ZERO;
 
 	private int stalls;
+
+	private int readsUntilPause;
 
 	private final PauseDetector pulse = new PauseDetector(new Clocks(), () -> this.stalls++);
 
@@ -47,6 +51,14 @@ class PauseDetectorTests {
 		assertThat(this.stalls).isOne();
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3 })
+	void pauseDuringAHeartbeatIsDetected(int reads) {
+		this.readsUntilPause = reads;
+		this.time.advance(Duration.ofSeconds(3));
+		assertThat(this.stalls).isOne();
+	}
+
 	@Test
 	void wallClockThatIsCorrectedIsNoPause() {
 		for (int i = 0; i < 20; i++) {
@@ -66,7 +78,11 @@ class PauseDetectorTests {
 
 		@Override
 		public long nanoTime() {
-			return PauseDetectorTests.this.time.nanoTime();
+			long now = PauseDetectorTests.this.time.nanoTime();
+			if (--PauseDetectorTests.this.readsUntilPause == 0) {
+				PauseDetectorTests.this.time.skip(Duration.ofSeconds(2));
+			}
+			return now;
 		}
 
 		@Override

@@ -8,9 +8,14 @@ package io.processhub.test;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
@@ -34,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ProcessHubTest
 @ContextConfiguration(classes = SliceApplication.class)
-@Import({ StandingTimeTests.Diary.class, StandingTimeTests.Asking.class })
+@Import({ StandingTimeTests.Diary.class, StandingTimeTests.Asking.class, StandingTimeTests.MeterProcess.class })
 @TestPropertySource(properties = "processhub.store.type=jdbc")
 class StandingTimeTests {
 
@@ -61,6 +66,36 @@ class StandingTimeTests {
 			this.hub.send("d", "crash");
 			assertThat(this.hub.<Integer>call("a", "d").thenApply((size) -> size + 1).join()).isOne();
 		}
+	}
+
+	@Test
+	void subscriptionIsOpenedAfterACrash() throws Exception {
+		CompletableFuture<Integer> first = new CompletableFuture<>();
+		crashedMeter().readings().subscribe(first::complete, first::completeExceptionally);
+		assertThat(first.get(10, TimeUnit.SECONDS)).isEqualTo(7);
+	}
+
+	@Test
+	void monoCompletesAfterACrash() {
+		assertThat(crashedMeter().reading().block(Duration.ofSeconds(10))).isEqualTo(7);
+	}
+
+	@Test
+	void timeStandsStillWhileAStreamIsOpen() {
+		Meter meter = this.hub.client(Meter.class, "meter-1");
+		Disposable subscription = meter.readings().subscribe();
+		this.time.advance(Duration.ofSeconds(1));
+		long before = this.time.nanoTime();
+		assertThat(Mono.never().take(Duration.ofMillis(100)).block()).isNull();
+		assertThat(this.time.nanoTime()).isEqualTo(before);
+		subscription.dispose();
+	}
+
+	private Meter crashedMeter() {
+		this.hub.client(Meter.class, "meter-1").reading().block();
+		this.hub.send("meter-1", "crash");
+		this.tester.awaitQuiet();
+		return this.hub.client(Meter.class, "meter-1");
 	}
 
 	@Test
@@ -110,6 +145,34 @@ class StandingTimeTests {
 		@Override
 		public void restoreState(List<String> state) {
 			this.lines = state;
+		}
+
+	}
+
+	interface Meter {
+
+		Mono<Integer> reading();
+
+		Flux<Integer> readings();
+
+	}
+
+	@HubProcess(value = "meter", onDemand = "meter-*")
+	static class MeterProcess implements Meter {
+
+		@OnMessage
+		void crash(String message) {
+			throw new IllegalStateException("Told to crash");
+		}
+
+		@Override
+		public Mono<Integer> reading() {
+			return Mono.just(7);
+		}
+
+		@Override
+		public Flux<Integer> readings() {
+			return Flux.just(7).concatWith(Flux.never());
 		}
 
 	}

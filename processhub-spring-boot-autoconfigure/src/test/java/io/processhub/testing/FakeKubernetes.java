@@ -123,9 +123,10 @@ public final class FakeKubernetes implements AutoCloseable {
 		return switch (kind) {
 			case "endpointslices" -> (uri.contains("=") && !uri.endsWith("=" + this.service)) ? "{\"items\":[]}"
 					: """
-							{"items":[{"metadata":{"name":"%s-1"},"ports":[{"name":"http","port":8080}],"endpoints":%s}]}"""
-						.formatted(this.service, this.pods.isEmpty() ? "null"
-								: "[" + each("{\"addresses\":[\"%s\"],\"conditions\":{\"ready\":false}}") + "]");
+							{"items":[{"metadata":{"name":"%1$s-1","labels":{"kubernetes.io/service-name":"%1$s"}},
+							 "ports":[{"name":"http","port":8080}],"endpoints":%2$s}]}""".formatted(this.service,
+							this.pods.isEmpty() ? "null"
+									: "[" + each("{\"addresses\":[\"%s\"],\"conditions\":{\"ready\":false}}") + "]");
 			case "endpoints" -> uri.endsWith("/" + this.service) ? this.pods.isEmpty() ? "{}" : """
 					{"subsets":[{"ports":[{"name":"http","port":8080}],"notReadyAddresses":[%s]}]}"""
 				.formatted(each("{\"ip\":\"%s\"}")) : "";

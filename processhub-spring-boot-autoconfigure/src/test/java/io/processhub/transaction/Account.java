@@ -84,4 +84,10 @@ interface Account {
 
 	}
 
+	record BookWithMono(String entry) {
+	}
+
+	record BookWithFlux(String entry) {
+	}
+
 }

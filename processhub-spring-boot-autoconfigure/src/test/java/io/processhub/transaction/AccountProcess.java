@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -73,6 +76,21 @@ abstract class AccountProcess implements Account {
 			this.entries.add(message.entry());
 			this.count++;
 		});
+	}
+
+	@OnMessage
+	@Transactional
+	Mono<Integer> on(BookWithMono message) {
+		return Mono.fromCallable(() -> {
+			add(message.entry());
+			return this.count;
+		});
+	}
+
+	@OnMessage
+	@Transactional
+	Flux<Integer> on(BookWithFlux message) {
+		return on(new BookWithMono(message.entry())).flux();
 	}
 
 	@OnMessage

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -615,6 +616,45 @@ class TransactionalHandlerTests {
 				}
 			});
 			return committed;
+		}
+
+		@ParameterizedTest
+		@CsvSource({ "Mono, true", "Mono, false", "Flux, true", "Flux, false" })
+		void reactiveHandlerRunsInItsTransactionAndIsRedeliveredAfterAnError(String type, boolean checked)
+				throws Objection {
+			open("method");
+			AtomicInteger attempts = new AtomicInteger();
+			this.script.on("second", (handler) -> {
+				handler.write("second");
+				handler.send("second");
+				if (attempts.incrementAndGet() == 1) {
+					if (checked) {
+						throw new Objection("Declined");
+					}
+					throw new IllegalStateException("Declined");
+				}
+			});
+			Object message = type.equals("Mono") ? new Account.BookWithMono("second")
+					: new Account.BookWithFlux("second");
+			this.bank.hub().send(this.id, message, SendOptions.durable()).join();
+			this.bank.awaitMessages(this.id);
+			assertThat(attempts).hasValue(2);
+			this.bank.assertWritten(this.id, "first", "second");
+			assertThat(this.bank.received(this.id)).containsExactly("second");
+		}
+
+		@Test
+		void callerOfAReactiveHandlerGetsItsValueOrItsError() throws Objection {
+			open("method");
+			this.script.on("second", (handler) -> handler.write("second"));
+			this.script.on("third", (handler) -> {
+				handler.write("third");
+				throw new Objection("Declined");
+			});
+			assertThat(call(new Account.BookWithMono("second")).join()).isEqualTo(2);
+			assertThatException().isThrownBy(call(new Account.BookWithMono("third"))::join)
+				.withMessageContaining("Objection: Declined");
+			this.bank.assertWritten(this.id, "first", "second");
 		}
 
 		/**

@@ -33,6 +33,8 @@ final class Container {
 
 	private final String files;
 
+	private final String api;
+
 	private volatile @Nullable Process process;
 
 	Container(Host host, JsonNode pod, PodNetwork.Link link, Family primary, List<String> command) {
@@ -40,6 +42,7 @@ final class Container {
 		this.pod = pod;
 		this.link = link;
 		this.command = command;
+		this.api = primary.api();
 		this.files = link.name() + "-" + name();
 		String namespace = pod.at("/metadata/namespace").asString();
 		String names = pod.at("/spec/subdomain")
@@ -97,6 +100,8 @@ final class Container {
 		builder.command().addAll(command);
 		builder.environment().keySet().retainAll(Set.of("PATH"));
 		builder.environment().put("HOSTNAME", name());
+		builder.environment().put("KUBERNETES_SERVICE_HOST", this.api);
+		builder.environment().put("KUBERNETES_SERVICE_PORT", "443");
 		for (JsonNode variable : this.pod.at("/spec/containers/0/env")) {
 			builder.environment()
 				.put(variable.path("name").asString(),

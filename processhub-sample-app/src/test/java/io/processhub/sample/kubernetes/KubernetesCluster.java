@@ -87,10 +87,10 @@ public final class KubernetesCluster
 		this.parts = new Parts(host, network, control, new Kubelet(host, control.admin(), network));
 		api().send("POST", "/api/v1/namespaces", Map.of("metadata", Map.of("name", NAMESPACE)));
 		for (String zone : List.of("a", "b", "c")) {
-			api().send("POST", "/api/v1/nodes",
-					Map.of("metadata",
-							Map.of("name", "machine-" + zone, "labels", Map.of("topology.kubernetes.io/zone", zone)),
-							"status", Map.of("capacity", Map.of("pods", "110"))));
+			api().send("POST", "/api/v1/nodes", Map.of("metadata",
+					Map.of("name", "machine-" + zone, "labels",
+							Map.of("topology.kubernetes.io/zone", zone, "kubernetes.io/hostname", "machine-" + zone)),
+					"status", Map.of("capacity", Map.of("pods", "110"))));
 		}
 		await().until(() -> api().status(CORE + "/serviceaccounts/default") == 200);
 	}

@@ -20,12 +20,12 @@ final class EndpointPath {
 	}
 
 	/**
-	 * Return whether a request path is below the endpoint's path, regardless of the
-	 * application's context path.
+	 * Return whether a request path is below the endpoint's path.
+	 * @param path the path without the context path and the servlet path
 	 */
 	boolean isAncestorOf(String path) {
 		String own = this.endpoints.getPath(EndpointId.of("processhub"));
-		return own != null && path.contains(own + "/");
+		return own != null && path.startsWith(own + "/");
 	}
 
 }

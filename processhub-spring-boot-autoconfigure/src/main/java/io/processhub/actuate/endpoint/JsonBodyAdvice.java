@@ -18,6 +18,7 @@ import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
@@ -39,7 +40,9 @@ public final class JsonBodyAdvice extends RequestBodyAdviceAdapter {
 	public boolean supports(MethodParameter parameter, Type targetType,
 			Class<? extends HttpMessageConverter<?>> converterType) {
 		return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes attributes
-				&& this.path.isAncestorOf(attributes.getRequest().getRequestURI());
+				&& attributes.getRequest()
+					.getAttribute(HandlerMapping.PATH_WITHIN_HANDLER_MAPPING_ATTRIBUTE) instanceof String lookupPath
+				&& this.path.isAncestorOf(lookupPath);
 	}
 
 	@Override

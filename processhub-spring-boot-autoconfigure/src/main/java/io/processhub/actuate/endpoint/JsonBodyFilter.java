@@ -37,7 +37,8 @@ public final class JsonBodyFilter implements WebFilter {
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		ServerHttpRequest request = exchange.getRequest();
-		if (!request.getMethod().equals(HttpMethod.POST) || !this.path.isAncestorOf(request.getPath().value())) {
+		if (!request.getMethod().equals(HttpMethod.POST)
+				|| !this.path.isAncestorOf(request.getPath().pathWithinApplication().value())) {
 			return chain.filter(exchange);
 		}
 		return chain.filter(exchange.mutate().request(new JsonRequest(request)).build());

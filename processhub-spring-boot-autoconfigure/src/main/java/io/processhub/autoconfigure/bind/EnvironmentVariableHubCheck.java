@@ -11,7 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -24,9 +29,13 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /**
  * Rejects a hub that is defined by accident through environment variables. A variable
  * name cannot express a hub id with hyphens, underscores or upper-case letters, so a
- * variable that is meant for such a hub would silently define another hub.
+ * variable that is meant for such a hub would silently define another hub. Any other hub
+ * that only variables define, beside hubs that are configured elsewhere, may be
+ * deliberate and causes a warning.
  */
 public final class EnvironmentVariableHubCheck {
+
+	private static final Log logger = LogFactory.getLog(EnvironmentVariableHubCheck.class);
 
 	private static final ConfigurationPropertyName HUBS = ConfigurationPropertyName.of("processhub.hubs");
 
@@ -43,7 +52,7 @@ public final class EnvironmentVariableHubCheck {
 	}
 
 	public static void check(Environment environment, Collection<String> hubs) {
-		Map<String, List<String>> variables = variables(environment);
+		Map<String, List<String>> variables = variables(environment, new TreeSet<>());
 		for (String hub : hubs) {
 			if (variables.containsKey(hub) || !UNADDRESSABLE_ID.matcher(hub).matches()) {
 				continue;
@@ -53,6 +62,26 @@ public final class EnvironmentVariableHubCheck {
 				.findFirst()
 				.ifPresent((variable) -> reject(variable, other, hub)));
 		}
+		describeAdditionalHubs(environment).forEach(logger::warn);
+	}
+
+	/**
+	 * Describe each hub that environment variables add to the hubs of the other property
+	 * sources. A hub whose {@code primary} property is set counts as deliberate.
+	 */
+	public static List<String> describeAdditionalHubs(Environment environment) {
+		Set<String> others = new TreeSet<>();
+		List<String> descriptions = new ArrayList<>();
+		variables(environment, others).forEach((hub, names) -> {
+			String primary = PREFIX + hub + "_PRIMARY";
+			if (!others.isEmpty() && !names.isEmpty() && names.stream().noneMatch(primary::equalsIgnoreCase)) {
+				descriptions.add(("The environment variable '%s' defines an additional hub '%s' beside %s. Unless "
+						+ "another hub is marked as primary, a hub 'default' gets the process types that name no hub. "
+						+ "Correct the hub id in the variable, or set '%s' if you want the additional hub.")
+					.formatted(names.get(0), hub, Suggestions.list(others), primary.toUpperCase(Locale.ROOT)));
+			}
+		});
+		return descriptions;
 	}
 
 	private static void reject(String variable, String other, String hub) {
@@ -70,10 +99,10 @@ public final class EnvironmentVariableHubCheck {
 	 * Return the names of the environment variables that configure each hub, keyed by hub
 	 * id. Only hubs that are configured exclusively through environment variables are
 	 * included.
+	 * @param mentionedElsewhere receives the ids of the other hubs
 	 */
-	private static Map<String, List<String>> variables(Environment environment) {
+	private static Map<String, List<String>> variables(Environment environment, Set<String> mentionedElsewhere) {
 		Map<String, List<String>> variables = new LinkedHashMap<>();
-		List<String> mentionedElsewhere = new ArrayList<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
 			if (source instanceof IterableConfigurationPropertySource iterable) {
 				Object underlying = source.getUnderlyingSource();

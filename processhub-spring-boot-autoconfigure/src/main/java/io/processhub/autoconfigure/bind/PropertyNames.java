@@ -8,7 +8,6 @@ package io.processhub.autoconfigure.bind;
 import java.beans.PropertyDescriptor;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,6 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.bind.BindConstructorProvider;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -78,13 +79,13 @@ public record PropertyNames(ConfigurationPropertyName parent, Set<String> valid,
 			.orElse(null);
 	}
 
-	private static Map<String, ResolvableType> names(ResolvableType type) {
+	static Map<String, ResolvableType> names(ResolvableType type) {
 		Map<String, ResolvableType> names = new LinkedHashMap<>();
 		Class<?> current = type.toClass();
 		if (current.getName().startsWith("java.") || current.isPrimitive() || current.isEnum() || current.isArray()) {
 			return names;
 		}
-		Constructor<?> constructor = constructor(current);
+		Constructor<?> constructor = BindConstructorProvider.DEFAULT.getBindConstructor(Bindable.of(current), false);
 		if (constructor != null) {
 			Parameter[] parameters = constructor.getParameters();
 			for (int i = 0; i < parameters.length; i++) {
@@ -99,20 +100,14 @@ public record PropertyNames(ConfigurationPropertyName parent, Set<String> valid,
 				names.put(DataObjectPropertyName.toDashedForm(property.getName()),
 						ResolvableType.forMethodParameter(property.getWriteMethod(), 0));
 			}
+			else if (property.getReadMethod() != null
+					&& !BeanUtils.isSimpleProperty(property.getReadMethod().getReturnType())) {
+				// The binder populates a nested object or a collection through its getter
+				names.put(DataObjectPropertyName.toDashedForm(property.getName()),
+						ResolvableType.forMethodReturnType(property.getReadMethod()));
+			}
 		}
 		return names;
-	}
-
-	private static @Nullable Constructor<?> constructor(Class<?> type) {
-		Constructor<?>[] constructors = type.getDeclaredConstructors();
-		if (type.isRecord()) {
-			int components = type.getRecordComponents().length;
-			return Arrays.stream(constructors)
-				.filter((each) -> each.getParameterCount() == components)
-				.findFirst()
-				.orElse(null);
-		}
-		return (constructors.length == 1 && constructors[0].getParameterCount() > 0) ? constructors[0] : null;
 	}
 
 }

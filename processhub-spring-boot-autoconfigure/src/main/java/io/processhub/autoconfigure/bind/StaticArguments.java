@@ -42,6 +42,8 @@ public final class StaticArguments {
 
 	private final TypedBinder typedBinder;
 
+	private final Environment environment;
+
 	private final ConfigurationPropertyName name;
 
 	private final @Nullable IterableConfigurationPropertySource source;
@@ -50,6 +52,7 @@ public final class StaticArguments {
 
 	public StaticArguments(TypedBinder typedBinder, Environment environment, String hub) {
 		this.typedBinder = typedBinder;
+		this.environment = environment;
 		this.name = TypedBinder.name(environment, hub).append("processes");
 		this.source = source(environment, this.name.append("[0]"));
 		this.binder = new Binder((this.source != null) ? List.of(this.source) : List.of(),
@@ -81,8 +84,11 @@ public final class StaticArguments {
 		if (type == Object.class) {
 			return asWritten(argument);
 		}
-		return this.binder.bind(argument, Bindable.of(type), this.typedBinder.handler(type, BindHandler.DEFAULT))
+		Object bound = this.binder
+			.bind(argument, Bindable.of(type), this.typedBinder.handler(type, BindHandler.DEFAULT))
 			.orElse(null);
+		UnknownPropertyWarnings.warn(this.environment, argument, type);
+		return bound;
 	}
 
 	/**

@@ -73,8 +73,8 @@ public final class TypedBinder {
 	 * unknown properties.
 	 */
 	public BindHandler handler(Class<?> type, BindHandler parent) {
-		BindHandler handler = new NoUnboundElementsBindHandler(new ValueBindHandler(parent),
-				new UnboundElementsSourceFilter());
+		BindHandler handler = new ValueBindHandler(
+				new NoUnboundElementsBindHandler(parent, new UnboundElementsSourceFilter()));
 		List<Validator> validators = validators(type);
 		return validators.isEmpty() ? handler
 				: new ValidationBindHandler(handler, validators.toArray(Validator[]::new));

@@ -16,11 +16,13 @@ import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.ConverterNotFoundException;
+import org.springframework.util.ObjectUtils;
 
 /**
  * Bind handler that reports mistakes which Spring Boot accepts or does not explain:
@@ -30,6 +32,8 @@ import org.springframework.core.convert.ConverterNotFoundException;
  * <li>a scalar value where nested properties are expected</li>
  * <li>a Kubernetes service link variable whose name collides with a property</li>
  * </ul>
+ * It also binds an empty section to its defaults, which Spring Boot does only from 4.1
+ * on.
  */
 public final class ValueBindHandler extends AbstractBindHandler {
 
@@ -68,6 +72,10 @@ public final class ValueBindHandler extends AbstractBindHandler {
 				for (ConfigurationPropertySource source : context.getSources()) {
 					ConfigurationProperty property = source.getConfigurationProperty(name);
 					if (property != null) {
+						if (isEmptySection(property, target, ex)) {
+							return super.onSuccess(name, target, context,
+									new Binder().bindOrCreate(name, target, null));
+						}
 						explain(property, target, ex);
 						break;
 					}
@@ -75,6 +83,12 @@ public final class ValueBindHandler extends AbstractBindHandler {
 			}
 			throw ex;
 		}
+	}
+
+	private static boolean isEmptySection(ConfigurationProperty property, Bindable<?> target,
+			ConversionException failure) {
+		return failure instanceof ConverterNotFoundException && ObjectUtils.isEmpty(property.getValue())
+				&& !PropertyNames.of(target.getType()).isEmpty();
 	}
 
 	private static void explain(ConfigurationProperty property, Bindable<?> target, ConversionException failure) {

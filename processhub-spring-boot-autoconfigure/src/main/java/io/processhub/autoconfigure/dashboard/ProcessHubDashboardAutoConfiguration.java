@@ -34,6 +34,7 @@ import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.core.ProcessHubs;
 import io.processhub.dashboard.DashboardFeed;
 import io.processhub.dashboard.DashboardHandlerMapping;
+import io.processhub.dashboard.DashboardPath;
 import io.processhub.dashboard.DashboardServlet;
 
 /**
@@ -57,13 +58,14 @@ public final class ProcessHubDashboardAutoConfiguration {
 		return new DashboardFeed(hubs);
 	}
 
-	private static String path(ProcessHubProperties properties) {
+	@Bean
+	DashboardPath processHubDashboardPath(ProcessHubProperties properties) {
 		String path = properties.dashboard().path();
 		if (!PATH.matcher(path).matches()) {
 			throw new InvalidHubPropertyException("processhub.dashboard.path", path,
 					"Use a path such as /processhub or /admin/hubs, without a slash at its end.");
 		}
-		return path;
+		return new DashboardPath(path);
 	}
 
 	private static boolean isEndpointPath(String path, Environment environment) {
@@ -80,8 +82,8 @@ public final class ProcessHubDashboardAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(name = "processHubDashboard")
 		ServletRegistrationBean<DashboardServlet> processHubDashboard(ProcessHubs hubs, DashboardFeed feed,
-				ProcessHubProperties properties, Environment environment) {
-			String path = path(properties);
+				DashboardPath dashboardPath, ProcessHubProperties properties, Environment environment) {
+			String path = dashboardPath.value();
 			boolean readOnly = properties.dashboard().readOnly();
 			boolean showStates = properties.showStates();
 			ServletRegistrationBean<DashboardServlet> servlet = isEndpointPath(path, environment)
@@ -103,8 +105,8 @@ public final class ProcessHubDashboardAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(name = "processHubDashboard")
 		DashboardHandlerMapping processHubDashboard(ApplicationContext context, DashboardFeed feed,
-				ProcessHubProperties properties) {
-			String path = path(properties);
+				DashboardPath dashboardPath, ProcessHubProperties properties) {
+			String path = dashboardPath.value();
 			return new DashboardHandlerMapping(context, feed, properties.dashboard().readOnly(),
 					properties.showStates(), path, isEndpointPath(path, context.getEnvironment()));
 		}

@@ -15,7 +15,9 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 import io.processhub.actuate.endpoint.HubCatalog;
@@ -66,6 +68,13 @@ public final class ProcessHubEndpointAutoConfiguration {
 			ProcessHubProperties properties) {
 		return new ProcessHubEndpointWebExtension(endpoint, hubs, catalog,
 				new Sanitizer(sanitizingFunctions.orderedStream().toList()), properties.showStates());
+	}
+
+	@Bean
+	@ConditionalOnWebApplication
+	@ConditionalOnAvailableEndpoint(endpoint = ProcessHubEndpoint.class, exposure = EndpointExposure.WEB)
+	UnsecuredEndpointWarning processHubUnsecuredEndpointWarning(ApplicationContext context) {
+		return new UnsecuredEndpointWarning(context);
 	}
 
 }

@@ -14,34 +14,42 @@ import org.springframework.boot.logging.LoggerConfiguration.LevelConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
 
 /**
- * Limits the logging of an auto-configured Hazelcast member to warnings and errors,
- * because the hubs log the cluster membership themselves. A log level that the
- * application has configured is left unchanged.
+ * Decides whether the logging of an auto-configured Hazelcast member is limited to
+ * warnings and errors, because the hubs log the cluster membership themselves.
  */
 public final class HazelcastLog {
 
-	private static final String HAZELCAST = "com.hazelcast";
-
 	/**
-	 * The name of the Hazelcast logger that warns that the module system denies access to
-	 * some JDK packages. Its warnings are suppressed, because Hazelcast works without
-	 * that access.
+	 * The class that warns, when it is initialized, that the module system denies access
+	 * to some JDK packages. Hazelcast works without that access.
 	 */
-	private static final String FACTORY = HAZELCAST + ".instance.impl.HazelcastInstanceFactory";
+	private static final String FACTORY = "com.hazelcast.instance.impl.HazelcastInstanceFactory";
 
 	private HazelcastLog() {
 	}
 
 	/**
-	 * Raise Hazelcast's log levels, unless the application has set a level for Hazelcast
-	 * or changed the root level from INFO.
+	 * Return whether the application has neither set a level for Hazelcast nor changed
+	 * the root level from INFO.
 	 */
-	public static void reduceLogging(LoggingSystem system) {
+	public static boolean hasDefaultLevel(LoggingSystem system) {
 		LevelConfiguration root = level(system, LoggingSystem.ROOT_LOGGER_NAME, ConfigurationScope.INHERITED);
-		if (root != null && !root.isCustom() && root.getLevel() == LogLevel.INFO
-				&& !isLevelConfigured(system, FACTORY)) {
-			system.setLogLevel(HAZELCAST, LogLevel.WARN);
-			system.setLogLevel(FACTORY, LogLevel.ERROR);
+		return root != null && !root.isCustom() && root.getLevel() == LogLevel.INFO
+				&& !isLevelConfigured(system, FACTORY);
+	}
+
+	/**
+	 * Run the code that initializes Hazelcast without the warning about the module
+	 * system. Call this method only if Hazelcast {@link #hasDefaultLevel has the default
+	 * level}.
+	 */
+	public static void withoutModuleWarning(LoggingSystem system, Runnable initialization) {
+		system.setLogLevel(FACTORY, LogLevel.ERROR);
+		try {
+			initialization.run();
+		}
+		finally {
+			system.setLogLevel(FACTORY, null);
 		}
 	}
 

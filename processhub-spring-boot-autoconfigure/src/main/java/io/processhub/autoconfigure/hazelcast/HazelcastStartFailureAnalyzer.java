@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.env.Environment;
 
 /**
  * Points the user to the log when a Hazelcast member could not join the cluster, because
@@ -21,11 +22,17 @@ class HazelcastStartFailureAnalyzer extends AbstractFailureAnalyzer<IllegalState
 
 	private static final String INSTANCE = "com.hazelcast.instance.impl.HazelcastInstanceImpl";
 
+	private final Environment environment;
+
+	HazelcastStartFailureAnalyzer(Environment environment) {
+		this.environment = environment;
+	}
+
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, IllegalStateException cause) {
 		StackTraceElement[] trace = cause.getStackTrace();
-		if (trace.length == 0 || !trace[0].getClassName().equals(INSTANCE)
-				|| !trace[0].getMethodName().equals("<init>")) {
+		if (trace.length == 0 || !trace[0].getClassName().equals(INSTANCE) || !trace[0].getMethodName().equals("<init>")
+				|| !this.environment.getProperty("processhub.enabled", Boolean.class, true)) {
 			return null;
 		}
 		return new FailureAnalysis(

@@ -128,6 +128,12 @@ public final class ProcessStoreAutoConfiguration {
 			return new TransactionEventForwarder(store, hubs);
 		}
 
+		@Bean
+		static ReactiveHandlerInterceptor processHubReactiveHandlerInterceptor(
+				ObjectProvider<ManagedProcessHubs> hubs) {
+			return new ReactiveHandlerInterceptor(hubs);
+		}
+
 	}
 
 }

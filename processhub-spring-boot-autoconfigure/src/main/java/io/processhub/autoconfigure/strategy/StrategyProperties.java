@@ -17,6 +17,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.env.Environment;
 
 import io.processhub.autoconfigure.bind.TypedBinder;
+import io.processhub.autoconfigure.bind.UnknownPropertyWarnings;
 
 /**
  * Binds the options of a custom strategy, which are configured under
@@ -26,6 +27,8 @@ final class StrategyProperties {
 
 	private final TypedBinder typedBinder;
 
+	private final Environment environment;
+
 	private final Binder binder;
 
 	private final String prefix;
@@ -34,6 +37,7 @@ final class StrategyProperties {
 
 	StrategyProperties(ListableBeanFactory beanFactory, Environment environment, String hub, String kind) {
 		this.typedBinder = new TypedBinder(beanFactory);
+		this.environment = environment;
 		this.binder = Binder.get(environment);
 		this.prefix = "processhub.hubs." + hub + "." + kind + ".properties";
 		this.name = TypedBinder.name(environment, hub).append(kind).append("properties");
@@ -57,7 +61,9 @@ final class StrategyProperties {
 
 	<P> P bind(Class<P> type) {
 		BindHandler handler = this.typedBinder.handler(type, new IgnoreTopLevelConverterNotFoundBindHandler());
-		return this.binder.bindOrCreate(this.name, Bindable.of(type), handler);
+		P bound = this.binder.bindOrCreate(this.name, Bindable.of(type), handler);
+		UnknownPropertyWarnings.warn(this.environment, this.name, type);
+		return bound;
 	}
 
 }

@@ -130,7 +130,7 @@ public final class IdlePassivator {
 	}
 
 	private void scheduleCheck() {
-		this.context.later(this.interval, () -> {
+		this.context.pollLater(this.interval, () -> {
 			if (this.readiness.isRunning()) {
 				passivate().whenComplete((done, failure) -> scheduleCheck());
 			}

@@ -58,7 +58,7 @@ public final class ReminderActivator {
 	}
 
 	private void schedulePoll(Duration delay) {
-		this.context.later(delay, () -> {
+		this.context.pollLater(delay, () -> {
 			if (this.readiness.isRunning()) {
 				activateDue().whenComplete(
 						(more, failure) -> schedulePoll(Boolean.TRUE.equals(more) ? Duration.ZERO : INTERVAL));

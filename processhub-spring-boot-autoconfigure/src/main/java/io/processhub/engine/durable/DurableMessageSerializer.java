@@ -143,6 +143,7 @@ final class DurableMessageSerializer {
 		Method method = call.methodOf(through);
 		Assert.isTrue(method != null, () -> "There is no method " + call);
 		return Stream.of(method.getGenericParameterTypes())
+			.limit(call.parameterTypes().length)
 			.map((type) -> GenericTypeResolver.resolveType(type, through))
 			.toList();
 	}

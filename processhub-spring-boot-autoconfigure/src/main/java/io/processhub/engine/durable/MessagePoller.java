@@ -74,7 +74,7 @@ public final class MessagePoller {
 	 */
 	void start() {
 		long untilNextTurn = TURN_MILLIS - Math.floorMod(this.context.scheduler().currentTimeMillis(), TURN_MILLIS);
-		this.context.later(Duration.ofMillis(untilNextTurn), () -> {
+		this.context.pollLater(Duration.ofMillis(untilNextTurn), () -> {
 			if (this.readiness.isRunning()) {
 				start();
 				if (hasTurn()) {

@@ -234,7 +234,7 @@ public final class Activator {
 	private CompletionStage<Map<String, Throwable>> run(Collection<ProcessRecord> records,
 			Function<List<Activation>, CompletionStage<Map<String, Throwable>>> start, Duration retention,
 			StartCause cause, ProcessStart why) {
-		int lineage = this.directory.generation();
+		int generation = this.directory.generation();
 		Map<String, ProcessRecord> wanted = new LinkedHashMap<>();
 		Map<String, Throwable> failures = new HashMap<>();
 		List<Activation> activations = new ArrayList<>(records.size());
@@ -279,7 +279,7 @@ public final class Activator {
 		List<ProcessRecord> assigned = List.copyOf(wanted.values());
 		AtomicBoolean announced = new AtomicBoolean();
 		Cancellable late = this.context.scheduler()
-			.schedule(MAX_ANNOUNCEMENT_DELAY, () -> announce(assigned, assigned, Set.of(), announced, lineage));
+			.schedule(MAX_ANNOUNCEMENT_DELAY, () -> announce(assigned, assigned, Set.of(), announced, generation));
 		CompletableFuture<Map<String, Throwable>> result = new CompletableFuture<>();
 		started.thenAccept((failed) -> {
 			late.cancel();
@@ -296,7 +296,7 @@ public final class Activator {
 			// the announcement and the cleanup below
 			result.complete(failures);
 			announce(assigned, assigned.stream().filter((record) -> !failed.containsKey(record.process())).toList(),
-					(cause == StartCause.TAKEN_OVER) ? withoutState(fresh) : Set.of(), announced, lineage);
+					(cause == StartCause.TAKEN_OVER) ? withoutState(fresh) : Set.of(), announced, generation);
 			discardHandoverAfter(retention, assigned);
 			stopOutdated(assigned);
 			if (cause == StartCause.TAKEN_OVER || isNew(why)) {
@@ -398,17 +398,17 @@ public final class Activator {
 	 * If there was an early call, the final call announces only the processes that have
 	 * lost their state.
 	 * @param announced whether an earlier call has already announced the processes
-	 * @param lineage the value of {@code DirectoryClient.generation()} when the start
+	 * @param generation the value of {@code DirectoryClient.generation()} when the start
 	 * began. Nothing is announced if this node has rejoined after a network partition
 	 * since then
 	 */
 	private void announce(List<ProcessRecord> assigned, List<ProcessRecord> running, Set<String> withoutState,
-			AtomicBoolean announced, int lineage) {
+			AtomicBoolean announced, int generation) {
 		boolean first = announced.compareAndSet(false, true);
 		if (first) {
 			this.busy.unmark(assigned.stream().map(ProcessRecord::id).toList());
 		}
-		if (this.directory.isCurrent(lineage)) {
+		if (this.directory.isCurrent(generation)) {
 			this.synchronizer.publish(running.stream()
 				.filter((record) -> first || withoutState.contains(record.id()))
 				.map(RegistryChange::of)

@@ -22,7 +22,6 @@ import org.apache.commons.logging.LogFactory;
 import io.processhub.ProcessError;
 import io.processhub.ProcessError.Reason;
 import io.processhub.ProcessHubException;
-import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
@@ -274,13 +273,13 @@ public final class ProcessCommands {
 	}
 
 	private CompletionStage<StartResult> execute(ProcessStartRequest request, long deadline) {
-		int lineage = this.directory.generation();
+		int generation = this.directory.generation();
 		return this.starter.start(request, deadline)
 			.exceptionally((failure) -> this.startErrors.fail(request.specs(), Reason.UNAVAILABLE,
 					String.valueOf(FailureCode.unwrap(failure).getMessage())))
-			.thenCompose((outcomes) -> learn(outcomes, this.directory.isCurrent(lineage)))
+			.thenCompose((outcomes) -> learn(outcomes, this.directory.isCurrent(generation)))
 			.thenApply((outcomes) -> this.results.of(request.specs(), outcomes, request.token(),
-					this.directory.isCurrent(lineage)));
+					this.directory.isCurrent(generation)));
 	}
 
 	/**
@@ -385,8 +384,7 @@ public final class ProcessCommands {
 					: CompletableFuture.completedStage(current))
 			.thenAccept((current) -> {
 				if (current.isEmpty()) {
-					throw new ProcessNotFoundException(this.context.hubId(), id,
-							"There is no process '%s' in hub '%s'. Start it first".formatted(id, this.context.hubId()));
+					throw this.context.notFoundException(id);
 				}
 			});
 	}

@@ -80,8 +80,10 @@ public final class StartErrors {
 
 	ProcessError missingLabels(StoredSpec spec, Cluster cluster) {
 		return new ProcessError(spec.id(), null, Reason.NODE_ABSENT,
-				"Process '%s' of hub '%s' needs %s, but no such node accepts it. Set 'processhub.cluster.labels' on a node"
-					.formatted(spec.id(), this.context.hubId(), Labels.describe(cluster.labels(spec))));
+				"Process '%s' of hub '%s' needs %s, but no such node accepts it. %s".formatted(spec.id(),
+						this.context.hubId(), Labels.describe(cluster.labels(spec)),
+						cluster.describeInactive(spec.nodes(), cluster.labels(spec))
+							.orElse("Set 'processhub.cluster.labels' on a node")));
 	}
 
 	/**

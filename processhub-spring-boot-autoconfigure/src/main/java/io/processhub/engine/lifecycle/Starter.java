@@ -109,7 +109,8 @@ public final class Starter {
 		List<CompletableFuture<?>> parts = new ArrayList<>();
 		if (!unplaced.isEmpty()) {
 			parts.add(retry(startRequest.withSpecs(unplaced), deadline,
-					"Hub '%s' has no node to run it on".formatted(this.context.hubId()))
+					"Hub '%s' has no node to run it on%s".formatted(this.context.hubId(),
+							cluster.describeInactive(List.of(), List.of()).map(". "::concat).orElse("")))
 				.thenAccept((part) -> putAll(outcomes, part))
 				.toCompletableFuture());
 		}

@@ -122,7 +122,7 @@ public final class MoveBatches {
 		 */
 		private final Map<String, String> aborted = new LinkedHashMap<>();
 
-		private final int lineage = MoveBatches.this.directory.generation();
+		private final int generation = MoveBatches.this.directory.generation();
 
 		private final long token = MoveBatches.this.context.token();
 
@@ -450,7 +450,7 @@ public final class MoveBatches {
 		public CompletionStage<Void> forward() {
 			for (ProcessRecord record : this.transferred.values()) {
 				MoveBatches.this.router.whileHeld(record, () -> {
-					if (MoveBatches.this.directory.isCurrent(this.lineage)) {
+					if (MoveBatches.this.directory.isCurrent(this.generation)) {
 						MoveBatches.this.registry.apply(RegistryChange.of(record));
 					}
 					MoveBatches.this.router.forward(record.process(), this.target);

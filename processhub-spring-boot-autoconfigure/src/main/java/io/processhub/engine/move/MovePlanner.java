@@ -25,6 +25,7 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.persistence.FailoverStateWriter;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Replicas;
+import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
@@ -34,6 +35,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.persistence.Assignment;
 
 /**
  * Decides which processes of this node move now, selects their target nodes, and groups
@@ -271,8 +273,8 @@ public final class MovePlanner {
 
 	/**
 	 * Mark the processes of a batch as busy, so that other operations leave them alone
-	 * during the move. A process is skipped if it is already busy, or if the planned
-	 * target is no longer valid for it.
+	 * during the move. A process is skipped if it is already busy, if the planned target
+	 * is no longer valid for it, or if its instance belongs to an outdated assignment.
 	 * @param records receives the records of the processes that are to move
 	 */
 	void begin(PlannedBatch part, Reason reason, Map<String, ProcessRecord> records) {
@@ -284,10 +286,20 @@ public final class MovePlanner {
 			ProcessRecord here = this.registry.on(this.context.node().id(), id);
 			boolean right = here != null && (reason == Reason.USER
 					|| this.loads.isStillValidTarget(cluster, here, part.target(), reason == Reason.BALANCE));
-			if (here != null && right && this.busy.tryMark(id)) {
+			if (here != null && right && isReplaced(id, here)) {
+				// The directory would reject the move. Let the sweep replace the instance
+				// first, which also offers its state for merging
+				this.trigger.sweep();
+			}
+			else if (here != null && right && this.busy.tryMark(id)) {
 				records.put(id, here);
 			}
 		}
+	}
+
+	private boolean isReplaced(String id, ProcessRecord record) {
+		Assignment instance = this.supervisor.assignment(id);
+		return instance != null && InstanceCheck.isReplaced(instance, record);
 	}
 
 	/**

@@ -30,6 +30,7 @@ import io.processhub.engine.routing.Router;
 import io.processhub.engine.store.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
+import io.processhub.process.ProcessStart;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.Snapshot;
 import io.processhub.supervisor.CapturedState;
@@ -260,12 +261,17 @@ public final class MoveRollback {
 					stageOversized(id, process, own.token());
 					return;
 				}
-				boolean continued = current.epoch() == process.epoch() || isContinued(current);
-				if (continued) {
+				if (current.epoch() == process.epoch() || isContinued(current)) {
 					stageOversized(id, process, current.token());
+					here.put(id, MoveRollback.this.replicas.activation(current, type, process.state()));
 				}
-				byte[] state = continued ? process.state() : reply.outcome().handover();
-				(continued ? here : restarting).put(id, MoveRollback.this.replicas.activation(current, type, state));
+				else {
+					// Another node has assigned the process to this node anew. Take the
+					// state from the record, because the outcome of a rejected operation
+					// carries no state
+					restarting.put(id, MoveRollback.this.replicas.activation(current, type, current.handover())
+						.withCause(ProcessStart.TAKEN_OVER));
+				}
 				if (current.epoch() != process.epoch()) {
 					changes.add(RegistryChange.of(current.withoutHandover()));
 				}
@@ -274,9 +280,22 @@ public final class MoveRollback {
 			MoveRollback.this.synchronizer.publish(changes);
 			return take(here).thenCompose(this::resume)
 				.thenCompose((resumed) -> take(restarting))
-				.thenCompose((taken) -> taken.isEmpty() ? CompletableFuture.completedStage(null)
-						: run(taken, (ready) -> MoveRollback.this.supervisor.start(ready, true))
-							.thenApply((failures) -> null));
+				.thenCompose(this::restart);
+		}
+
+		private CompletionStage<Void> restart(List<Activation> activations) {
+			if (activations.isEmpty()) {
+				return CompletableFuture.completedStage(null);
+			}
+			return run(activations, (ready) -> MoveRollback.this.supervisor.start(ready, true))
+				.thenRun(() -> activations.forEach(this::discardHandover));
+		}
+
+		private void discardHandover(Activation activation) {
+			String id = activation.spec().id();
+			if (MoveRollback.this.supervisor.isUp(id, activation.epoch())) {
+				MoveRollback.this.reports.settled(id, activation.epoch());
+			}
 		}
 
 		private void stageOversized(String id, CapturedState process, long token) {
@@ -292,12 +311,11 @@ public final class MoveRollback {
 			}
 			ProcessSupervisor supervisor = MoveRollback.this.supervisor;
 			return run(here, supervisor::resume).thenAccept((failures) -> here.forEach((activation) -> {
-				String id = activation.spec().id();
 				// The process was assigned back to this node and runs again. The
 				// directory may still hold the state that was handed over for the target,
 				// so tell it to discard that state
-				if (this.resumableTokens.contains(activation.token()) && supervisor.isUp(id, activation.epoch())) {
-					MoveRollback.this.reports.settled(id, activation.epoch());
+				if (this.resumableTokens.contains(activation.token())) {
+					discardHandover(activation);
 				}
 			}));
 		}

@@ -101,6 +101,19 @@ public final class ShutdownStateSaver {
 		return TimeLimit.withTimeout(this.context, saved, timeout, () -> null);
 	}
 
+	/**
+	 * Warn about the processes that are still here, because they did not stop in time or
+	 * because the directory has not confirmed their state.
+	 */
+	public void logUnsaved() {
+		int count = this.supervisor.size();
+		if (count > 0) {
+			logger.warn(("Hub '%s' stops on %s before the state of %d processes was handed over. They continue from "
+					+ "their last copy, if there is one")
+				.formatted(this.context.hubId(), this.context.node(), count));
+		}
+	}
+
 	private void logUnreadable(List<String> ids) {
 		List<String> unreadable = ids.stream().filter((id) -> this.unreadable.reason(id) != null).toList();
 		if (!unreadable.isEmpty()) {

@@ -87,7 +87,7 @@ public final class PeriodicCheckpointer {
 
 	private Set<String> membersBefore = Set.of();
 
-	private int lineageBefore;
+	private int generationBefore;
 
 	private boolean savedBefore;
 
@@ -118,7 +118,7 @@ public final class PeriodicCheckpointer {
 	public void start() {
 		long delay = Math.min(DELAY_FACTOR * this.workNanos, MAX_DELAY.toNanos());
 		this.workNanos = 0;
-		this.context.later(Duration.ofNanos(Math.max(delay, this.interval.toNanos())), this::save);
+		this.context.pollLater(Duration.ofNanos(Math.max(delay, this.interval.toNanos())), this::save);
 	}
 
 	private void save() {
@@ -149,12 +149,12 @@ public final class PeriodicCheckpointer {
 	 */
 	private void copyAgainIfLost() {
 		Set<String> current = Set.copyOf(this.membership.members());
-		int lineage = this.directory.generation();
-		if (!this.savedBefore || !current.containsAll(this.membersBefore) || lineage != this.lineageBefore) {
+		int generation = this.directory.generation();
+		if (!this.savedBefore || !current.containsAll(this.membersBefore) || generation != this.generationBefore) {
 			this.supervisor.states().requestSnapshots(this.supervisor.ids());
 		}
 		this.membersBefore = current;
-		this.lineageBefore = lineage;
+		this.generationBefore = generation;
 	}
 
 	private CompletionStage<Void> save(Deque<String> ids) {

@@ -43,8 +43,9 @@ final class MissingLabelsWarning {
 		byLabels.keySet().removeIf((labels) -> !cluster.lacks(labels));
 		byLabels.forEach((labels, records) -> {
 			if (!this.logged.contains(labels)) {
-				logger.warn("Processes of hub '%s' wait for %s, among them '%s'".formatted(this.hub,
-						Labels.describe(labels), records.get(0).id()));
+				logger.warn("Processes of hub '%s' wait for %s, among them '%s'%s".formatted(this.hub,
+						Labels.describe(labels), records.get(0).id(),
+						cluster.describeInactive(List.of(), labels).map(". "::concat).orElse("")));
 			}
 		});
 		this.logged = Set.copyOf(byLabels.keySet());

@@ -7,6 +7,7 @@ package io.processhub.engine.routing;
 
 import java.util.concurrent.Executor;
 
+import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
@@ -16,8 +17,9 @@ import io.processhub.supervisor.ProcessSupervisor;
  * @param continuations runs the callbacks that user code attaches to a future
  * @param supervisor tracks which processes on this node are waiting for each other
  * @param deadlockDetector detects deadlocks between processes on different nodes
+ * @param propagation gives the callbacks the thread-local values of the caller
  */
 public record CallContext(String hubId, Executor continuations, ProcessSupervisor supervisor,
-		DeadlockDetector deadlockDetector) {
+		DeadlockDetector deadlockDetector, Propagation propagation) {
 
 }

@@ -32,7 +32,7 @@ public class CallFuture<T extends @Nullable Object> extends ReplyFuture<T> {
 	private HubObservation observation = HubObservation.NONE;
 
 	public CallFuture(CallContext calls) {
-		this(calls, calls.continuations());
+		this(calls, calls.propagation().bind(calls.continuations()));
 	}
 
 	CallFuture(CallContext calls, Executor callbacks) {

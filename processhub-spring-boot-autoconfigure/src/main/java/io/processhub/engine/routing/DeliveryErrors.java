@@ -23,6 +23,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
+import io.processhub.supervisor.CallOrigin;
 
 /**
  * Creates the exceptions for messages that cannot be delivered.
@@ -67,13 +68,17 @@ public final class DeliveryErrors {
 		boolean waiting = record != null && cluster.isWaiting(record);
 		if ((waiting || record == null) && cluster.lacks(labels)) {
 			return new ProcessUnavailableException(this.context.hubId(), id,
-					"Process '%s' in hub '%s' waits for %s. Start such a node".formatted(id, this.context.hubId(),
-							Labels.describe(labels)));
+					"Process '%s' in hub '%s' waits for %s. %s".formatted(id, this.context.hubId(),
+							Labels.describe(labels),
+							cluster.describeInactive(List.of(), labels).orElse("Start such a node")));
 		}
 		if (record != null && waiting) {
 			return new ProcessUnavailableException(this.context.hubId(), id,
-					"Process '%s' in hub '%s' waits for node %s, which is not in the cluster. Start that node"
-						.formatted(id, this.context.hubId(), cluster.describeRequiredNode(record.spec())));
+					"Process '%s' in hub '%s' waits for node %s%s".formatted(id, this.context.hubId(),
+							cluster.describeRequiredNode(record.spec()),
+							cluster.describeInactive(record.spec().nodes(), labels)
+								.map(". "::concat)
+								.orElse(", which is not in the cluster. Start that node")));
 		}
 		String unreachable = this.unreachable.whyWaiting(id);
 		if (unreachable != null) {
@@ -82,6 +87,25 @@ public final class DeliveryErrors {
 		}
 		return new CallTimeoutException(this.context.hubId(), id,
 				"Process '%s' in hub '%s' did not answer in time".formatted(id, this.context.hubId()));
+	}
+
+	/**
+	 * Add the likely cause to the timeout of a call that a handler has made. This covers
+	 * the waits that deadlock detection cannot see, such as those for
+	 * {@code CompletableFuture.allOf} or a latch.
+	 * @return the given failure if there is no sign of a deadlock
+	 */
+	static ProcessHubException withDeadlockHint(ProcessHubException failure, CallOrigin origin) {
+		String blocked = (failure instanceof CallTimeoutException) ? origin.blockedProcess() : null;
+		if (blocked == null || String.valueOf(failure.getMessage()).contains("needs the process itself")) {
+			return failure;
+		}
+		return new CallTimeoutException(failure.getHub(), failure.getProcessId(),
+				("%s. This may be a deadlock: process '%s' made the call in a handler that is still running, and a "
+						+ "call from a handler is queued behind that handler. If the reply needs the process itself, "
+						+ "do not wait for it in the handler, or use 'send' instead")
+					.formatted(failure.getMessage(), blocked),
+				failure.getCause());
 	}
 
 	public ProcessHubException incompatibleProtocol(String id, String nodeId) {

@@ -25,7 +25,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessHubException;
-import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
@@ -288,7 +287,7 @@ final class MessageBuffer {
 				if (result != Attempt.UNKNOWN || !queue.undeliverable.contains(head)) {
 					return result;
 				}
-				head.fail(notFound(head.processId()));
+				head.fail(this.context.notFoundException(head.processId()));
 			}
 			else {
 				delivery.accept(head);
@@ -372,11 +371,6 @@ final class MessageBuffer {
 		}
 	}
 
-	private ProcessNotFoundException notFound(String process) {
-		return new ProcessNotFoundException(this.context.hubId(), process,
-				"There is no process '%s' in hub '%s'. Start it first".formatted(process, this.context.hubId()));
-	}
-
 	/**
 	 * Start a missing process if a queued message carries a spec, or if the process is
 	 * started on demand.
@@ -403,7 +397,7 @@ final class MessageBuffer {
 		this.creator.create(spec).whenComplete((created, failure) -> {
 			if (failure != null) {
 				failAll(id, (message) -> message.fail((onDemand != null || message.creation() != null)
-						? FailureCode.unwrap(failure) : notFound(spec.id())));
+						? FailureCode.unwrap(failure) : this.context.notFoundException(spec.id())));
 			}
 			queue.creating = false;
 			retry(id);

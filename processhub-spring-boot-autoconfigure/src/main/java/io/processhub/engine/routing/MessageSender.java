@@ -91,6 +91,10 @@ public final class MessageSender {
 		return this.durable;
 	}
 
+	Propagation propagation() {
+		return this.propagation;
+	}
+
 	Duration callTimeout() {
 		return this.callTimeout;
 	}

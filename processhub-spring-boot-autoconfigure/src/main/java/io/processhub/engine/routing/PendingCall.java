@@ -55,6 +55,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 
 	private final int callers;
 
+	private final CallOrigin origin;
+
 	private int size;
 
 	/**
@@ -109,7 +111,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 
 	PendingCall(CallContext calls, Router router, String processId, int replica, @Nullable ProcessSpec creation,
 			Object message, SenderContext context, @Nullable Class<?> replyType, Duration timeout, CallOrigin origin) {
-		super(calls, origin.propagateTo(calls.continuations()));
+		super(calls, origin.propagateTo(calls.propagation()
+			.bind(calls.continuations(), context.values(router.remoteSender().payloads(), processId))));
 		this.context = context;
 		this.router = router;
 		this.processId = processId;
@@ -119,6 +122,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 		this.replyType = replyType;
 		this.deadline = router.remoteSender().deadline(timeout);
 		this.timeout = Math.max(1, Durations.bounded(timeout).toNanos());
+		this.origin = origin;
 		this.callers = origin.recordCall(this);
 	}
 
@@ -576,7 +580,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 			this.router.create(this);
 			return;
 		}
-		ProcessHubException failure = FailureCode.typed(this.router.hub(), this.processId, error);
+		ProcessHubException failure = DeliveryErrors
+			.withDeadlockHint(FailureCode.typed(this.router.hub(), this.processId, error), this.origin);
 		if (!hasReply()) {
 			this.router.failed(this, failure);
 		}

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.SendOptions;
 import io.processhub.client.ProcessAddress;
 import io.processhub.client.ReferenceTarget;
+import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
@@ -47,6 +48,11 @@ record RoutedTarget(MessageSender sender, ProcessAddress address) implements Ref
 	@Override
 	public Flow.Publisher<Object> stream(MethodInvocation message) {
 		return this.sender.stream(id(), replica(), this.address.creation(), message, timeout());
+	}
+
+	@Override
+	public Propagation propagation() {
+		return this.sender.propagation();
 	}
 
 	@Override

@@ -139,7 +139,7 @@ public final class OrphanedRowRecovery {
 	}
 
 	private void checkLater() {
-		this.context.later(FIRST_INTERVAL, () -> {
+		this.context.pollLater(FIRST_INTERVAL, () -> {
 			if (!this.readiness.isRunning()) {
 				return;
 			}

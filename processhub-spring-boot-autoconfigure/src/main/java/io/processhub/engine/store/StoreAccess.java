@@ -155,7 +155,7 @@ public final class StoreAccess {
 	private synchronized void watchLater() {
 		if (!this.watching) {
 			this.watching = true;
-			this.context.later(WARNING_LAG, this::watch);
+			this.context.pollLater(WARNING_LAG, this::watch);
 		}
 	}
 
@@ -171,7 +171,7 @@ public final class StoreAccess {
 			this.warned = late;
 			this.watching = late || this.lag.isWaiting();
 			if (this.watching) {
-				this.context.later(WARNING_LAG, this::watch);
+				this.context.pollLater(WARNING_LAG, this::watch);
 			}
 		}
 		if (changed && late) {

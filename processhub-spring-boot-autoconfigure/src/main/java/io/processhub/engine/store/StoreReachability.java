@@ -150,7 +150,7 @@ public final class StoreReachability {
 	}
 
 	private void checkLater() {
-		this.context.later(INTERVAL, () -> {
+		this.context.pollLater(INTERVAL, () -> {
 			if (this.readiness.isRunning()) {
 				check().whenComplete((done, failure) -> checkLater());
 			}

@@ -35,7 +35,7 @@ final class Heartbeat {
 	 */
 	void start() {
 		if (!this.subscriptions.isEmpty() && this.running.compareAndSet(false, true)) {
-			this.context.later(StreamTransport.HEARTBEAT, this::beat);
+			this.context.pollLater(StreamTransport.HEARTBEAT, this::beat);
 		}
 	}
 

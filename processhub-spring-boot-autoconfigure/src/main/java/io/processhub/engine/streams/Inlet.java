@@ -77,6 +77,10 @@ final class Inlet implements BufferedSubscription.Source {
 		return this.delivery;
 	}
 
+	synchronized boolean isConnecting() {
+		return this.stage == Stage.CALLING || this.stage == Stage.BACKING_OFF;
+	}
+
 	/**
 	 * Call the streaming method to open the stream, if the subscription is disconnected.
 	 * Does nothing while more items from the previous stream are queued for the

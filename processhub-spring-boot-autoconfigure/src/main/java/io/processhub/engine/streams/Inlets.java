@@ -24,6 +24,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.routing.StreamRequest;
+import io.processhub.propagation.Propagation;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.MethodCall;
 import io.processhub.supervisor.StreamCall;
@@ -47,6 +48,8 @@ public final class Inlets {
 
 	private final Executor continuations;
 
+	private final Propagation propagation;
+
 	private final Map<Long, Inlet> inlets = new ConcurrentHashMap<>();
 
 	private final AtomicLong numbers;
@@ -57,11 +60,13 @@ public final class Inlets {
 
 	private volatile boolean closed;
 
-	public Inlets(StreamTransport transport, Registry registry, StreamCalls calls, Executor continuations) {
+	public Inlets(StreamTransport transport, Registry registry, StreamCalls calls, Executor continuations,
+			Propagation propagation) {
 		this.transport = transport;
 		this.registry = registry;
 		this.calls = calls;
 		this.continuations = continuations;
+		this.propagation = propagation;
 		// Start at the current time, so that late items for a hub that previously ran on
 		// this member do not match new subscriptions
 		this.numbers = new AtomicLong(transport.context().now());
@@ -72,7 +77,8 @@ public final class Inlets {
 	 * Call a streaming method, and deliver its items to a subscriber.
 	 */
 	public void subscribe(StreamRequest request, Flow.Subscriber<Object> subscriber) {
-		Inlet inlet = new Inlet(this, this.transport, request, subscriber, this.continuations);
+		Inlet inlet = new Inlet(this, this.transport, request, subscriber,
+				this.propagation.bind(this.continuations, request.context()));
 		inlet.delivery().begin();
 		if (!this.closed) {
 			inlet.connect();
@@ -114,6 +120,13 @@ public final class Inlets {
 		this.inlets.remove(before, inlet);
 		this.heartbeat.start();
 		return number;
+	}
+
+	/**
+	 * Return whether any subscription is waiting for its process.
+	 */
+	public boolean isConnecting() {
+		return this.inlets.values().stream().anyMatch(Inlet::isConnecting);
 	}
 
 	void remove(long number) {

@@ -10,6 +10,8 @@ import java.util.Deque;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.memory.MemoryBudget;
+
 /**
  * Buffers the items of one subscription on the node of the process, followed by the end
  * marker ({@link StreamEnd}). There are two queues. An item is <em>held</em> while the
@@ -29,6 +31,8 @@ final class ItemBuffer {
 	private final boolean latest;
 
 	private final boolean holding;
+
+	private final ReplayAllowance replay;
 
 	private final Deque<Object> held = new ArrayDeque<>(0);
 
@@ -66,11 +70,30 @@ final class ItemBuffer {
 	 * @param latest whether a full buffer drops items instead of failing the stream
 	 * @param holding whether items wait for the process state to be persisted, which is
 	 * signalled by {@link #release}
+	 * @param memory the budget for a replay
 	 */
-	ItemBuffer(int capacity, boolean latest, boolean holding) {
+	ItemBuffer(int capacity, boolean latest, boolean holding, MemoryBudget memory) {
 		this.capacity = capacity;
 		this.latest = latest;
 		this.holding = holding;
+		this.replay = new ReplayAllowance(memory);
+	}
+
+	/**
+	 * Make room for a replayed item that is about to be added, unless this buffer keeps
+	 * only the latest items.
+	 */
+	void allowReplay(byte[] item) {
+		if (!this.latest) {
+			this.replay.grow(item);
+		}
+	}
+
+	/**
+	 * Return the number of held items that the replay allowance does not cover.
+	 */
+	private int heldBeyondReplay() {
+		return this.held.size() - Math.max(0, this.replay.items() - this.ready.size());
 	}
 
 	/**
@@ -84,7 +107,7 @@ final class ItemBuffer {
 			offer(item);
 			return;
 		}
-		boolean full = this.held.size() - (this.latest ? 0 : MAX_UNSAVED) >= this.capacity
+		boolean full = heldBeyondReplay() - (this.latest ? 0 : MAX_UNSAVED) >= this.capacity
 				&& !(item instanceof StreamEnd);
 		if (full && this.latest && this.heldTotal > this.marked) {
 			// No save covers the newest held item yet, so drop that one rather than the
@@ -104,7 +127,8 @@ final class ItemBuffer {
 		if (this.sealed) {
 			return;
 		}
-		boolean full = this.ready.size() - this.burst >= this.capacity && !(item instanceof StreamEnd);
+		boolean full = this.ready.size() - this.burst - this.replay.items() >= this.capacity
+				&& !(item instanceof StreamEnd);
 		if (full && this.latest) {
 			this.ready.remove();
 			this.dropped++;
@@ -131,7 +155,7 @@ final class ItemBuffer {
 
 	void release(long mark) {
 		if (!this.latest) {
-			this.burst = Math.max(this.ready.isEmpty() ? 0 : this.burst, this.held.size() - 1);
+			this.burst = Math.max(this.ready.isEmpty() ? 0 : this.burst, heldBeyondReplay() - 1);
 		}
 		while (!this.held.isEmpty() && this.heldTotal - this.held.size() < mark) {
 			offer(this.held.remove());
@@ -167,7 +191,18 @@ final class ItemBuffer {
 	}
 
 	Object remove() {
-		return this.ready.remove();
+		Object next = this.ready.remove();
+		this.replay.shrinkTo(this.ready.size() + this.held.size());
+		return next;
+	}
+
+	/**
+	 * Drop all items, and return their memory to the budget.
+	 */
+	void discard() {
+		this.held.clear();
+		this.ready.clear();
+		this.replay.shrinkTo(0);
 	}
 
 	/**

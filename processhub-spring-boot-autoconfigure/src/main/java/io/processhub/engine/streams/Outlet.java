@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +22,7 @@ import io.processhub.ProcessHubException;
 import io.processhub.annotation.OnOverflow;
 import io.processhub.annotation.Overflow;
 import io.processhub.logging.SafeLog;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.supervisor.InstanceStreams;
 import io.processhub.supervisor.StreamSource;
 
@@ -46,6 +48,8 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	private final Outlets.Key key;
 
 	private final InstanceStreams instance;
+
+	private final Executor inContext;
 
 	private final boolean readOnly;
 
@@ -89,29 +93,53 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	 */
 	private boolean ignoringCredit;
 
+	/**
+	 * Whether the emitted items are a {@linkplain ReplayAllowance replay}.
+	 */
+	private boolean replaying;
+
 	private boolean countRequested;
 
 	private boolean flushing;
 
 	private boolean closed;
 
-	Outlet(Outlets outlets, StreamTransport transport, Outlets.Key key, StreamSource source) {
+	Outlet(Outlets outlets, StreamTransport transport, Outlets.Key key, StreamSource source, MemoryBudget memory) {
 		this.outlets = outlets;
 		this.transport = transport;
 		this.key = key;
 		this.instance = source.instance();
+		this.inContext = source.inContext();
 		this.readOnly = source.readOnly();
 		this.savedFirst = this.instance.gatesItems();
 		OnOverflow overflow = source.overflow();
 		this.paced = overflow == null && !(source.publisher() instanceof SubmissionPublisher);
 		this.capacity = (overflow != null) ? overflow.buffer() : OnOverflow.DEFAULT_BUFFER;
 		this.buffer = new ItemBuffer(this.capacity, overflow != null && overflow.value() == Overflow.LATEST,
-				this.savedFirst);
-		this.lastDemandAt = transport.context().now();
+				this.savedFirst, memory);
+		this.lastDemandAt = now();
+	}
+
+	private long now() {
+		return this.transport.context().scheduler().housekeeping().nanoTime();
 	}
 
 	int window() {
 		return Math.min(this.capacity, StreamOpenReply.MAX_WINDOW);
+	}
+
+	void subscribeTo(Flow.Publisher<?> source) {
+		setReplaying(!this.paced);
+		try {
+			source.subscribe(this);
+		}
+		finally {
+			setReplaying(false);
+		}
+	}
+
+	private synchronized void setReplaying(boolean replaying) {
+		this.replaying = replaying;
 	}
 
 	// Signals from the source publisher
@@ -181,6 +209,9 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 			if (this.closed || this.buffer.hasEnded()) {
 				return false;
 			}
+			if (this.replaying && item instanceof byte[] bytes) {
+				this.buffer.allowReplay(bytes);
+			}
 			this.buffer.add(item);
 			ended = this.buffer.hasEnded();
 		}
@@ -210,7 +241,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		Flow.Subscription subscription = this.upstream.getAndSet(null);
 		try {
 			if (subscription != null) {
-				subscription.cancel();
+				this.inContext.execute(subscription::cancel);
 			}
 		}
 		catch (RuntimeException | Error ex) {
@@ -261,7 +292,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	 * @param heartbeat whether the subscriber requests the number of items sent so far
 	 */
 	void demand(long limit, boolean heartbeat) {
-		this.lastDemandAt = this.transport.context().now();
+		this.lastDemandAt = now();
 		synchronized (this) {
 			this.limit = Math.max(this.limit, limit);
 			this.countRequested |= heartbeat;
@@ -276,7 +307,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 	 */
 	void check(Duration lease) {
 		countDropped();
-		if (this.transport.context().now() - this.lastDemandAt > lease.toNanos()) {
+		if (now() - this.lastDemandAt > lease.toNanos()) {
 			close();
 		}
 		else if (this.instance.areAbandoned()) {
@@ -294,6 +325,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 				return;
 			}
 			this.closed = true;
+			this.buffer.discard();
 		}
 		countDropped();
 		this.outlets.remove(this.key, this);
@@ -359,7 +391,7 @@ final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 		}
 		if (wanted > 0) {
 			int count = wanted;
-			this.instance.execute(() -> request(count), this.readOnly);
+			this.instance.execute(() -> this.inContext.execute(() -> request(count)), this.readOnly);
 		}
 		send(first, items, end);
 		if (end != null) {

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 import io.processhub.engine.protocol.Frame;
+import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
@@ -33,14 +34,17 @@ public final class Outlets {
 
 	private final HubMonitor monitor;
 
+	private final MemoryBudget memory;
+
 	private final Map<Key, Outlet> outlets = new ConcurrentHashMap<>();
 
 	private final Heartbeat heartbeat;
 
-	public Outlets(StreamTransport transport, Executor workers, HubMonitor monitor) {
+	public Outlets(StreamTransport transport, Executor workers, HubMonitor monitor, MemoryBudget memory) {
 		this.transport = transport;
 		this.workers = workers;
 		this.monitor = monitor;
+		this.memory = memory;
 		this.heartbeat = new Heartbeat(transport.context(), this.outlets.values(),
 				() -> this.outlets.values().forEach((outlet) -> outlet.check(LEASE)));
 	}
@@ -53,7 +57,7 @@ public final class Outlets {
 	 */
 	public Object open(StreamCall call, StreamSource source) {
 		Key key = new Key(call.member(), call.subscription());
-		Outlet outlet = new Outlet(this, this.transport, key, source);
+		Outlet outlet = new Outlet(this, this.transport, key, source, this.memory);
 		Outlet before = this.outlets.put(key, outlet);
 		if (before != null) {
 			before.close();
@@ -61,7 +65,7 @@ public final class Outlets {
 		this.heartbeat.start();
 		source.instance().add(outlet);
 		try {
-			source.publisher().subscribe(outlet);
+			outlet.subscribeTo(source.publisher());
 		}
 		catch (RuntimeException | Error ex) {
 			outlet.close();

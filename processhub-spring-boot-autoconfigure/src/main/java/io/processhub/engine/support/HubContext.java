@@ -6,7 +6,9 @@
 package io.processhub.engine.support;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
 import io.processhub.HubPartitionedException;
+import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -53,6 +56,15 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	 */
 	public Cancellable later(Duration delay, Runnable task) {
 		return this.scheduler.schedule(delay, () -> this.background.execute(task));
+	}
+
+	/**
+	 * Run the next round of a heartbeat or a poll on the background executor after a
+	 * delay.
+	 * @see HubScheduler#housekeeping()
+	 */
+	public void pollLater(Duration delay, Runnable task) {
+		this.scheduler.housekeeping().schedule(delay, () -> this.background.execute(task));
 	}
 
 	/**
@@ -103,6 +115,24 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	public @Nullable ProcessSpec onDemand(String id) {
 		ProcessType found = OnDemand.find(this.types.values(), id);
 		return (found != null) ? ProcessSpec.of(id, found.name()) : null;
+	}
+
+	/**
+	 * Create the exception for a process that does not exist. If the id matches none of
+	 * the on-demand patterns, the exception lists them.
+	 */
+	public ProcessNotFoundException notFoundException(String id) {
+		List<String> patterns = this.types.values()
+			.stream()
+			.map(ProcessType::onDemand)
+			.filter(Objects::nonNull)
+			.map(OnDemand::pattern)
+			.sorted()
+			.toList();
+		String hint = (patterns.isEmpty() || onDemand(id) != null) ? ""
+				: ", or use an id that matches one of the onDemand patterns " + patterns;
+		return new ProcessNotFoundException(this.hubId, id,
+				"There is no process '%s' in hub '%s'. Start it first%s".formatted(id, this.hubId, hint));
 	}
 
 	/**

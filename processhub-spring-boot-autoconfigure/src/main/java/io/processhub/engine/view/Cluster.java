@@ -174,6 +174,23 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 		return spec.nodes().isEmpty() ? Labels.describe(labels(spec)) : String.join(", ", spec.nodes());
 	}
 
+	/**
+	 * Explain to users that a suitable node is present but accepts no processes.
+	 * @param names the names of the suitable nodes, or an empty list for any name
+	 * @param labels the labels that a suitable node has
+	 * @return the explanation, or an empty optional if there is no such node
+	 */
+	public Optional<String> describeInactive(List<String> names, List<String> labels) {
+		return this.view.nodes()
+			.stream()
+			.filter((node) -> !this.view.targets().contains(node) && this.topology.of(node).has(labels))
+			.map(HubNode::name)
+			.filter((name) -> names.isEmpty() || names.contains(name))
+			.findFirst()
+			.map(("Node %s accepts no processes: it is drained, starting or shutting down, or has other placement "
+					+ "settings. If it is drained, undrain it")::formatted);
+	}
+
 	public boolean knows(HubNode node, String type) {
 		return this.types.isEmpty() || this.types.getOrDefault(node.id(), Set.of()).contains(type);
 	}

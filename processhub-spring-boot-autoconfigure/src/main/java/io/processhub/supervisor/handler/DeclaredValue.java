@@ -29,7 +29,7 @@ public record DeclaredValue(String description, ResolvableType type) {
 	static List<DeclaredValue> of(Method method, Class<?> userClass) {
 		String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
 		List<DeclaredValue> values = new ArrayList<>();
-		for (int i = 0; i < method.getParameterCount(); i++) {
+		for (int i = 0; i < ReactiveTypes.parameterTypes(method).length; i++) {
 			if (method.getParameterTypes()[i] != ProcessContext.class) {
 				values.add(new DeclaredValue("parameter %d of %s".formatted(i + 1, name),
 						ResolvableType.forMethodParameter(method, i, userClass)));
@@ -39,6 +39,9 @@ public record DeclaredValue(String description, ResolvableType type) {
 		boolean stream = Publishers.isStream(method.getReturnType());
 		if (stream) {
 			result = result.getGeneric(0);
+		}
+		else if (ReactiveTypes.isDeferred(method)) {
+			result = ReactiveTypes.replyType(method, userClass);
 		}
 		else if (CompletionStage.class.isAssignableFrom(method.getReturnType())) {
 			result = result.as(CompletionStage.class).getGeneric(0);

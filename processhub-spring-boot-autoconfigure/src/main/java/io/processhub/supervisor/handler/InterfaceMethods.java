@@ -133,14 +133,14 @@ final class InterfaceMethods {
 			return null;
 		}
 		Method implementation = ClassUtils.getMostSpecificMethod(method, this.userClass);
-		ResolvableType[] declared = new ResolvableType[method.getParameterCount()];
+		Class<?>[] parameterTypes = ReactiveTypes.parameterTypes(method);
+		ResolvableType[] declared = new ResolvableType[parameterTypes.length];
 		Arrays.setAll(declared, (i) -> ResolvableType.forMethodParameter(method, i, this.userClass));
-		return new Target(
-				new MessageHandler(this.receivers.decorate(method, MethodInvokers.forInvocation(method)),
-						OnMessageHandlers.isReadOnly(implementation), OnMessageHandlers.isAsynchronous(implementation),
-						AnnotatedElementUtils.findMergedAnnotation(implementation, OnOverflow.class),
-						ClassUtils.getQualifiedMethodName(method, this.userClass)),
-				method.getParameterTypes(), declared);
+		return new Target(new MessageHandler(
+				this.receivers.decorate(method, MethodInvokers.forInvocation(method, this.userClass)),
+				OnMessageHandlers.isReadOnly(implementation), OnMessageHandlers.isAsynchronous(implementation),
+				AnnotatedElementUtils.findMergedAnnotation(implementation, OnOverflow.class),
+				ClassUtils.getQualifiedMethodName(method, this.userClass)), parameterTypes, declared);
 	}
 
 	@Nullable Class<?> findInterface(String interfaceName) {

@@ -102,7 +102,8 @@ public final class MessageHandler {
 	}
 
 	/**
-	 * Return whether the handler method is declared to return a completion stage.
+	 * Return whether the handler method suspends, or is declared to return a completion
+	 * stage or a {@code Mono}.
 	 */
 	public boolean isAsynchronous() {
 		return this.asynchronous;
@@ -154,8 +155,8 @@ public final class MessageHandler {
 
 		/**
 		 * Handle a message.
-		 * @return the reply, which may be a {@link java.util.concurrent.CompletionStage}
-		 * or {@code null}
+		 * @return the reply, which may be a {@link java.util.concurrent.CompletionStage},
+		 * a {@link DeferredReply}, a reactive type or {@code null}
 		 * @throws Throwable any exception from the user code
 		 */
 		@Nullable Object invoke(Object instance, Object message, ProcessContext context) throws Throwable;

@@ -86,6 +86,11 @@ public interface MessageHandlers {
 				return handlers.unwrap(message);
 			}
 
+			@Override
+			public List<DeclaredValue> declaredValues() {
+				return handlers.declaredValues();
+			}
+
 		};
 	}
 

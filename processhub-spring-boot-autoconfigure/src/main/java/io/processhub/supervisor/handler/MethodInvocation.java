@@ -94,7 +94,7 @@ public final class MethodInvocation {
 	}
 
 	private static String[] typeNames(Method method) {
-		return Arrays.stream(method.getParameterTypes()).map(Class::getName).toArray(String[]::new);
+		return Arrays.stream(ReactiveTypes.parameterTypes(method)).map(Class::getName).toArray(String[]::new);
 	}
 
 	public String interfaceName() {

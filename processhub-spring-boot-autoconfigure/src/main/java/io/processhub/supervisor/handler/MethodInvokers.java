@@ -9,6 +9,12 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.function.BiFunction;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.KotlinDetector;
 
 import io.processhub.process.ProcessContext;
 
@@ -24,7 +30,10 @@ final class MethodInvokers {
 	 * Return an invoker that calls a method with the message, and with the process
 	 * context if the method has a parameter for it.
 	 */
-	static MessageHandler.Invoker forMessage(Method method) {
+	static MessageHandler.Invoker forMessage(Method method, Class<?> userClass) {
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			return suspending(method, userClass, (message, context) -> new Object[] { message, context });
+		}
 		MethodHandle handle = unreflect(method);
 		if (method.getParameterCount() == 1) {
 			handle = MethodHandles.dropArguments(handle, 2, ProcessContext.class);
@@ -38,14 +47,37 @@ final class MethodInvokers {
 	 * Return an invoker that calls a method with the arguments of a
 	 * {@link MethodInvocation}.
 	 */
-	static MessageHandler.Invoker forInvocation(Method method) {
-		int count = method.getParameterCount();
-		MethodHandle generic = unreflect(method).asType(MethodType.genericMethodType(count + 1))
-			.asSpreader(Object[].class, count);
+	static MessageHandler.Invoker forInvocation(Method method, Class<?> userClass) {
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			return suspending(method, userClass, (message, context) -> ((MethodInvocation) message).arguments());
+		}
+		MethodHandle generic = spreading(method);
 		return (instance, message, context) -> {
 			Object[] arguments = ((MethodInvocation) message).arguments();
 			return (Object) generic.invokeExact(instance, arguments);
 		};
+	}
+
+	/**
+	 * Return an invoker that returns the {@link DeferredReply} of a suspending function.
+	 * @param arguments returns the arguments, of which the function receives as many as
+	 * it declares
+	 */
+	private static MessageHandler.Invoker suspending(Method method, Class<?> userClass,
+			BiFunction<Object, ProcessContext, @Nullable Object[]> arguments) {
+		MethodHandle generic = spreading(method);
+		int count = method.getParameterCount();
+		Class<?> replyType = ReactiveTypes.replyType(method, userClass).toClass();
+		return (instance, message, context) -> CoroutineReply.of((continuation) -> {
+			@Nullable Object[] all = Arrays.copyOf(arguments.apply(message, context), count);
+			all[count - 1] = continuation;
+			return (Object) generic.invokeExact(instance, all);
+		}, replyType);
+	}
+
+	private static MethodHandle spreading(Method method) {
+		int count = method.getParameterCount();
+		return unreflect(method).asType(MethodType.genericMethodType(count + 1)).asSpreader(Object[].class, count);
 	}
 
 	private static MethodHandle unreflect(Method method) {

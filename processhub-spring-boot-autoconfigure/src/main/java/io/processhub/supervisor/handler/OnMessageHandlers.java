@@ -107,9 +107,14 @@ public final class OnMessageHandlers implements MessageHandlers {
 				methods.putIfAbsent(messageType, candidates.get(0));
 			}
 		});
+		for (Method method : handlerMethods(userClass)) {
+			String problem = ReactiveTypes.findSuspensionProblem(method, userClass);
+			Assert.state(problem == null, () -> "%s cannot handle messages: %s".formatted(describe(method), problem));
+		}
 		Map<Class<?>, MessageHandler> handlers = new LinkedHashMap<>();
 		methods.forEach((messageType, method) -> handlers.put(messageType,
-				new MessageHandler(receivers.decorate(method, MethodInvokers.forMessage(invocable.apply(method))),
+				new MessageHandler(
+						receivers.decorate(method, MethodInvokers.forMessage(invocable.apply(method), userClass)),
 						isReadOnly(method), isAsynchronous(method), null,
 						ClassUtils.getQualifiedMethodName(method, userClass))));
 		return new OnMessageHandlers(userClass, receivers, hub, typeName, handlers);
@@ -128,13 +133,13 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	private static boolean takesMessage(Method method) {
-		Class<?>[] types = method.getParameterTypes();
+		Class<?>[] types = ReactiveTypes.parameterTypes(method);
 		return (types.length == 1 || (types.length == 2 && types[1] == ProcessContext.class))
 				&& types[0] != ProcessContext.class;
 	}
 
 	static boolean isAsynchronous(Method method) {
-		return CompletionStage.class.isAssignableFrom(method.getReturnType());
+		return CompletionStage.class.isAssignableFrom(method.getReturnType()) || ReactiveTypes.isDeferred(method);
 	}
 
 	static boolean isReadOnly(Method method) {
@@ -150,7 +155,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 			throw invalid(userClass, method,
 					("must take the message, optionally followed by a ProcessContext, and nothing else; it has %d "
 							+ "parameters")
-						.formatted(method.getParameterCount()));
+						.formatted(ReactiveTypes.parameterTypes(method).length));
 		}
 		Class<?> type = ResolvableType.forMethodParameter(method, 0, userClass).resolve(method.getParameterTypes()[0]);
 		return ClassUtils.resolvePrimitiveIfNecessary(type);
@@ -184,11 +189,20 @@ public final class OnMessageHandlers implements MessageHandlers {
 
 	@Override
 	public List<DeclaredValue> declaredValues() {
-		Stream<Method> annotated = annotatedMethods(this.userClass).stream()
-			.filter((method) -> !InterfaceMethods.isInterfaceMethod(method, this.userClass));
-		return Stream.concat(annotated, this.interfaceMethods.clientMethods())
-			.sorted(Comparator.comparing(Method::toString))
+		return handlerMethods(this.userClass).stream()
 			.flatMap((method) -> DeclaredValue.of(method, this.userClass).stream())
+			.toList();
+	}
+
+	/**
+	 * Return the {@link OnMessage} methods of a process class, and the methods of its
+	 * interfaces that clients call.
+	 */
+	public static List<Method> handlerMethods(Class<?> userClass) {
+		Stream<Method> annotated = annotatedMethods(userClass).stream()
+			.filter((method) -> !InterfaceMethods.isInterfaceMethod(method, userClass));
+		return Stream.concat(annotated, new InterfaceMethods(userClass, ReceiverResolver.INSTANCES).clientMethods())
+			.sorted(Comparator.comparing(Method::toString))
 			.toList();
 	}
 

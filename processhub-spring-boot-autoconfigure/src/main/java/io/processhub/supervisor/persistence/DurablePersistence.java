@@ -39,7 +39,7 @@ abstract sealed class DurablePersistence extends StatePersistence permits Period
 	@Override
 	public final CompletableFuture<Void> checkpoint(InstanceHandle instance) {
 		PersistenceContext context = this.cell.persistenceContext();
-		CheckpointFuture result = new CheckpointFuture(context.workers());
+		CheckpointFuture result = new CheckpointFuture(context.propagation().bind(context.workers()));
 		if (this.cell.stateWriter().isAvailable()) {
 			checkpoint(instance, result);
 		}

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.propagation.Propagation;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -24,9 +25,11 @@ import io.processhub.time.HubScheduler;
  * @param workers the executor for the callbacks that the application adds to futures
  * @param changed the ids of the processes whose periodic checkpoint is out of date
  * @param memory the budget for buffered output
+ * @param propagation gives the callbacks of futures the thread-local values of the
+ * handler
  */
 public record PersistenceContext(String hub, PayloadCodec codec, HubScheduler scheduler, Executor workers,
-		Set<String> changed, MemoryBudget memory) {
+		Set<String> changed, MemoryBudget memory, Propagation propagation) {
 
 	/**
 	 * Prefix a message with the hub and the process that it is about.

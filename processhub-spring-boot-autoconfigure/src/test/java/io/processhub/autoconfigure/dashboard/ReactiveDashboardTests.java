@@ -44,7 +44,6 @@ import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.security.web.server.csrf.CsrfWebFilter;
 import org.springframework.security.web.server.util.matcher.AndServerWebExchangeMatcher;
 import org.springframework.security.web.server.util.matcher.NegatedServerWebExchangeMatcher;
-import org.springframework.security.web.server.util.matcher.ServerWebExchangeMatchers;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -58,6 +57,7 @@ import io.processhub.SendOptions;
 import io.processhub.annotation.ErrorPolicy;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.dashboard.DashboardExchangeMatcher;
 import io.processhub.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -238,14 +238,13 @@ class ReactiveDashboardTests {
 		@Bean
 		SecurityWebFilterChain security(ServerHttpSecurity http) {
 			return http
-				.authorizeExchange((exchanges) -> exchanges.pathMatchers("/processhub/**")
+				.authorizeExchange((exchanges) -> exchanges.matchers(new DashboardExchangeMatcher())
 					.hasRole("OPERATOR")
 					.anyExchange()
 					.authenticated())
 				.csrf((csrf) -> csrf
 					.requireCsrfProtectionMatcher(new AndServerWebExchangeMatcher(CsrfWebFilter.DEFAULT_CSRF_MATCHER,
-							new NegatedServerWebExchangeMatcher(
-									ServerWebExchangeMatchers.pathMatchers("/processhub/**")))))
+							new NegatedServerWebExchangeMatcher(new DashboardExchangeMatcher()))))
 				.httpBasic(Customizer.withDefaults())
 				.build();
 		}

@@ -8,6 +8,7 @@ package io.processhub.autoconfigure.hazelcast;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +17,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class HazelcastStartFailureAnalyzerTests {
 
-	private final HazelcastStartFailureAnalyzer analyzer = new HazelcastStartFailureAnalyzer();
+	private final MockEnvironment environment = new MockEnvironment();
+
+	private final HazelcastStartFailureAnalyzer analyzer = new HazelcastStartFailureAnalyzer(this.environment);
 
 	@Test
 	void memberThatHazelcastHasEndedIsExplained() {
@@ -27,6 +30,8 @@ class HazelcastStartFailureAnalyzerTests {
 		FailureAnalysis analysis = this.analyzer.analyze(new RuntimeException(failure));
 		assertThat(analysis.getDescription()).contains("could not join the cluster", "'Reason of failure'");
 		assertThat(analysis.getAction()).contains("Keep this node at the version of the cluster ('hazelcast.version'");
+		this.environment.setProperty("processhub.enabled", "false");
+		assertThat(this.analyzer.analyze(new RuntimeException(failure))).as("with hubs disabled").isNull();
 	}
 
 	@Test

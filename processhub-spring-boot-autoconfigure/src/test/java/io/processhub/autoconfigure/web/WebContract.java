@@ -107,7 +107,9 @@ abstract class WebContract {
 	@Test
 	void streamOfAProcessIsServerSentEventsThatJustEndWhenTheHubStops() {
 		HttpResponse<String> response = exchange("GET", "/events/clock", "text/event-stream");
-		assertThat(response.body().lines().filter((line) -> !line.isEmpty())).containsExactly("data:tick", "data:tock");
+		// Spring Framework 7.1 writes the optional space after the field name
+		assertThat(response.body().replace("data: ", "data:").lines().filter((line) -> !line.isEmpty()))
+			.containsExactly("data:tick", "data:tock");
 		assertThat(exchange("GET", "/events/nobody", "text/event-stream").statusCode()).isEqualTo(404);
 	}
 

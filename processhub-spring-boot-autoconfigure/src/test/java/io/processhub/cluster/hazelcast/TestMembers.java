@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +93,7 @@ public final class TestMembers implements AutoCloseable {
 	}
 
 	public HazelcastInstance startApart(Config config, @Nullable NodeTls tls) {
-		return register((tls != null) ? TlsMember.start(config, tls) : Hazelcast.newHazelcastInstance(config));
+		return register((tls != null) ? TlsMember.start(config, tls) : MemberNodeContext.start(config));
 	}
 
 	/**

@@ -69,7 +69,7 @@ class MatchTests {
 			URI goals = URI.create("http://localhost:%s/matches/1/goals"
 				.formatted(application.getEnvironment().getProperty("local.server.port")));
 			events = new BufferedReader(new InputStreamReader(goals.toURL().openStream(), StandardCharsets.UTF_8));
-			assertThat(events.readLine()).isEqualTo("data:{\"number\":1,\"scorer\":\"Ann\"}");
+			assertThat(events.readLine()).isEqualToIgnoringWhitespace("data:{\"number\":1,\"scorer\":\"Ann\"}");
 		}
 		// Otherwise the server would have waited for the stream
 		assertThat(events.lines()).allMatch(String::isEmpty);

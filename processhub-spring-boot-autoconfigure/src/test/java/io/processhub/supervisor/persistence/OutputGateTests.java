@@ -11,6 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.memory.MemoryBudget;
+import io.processhub.propagation.Propagation;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
@@ -32,7 +33,7 @@ class OutputGateTests {
 		Reminders reminders = Reminders.NONE.with("crash", reminder).with("other", reminder);
 		CellHandle cell = mock(CellHandle.class);
 		given(cell.persistenceContext()).willReturn(new PersistenceContext("hub", new TestCodec(), new ManualTime(),
-				Runnable::run, Set.of(), MemoryBudget.ofHeap()));
+				Runnable::run, Set.of(), MemoryBudget.ofHeap(), Propagation.NONE));
 		OutputGate gate = new OutputGate(cell);
 		gate.begin(Snapshot.of(null, reminders), true);
 		gate.requestWrite();

@@ -14,7 +14,6 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.config.PartitionGroupConfig;
 import com.hazelcast.config.PartitionGroupConfig.MemberGroupType;
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -24,6 +23,7 @@ import org.springframework.util.Assert;
 
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.hazelcast.MemberAddresses;
+import io.processhub.cluster.hazelcast.MemberNodeContext;
 import io.processhub.cluster.hazelcast.discovery.JoinProgress;
 import io.processhub.cluster.hazelcast.discovery.JoinRejectionDetector;
 import io.processhub.cluster.hazelcast.discovery.LocalCluster;
@@ -76,6 +76,21 @@ public final class HazelcastClusterMember {
 	}
 
 	/**
+	 * Start the only member of a cluster. If the cluster is confined to this machine, the
+	 * member does not try to join other clusters, of which both sides would warn.
+	 * @return the member, which the caller must shut down
+	 */
+	public static HazelcastInstance startAlone(Config config, ClusterSettings settings, @Nullable NodeTls tls,
+			Runnable refused) {
+		String application = settings.application();
+		if (application == null || !HazelcastClusterConfig.staysOnThisMachine(config)) {
+			return start(config, tls, refused);
+		}
+		return new LocalCluster(application, settings, config).join(settings.name(),
+				(member) -> start(member, tls, refused));
+	}
+
+	/**
 	 * Start a member. Blocks until it has joined the cluster or has created a new one.
 	 * @param tls the TLS settings, or {@code null} for plain text
 	 * @param refused called on a Hazelcast thread, before the member shuts down, if the
@@ -98,8 +113,7 @@ public final class HazelcastClusterMember {
 		listeners.forEach(config::addListenerConfig);
 		StartupWatchdog watchdog = StartupWatchdog.watch(reportInterval, progress::describe);
 		try {
-			HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls)
-					: Hazelcast.newHazelcastInstance(config);
+			HazelcastInstance instance = (tls != null) ? TlsMember.start(config, tls) : MemberNodeContext.start(config);
 			instance.getLoggingService()
 				.addLogListener(Level.INFO, new VersionMismatchLogListener(config.getClusterName()));
 			if (OpenPortDiscovery.of(config).stream().anyMatch(OpenPortDiscovery::needsLabel)) {
@@ -144,7 +158,7 @@ public final class HazelcastClusterMember {
 		return (groups.isEnabled() && groups.getGroupType() != MemberGroupType.PER_MEMBER) || instance.getConfig()
 			.getListenerConfigs()
 			.stream()
-			.anyMatch((listener) -> listener.getImplementation() instanceof MemberZones);
+			.anyMatch((listener) -> listener.getImplementation() instanceof MemberZones zones && zones.isActive());
 	}
 
 	/**

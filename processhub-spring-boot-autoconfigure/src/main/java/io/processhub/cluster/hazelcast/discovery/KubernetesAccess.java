@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 import io.processhub.cluster.hazelcast.discovery.HazelcastClusterKubernetesException.Reason;
+import io.processhub.logging.Spelling;
 
 /**
  * Looks up the pods of the cluster through the Kubernetes API, using the settings of
@@ -101,15 +102,7 @@ public final class KubernetesAccess {
 	 */
 	List<KubernetesApi.Pod> check() {
 		String retries = value("kubernetes-api-retries");
-		List<KubernetesApi.Pod> pods = lookUpPods((retries != null) ? Integer.parseInt(retries) : 3,
-				MAX_THROTTLE_RETRIES);
-		String service = value("service-name");
-		if (service != null && pods.isEmpty()) {
-			logger.warn(("Kubernetes knows no pod of the service '%s' in the namespace '%s', not even this one. Nodes "
-					+ "find each other only if the service exists and selects their pods")
-				.formatted(service, namespace()));
-		}
-		return pods;
+		return lookUpPods((retries != null) ? Integer.parseInt(retries) : 3, MAX_THROTTLE_RETRIES, true);
 	}
 
 	/**
@@ -117,25 +110,42 @@ public final class KubernetesAccess {
 	 * @throws HazelcastClusterKubernetesException if the lookup fails
 	 */
 	List<KubernetesApi.Pod> lookUpPodsOnce() {
-		return lookUpPods(0, 0);
+		return lookUpPods(0, 0, false);
 	}
 
-	private List<KubernetesApi.Pod> lookUpPods(int retries, int throttleRetries) {
+	private List<KubernetesApi.Pod> lookUpPods(int retries, int throttleRetries, boolean startup) {
 		String name = value("service-dns");
 		if (name != null) {
 			return List.of(new KubernetesApi.Pod(name, null));
 		}
-		String master = value("kubernetes-master");
-		KubernetesApi api = new KubernetesApi(
-				new KubernetesHttp((master != null) ? master : "https://kubernetes.default.svc",
-						valueOrFile("api-token", "token"), valueOrFile("ca-certificate", "ca.crt")),
-				namespace(), retries, throttleRetries, this.sleeper);
+		KubernetesHttp http = KubernetesHttp.create(value("kubernetes-master"), System.getenv(),
+				valueOrFile("api-token", "token"), valueOrFile("ca-certificate", "ca.crt"));
+		KubernetesApi api = new KubernetesApi(http, namespace(), retries, throttleRetries, this.sleeper);
 		String service = value("service-name");
 		if (service != null) {
-			return api.ofService(service);
+			List<KubernetesApi.Pod> pods = api.ofService(service);
+			if (startup && pods.isEmpty()) {
+				warnOfEmptyService(service, api.services());
+			}
+			return pods;
 		}
 		String serviceLabels = selector("service-label");
 		return serviceLabels.isEmpty() ? api.pods(selector("pod-label")) : api.ofServices(serviceLabels);
+	}
+
+	/**
+	 * Warn that a service has no pods. The start is not rejected, because the service may
+	 * be created after its pods.
+	 * @param services the services of the namespace, or an empty list if they are unknown
+	 */
+	private void warnOfEmptyService(String service, List<String> services) {
+		String hint = (services.isEmpty() || services.contains(service)) ? ""
+				: ". There is no such service. " + Spelling.nearest(service, services)
+					.map("Did you mean '%s'?"::formatted)
+					.orElse("The namespace has " + services);
+		logger.warn(("Kubernetes knows no pod of the service '%s' in the namespace '%s', not even this one. Nodes "
+				+ "find each other only if the service exists and selects their pods%s")
+			.formatted(service, namespace(), hint));
 	}
 
 	/**

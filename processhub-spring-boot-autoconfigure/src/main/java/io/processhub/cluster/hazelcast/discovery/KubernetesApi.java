@@ -72,6 +72,19 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int thr
 	}
 
 	/**
+	 * Return the names of the services that have EndpointSlices, or an empty list if the
+	 * lookup fails.
+	 */
+	List<String> services() {
+		try {
+			return read(get(slices()), KubernetesJson::services);
+		}
+		catch (HazelcastClusterKubernetesException ex) {
+			return List.of();
+		}
+	}
+
+	/**
 	 * Return the pods of the services that match a label selector.
 	 */
 	List<Pod> ofServices(String labels) {
@@ -108,7 +121,7 @@ record KubernetesApi(KubernetesHttp http, String namespace, int retries, int thr
 		return "/api/v1/namespaces/" + this.namespace + "/" + what;
 	}
 
-	private List<Pod> read(ApiResponse response, Function<JsonValue, List<Pod>> reader) {
+	private <T> List<T> read(ApiResponse response, Function<JsonValue, List<T>> reader) {
 		check(response);
 		try {
 			return reader.apply(Json.parse(response.body()));

@@ -10,19 +10,25 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.Map;
 
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.StreamUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Sends HTTP requests to the Kubernetes API with the credentials of a pod. Hazelcast's
@@ -31,8 +37,9 @@ import org.springframework.util.StreamUtils;
  * @param url the base URL of the API
  * @param token the token of the service account
  * @param certificate the trusted certificates of the API, in PEM format
+ * @param direct whether to bypass the HTTP proxy that is configured for the JVM
  */
-record KubernetesHttp(String url, String token, String certificate) {
+record KubernetesHttp(String url, String token, String certificate, boolean direct) {
 
 	private static final int TIMEOUT_MILLIS = 10_000;
 
@@ -42,6 +49,29 @@ record KubernetesHttp(String url, String token, String certificate) {
 	private static final long MAX_RETRY_AFTER_SECONDS = 30;
 
 	/**
+	 * Create a client for the configured API, or else for the API of the cluster in which
+	 * this pod runs. The latter is contacted directly, because a proxy for outbound
+	 * traffic cannot reach the addresses of the cluster.
+	 * @param configuredUrl the URL that the application has configured, if any
+	 * @param environment the environment variables of the pod
+	 */
+	static KubernetesHttp create(@Nullable String configuredUrl, Map<String, String> environment, String token,
+			String certificate) {
+		return (configuredUrl != null) ? new KubernetesHttp(configuredUrl, token, certificate, false)
+				: new KubernetesHttp(inClusterUrl(environment), token, certificate, true);
+	}
+
+	private static String inClusterUrl(Map<String, String> environment) {
+		String host = environment.get("KUBERNETES_SERVICE_HOST");
+		if (!StringUtils.hasText(host)) {
+			return "https://kubernetes.default.svc";
+		}
+		String port = environment.get("KUBERNETES_SERVICE_PORT");
+		return "https://" + ((host.contains(":") && !host.startsWith("[")) ? "[" + host + "]" : host)
+				+ (StringUtils.hasText(port) ? ":" + port : "");
+	}
+
+	/**
 	 * Send a GET request.
 	 * @param path the path and query to append to the base URL
 	 * @return the response, regardless of its status
@@ -49,9 +79,11 @@ record KubernetesHttp(String url, String token, String certificate) {
 	 */
 	ApiResponse get(String path) {
 		try {
+			URL target = URI.create(this.url + path).toURL();
 			// Use HttpURLConnection instead of HttpClient, because it starts no threads,
 			// and its read timeout also covers the body
-			HttpURLConnection connection = (HttpURLConnection) URI.create(this.url + path).toURL().openConnection();
+			HttpURLConnection connection = (HttpURLConnection) (this.direct ? target.openConnection(Proxy.NO_PROXY)
+					: target.openConnection());
 			try {
 				return execute(connection);
 			}

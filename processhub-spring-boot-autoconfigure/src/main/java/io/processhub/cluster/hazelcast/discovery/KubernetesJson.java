@@ -25,6 +25,13 @@ final class KubernetesJson {
 			.toList();
 	}
 
+	static List<String> services(JsonValue slices) {
+		return find(slices, "items", "metadata", "labels", "kubernetes.io/service-name").map(JsonValue::asString)
+			.distinct()
+			.sorted()
+			.toList();
+	}
+
 	/**
 	 * Read one object of the kind {@code Endpoints}, or a list of them.
 	 */

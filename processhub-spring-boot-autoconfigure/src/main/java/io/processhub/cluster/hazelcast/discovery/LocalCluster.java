@@ -70,6 +70,20 @@ public final class LocalCluster {
 	 */
 	public HazelcastInstance join(Function<Config, HazelcastInstance> members) {
 		String name = name();
+		HazelcastInstance instance = join(name, members);
+		logger.info(("This node is in the cluster '%s' of the application '%s', as 'processhub.cluster.name' is "
+				+ "not set")
+			.formatted(name, this.application));
+		return instance;
+	}
+
+	/**
+	 * Choose the port, and start a member that does not contact the members of other
+	 * clusters on this machine.
+	 * @param name the cluster name
+	 * @param members the function that starts a member from a configuration
+	 */
+	public HazelcastInstance join(String name, Function<Config, HazelcastInstance> members) {
 		PortLabel label = PortLabel.claim(this.firstPort, this.ports, owner(name));
 		this.endpoint.setPort((label != null) ? label.port() : this.firstPort);
 		this.endpoint.setPortCount(this.firstPort + this.ports - this.endpoint.getPort());
@@ -77,9 +91,6 @@ public final class LocalCluster {
 		HazelcastInstance instance = null;
 		try {
 			instance = members.apply(this.config.setClusterName(name));
-			logger.info(("This node is in the cluster '%s' of the application '%s', as 'processhub.cluster.name' is "
-					+ "not set")
-				.formatted(name, this.application));
 			return instance;
 		}
 		finally {

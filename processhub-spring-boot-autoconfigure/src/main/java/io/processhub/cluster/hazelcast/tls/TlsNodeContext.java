@@ -15,7 +15,6 @@ import java.util.function.Function;
 import com.hazelcast.instance.AddressPicker;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.ProtocolType;
-import com.hazelcast.instance.impl.DefaultNodeContext;
 import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
@@ -24,6 +23,7 @@ import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.server.ServerContext;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.cluster.hazelcast.MemberNodeContext;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
@@ -31,7 +31,7 @@ import io.processhub.cluster.tls.NodeTls;
  * This relies on Hazelcast internals, so the context verifies that TLS is really active
  * before the member joins.
  */
-final class TlsNodeContext extends DefaultNodeContext {
+final class TlsNodeContext extends MemberNodeContext {
 
 	private static final int PROBES = 3;
 

@@ -103,7 +103,9 @@ class KubernetesAccessTests {
 		access("service-name", "hub").check();
 		assertThat(output).doesNotContain("knows no pod");
 		access("service-name", "hab").check();
-		assertThat(output).contains("knows no pod of the service 'hab' in the namespace 'shop'");
+		assertThat(output).contains("knows no pod of the service 'hab' in the namespace 'shop'", "Did you mean 'hub'?");
+		access("service-name", "warehouse").check();
+		assertThat(output).contains("There is no such service. The namespace has [hub]");
 	}
 
 	@ParameterizedTest
@@ -111,7 +113,8 @@ class KubernetesAccessTests {
 	void serviceWithoutPodsIsNamed(int slices, CapturedOutput output) {
 		this.api.withPods().refusing("endpointslices", slices);
 		access("service-name", "hub").check();
-		assertThat(output).contains("knows no pod of the service 'hub' in the namespace 'shop'");
+		assertThat(output).contains("knows no pod of the service 'hub' in the namespace 'shop'")
+			.doesNotContain("no such service");
 	}
 
 	@Test

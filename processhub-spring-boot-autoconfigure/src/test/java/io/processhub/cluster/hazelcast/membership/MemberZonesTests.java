@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.config.DiscoveryConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
+import com.hazelcast.spi.discovery.impl.DefaultDiscoveryServiceProvider;
+import com.hazelcast.spi.discovery.integration.DiscoveryServiceProvider;
 import com.hazelcast.spi.partitiongroup.PartitionGroupMetaData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,7 @@ class MemberZonesTests {
 		// As in a rolling deployment that brings the zones
 		HazelcastInstance old = this.members.start();
 		HazelcastInstance first = start("north");
+		assertThat(HazelcastClusterMember.hasGroups(first)).isTrue();
 		start("north");
 		this.members.awaitBackups();
 		old.shutdown();
@@ -50,6 +54,17 @@ class MemberZonesTests {
 		this.members.start(discovered);
 		this.members.awaitBackups();
 		assertThat(zones(first)).containsOnly(List.of("north", "south"), List.of("south", "north"));
+	}
+
+	@Test
+	void discoveryServiceOfTheApplicationIsKept() {
+		Config config = this.members.config();
+		HazelcastClusterMember.spreadOverZones(config, "north");
+		DiscoveryConfig discovery = config.getAdvancedNetworkConfig().getJoin().getDiscoveryConfig();
+		DiscoveryServiceProvider provider = new DefaultDiscoveryServiceProvider();
+		discovery.setDiscoveryServiceProvider(provider);
+		assertThat(HazelcastClusterMember.hasGroups(this.members.start(config))).isFalse();
+		assertThat(discovery.getDiscoveryServiceProvider()).isSameAs(provider);
 	}
 
 	private HazelcastInstance start(String zone) {

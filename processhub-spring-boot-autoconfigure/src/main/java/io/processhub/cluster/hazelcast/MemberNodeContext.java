@@ -1,0 +1,77 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast;
+
+import java.util.List;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.ListenerConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.LifecycleListener;
+import com.hazelcast.instance.impl.DefaultNodeContext;
+import com.hazelcast.instance.impl.HazelcastInstanceFactory;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.cluster.Joiner;
+import com.hazelcast.internal.server.Server;
+import com.hazelcast.internal.server.tcp.LocalAddressRegistry;
+import com.hazelcast.internal.server.tcp.ServerSocketRegistry;
+
+/**
+ * Invokes the {@link Callback callbacks} in the configuration of a member while Hazelcast
+ * constructs that member. Hazelcast's own listeners are invoked only afterwards.
+ */
+public class MemberNodeContext extends DefaultNodeContext {
+
+	/**
+	 * Start a member without TLS.
+	 */
+	public static HazelcastInstance start(Config config) {
+		return HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), new MemberNodeContext());
+	}
+
+	@Override
+	public Server createServer(Node node, ServerSocketRegistry sockets, LocalAddressRegistry addresses) {
+		Server server = super.createServer(node, sockets, addresses);
+		callbacks(node).forEach((callback) -> callback.beforeClusterServices(node));
+		return server;
+	}
+
+	@Override
+	public Joiner createJoiner(Node node) {
+		callbacks(node).forEach((callback) -> callback.afterClusterServices(node));
+		return super.createJoiner(node);
+	}
+
+	private static List<Callback> callbacks(Node node) {
+		return node.getConfig()
+			.getListenerConfigs()
+			.stream()
+			.map(ListenerConfig::getImplementation)
+			.filter(Callback.class::isInstance)
+			.map(Callback.class::cast)
+			.toList();
+	}
+
+	/**
+	 * Callback around the creation of the discovery, cluster and partition services. It
+	 * extends {@link LifecycleListener} so that it can be registered in a
+	 * {@link ListenerConfig}.
+	 */
+	public interface Callback extends LifecycleListener {
+
+		void beforeClusterServices(Node node);
+
+		default void afterClusterServices(Node node) {
+		}
+
+		@Override
+		default void stateChanged(LifecycleEvent event) {
+		}
+
+	}
+
+}
