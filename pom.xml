@@ -390,6 +390,94 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- Adds the licence to each jar. The modules add their Javadoc and the list of third-party licences. -->
+			<id>release</id>
+			<build>
+				<resources>
+					<resource>
+						<directory>src/main/resources</directory>
+					</resource>
+					<resource>
+						<directory>${maven.multiModuleProjectDirectory}</directory>
+						<includes>
+							<include>LICENSE</include>
+						</includes>
+						<targetPath>META-INF</targetPath>
+					</resource>
+				</resources>
+				<testResources>
+					<testResource>
+						<directory>src/test/resources</directory>
+					</testResource>
+					<testResource>
+						<directory>${maven.multiModuleProjectDirectory}</directory>
+						<includes>
+							<include>LICENSE</include>
+						</includes>
+						<targetPath>META-INF</targetPath>
+					</testResource>
+				</testResources>
+			</build>
+		</profile>
+		<profile>
+			<!-- With "release" and a key: signs the artifacts and deploys them to a directory; see docs/contributing.md. -->
+			<id>bundle</id>
+			<activation>
+				<property>
+					<name>gpg.keyname</name>
+				</property>
+			</activation>
+			<properties>
+				<altDeploymentRepository>bundle::file:${maven.multiModuleProjectDirectory}/target/bundle</altDeploymentRepository>
+				<maven.install.skip>true</maven.install.skip>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-enforcer-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>enforce-central-requirements</id>
+								<goals>
+									<goal>enforce</goal>
+								</goals>
+								<configuration>
+									<rules>
+										<requireActiveProfile>
+											<profiles>release</profiles>
+										</requireActiveProfile>
+										<requireReleaseVersion/>
+										<requireProperty>
+											<property>project.url</property>
+											<message>Maven Central requires a "url" in the parent POM.</message>
+										</requireProperty>
+										<requireProperty>
+											<property>project.scm.url</property>
+											<message>Maven Central requires an "scm" section with a "url" in the parent POM.</message>
+										</requireProperty>
+									</rules>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-gpg-plugin</artifactId>
+						<version>3.2.8</version>
+						<executions>
+							<execution>
+								<id>sign</id>
+								<goals>
+									<goal>sign</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- Only the parent has this file, and it has no sources. -->
 			<id>no-sources</id>
 			<activation>
