@@ -63,7 +63,8 @@
 		<!-- Most tests end before the second compiler has made up for what it takes. -->
 		<test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler>
 		<!-- Mockito attaches its agent at run time. -->
-		<argLine>-Xmx2g -XX:+EnableDynamicAgentLoading ${test.compiler}</argLine>
+		<!-- While heap and metaspace grow, full collections pause the nodes of a test for seconds, so that calls time out. -->
+		<argLine>-Xms1g -Xmx2g -Xmn160m -XX:MetaspaceSize=512m -XX:+EnableDynamicAgentLoading ${test.compiler}</argLine>
 	</properties>
 
 	<dependencyManagement>
