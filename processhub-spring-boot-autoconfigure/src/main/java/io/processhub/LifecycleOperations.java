@@ -80,6 +80,22 @@ public interface LifecycleOperations {
 	StopFuture stop(Collection<String> ids, StopOptions options);
 
 	/**
+	 * {@linkplain #stop(Collection, StopOptions) Stop} processes, and optionally
+	 * {@linkplain StopSettings#withErase erase} them.
+	 * @param ids the process ids
+	 * @param settings the settings, such as
+	 * {@code StopOptions.defaults().withErase(true)}
+	 * @return a future of the result, which also fails if the messages could not be
+	 * deleted
+	 */
+	default StopFuture stop(Collection<String> ids, StopSettings settings) {
+		if (settings instanceof StopOptions options) {
+			return stop(ids, options);
+		}
+		throw DefaultMethods.notImplemented(this, "stop");
+	}
+
+	/**
 	 * Reconcile the processes that have a tag with the given specs, using the default
 	 * options.
 	 * @param tag the tag that identifies the set of processes

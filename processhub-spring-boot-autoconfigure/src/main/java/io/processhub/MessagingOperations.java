@@ -177,6 +177,44 @@ public interface MessagingOperations {
 	}
 
 	/**
+	 * Submit a task that runs as soon as its limits allow.
+	 * @param task the argument of a {@link io.processhub.annotation.HubTask} method
+	 * @return a future that completes when the task has been stored
+	 * @see #submit(Object, SendOptions)
+	 */
+	default CompletableFuture<Void> submit(Object task) {
+		return submit(task, SendOptions.durable());
+	}
+
+	/**
+	 * Submit a task. The task is committed in the same way as a
+	 * {@linkplain #send(String, Object, SendOptions) durable message}, and its return
+	 * value is discarded.
+	 * @param task the argument of a {@link io.processhub.annotation.HubTask} method
+	 * @param options the delay and the idempotency key
+	 * @return a future that completes when the task has been stored
+	 * @throws IllegalArgumentException if no task method accepts the argument
+	 */
+	default CompletableFuture<Void> submit(Object task, SendOptions options) {
+		throw DefaultMethods.notImplemented(this, "submit");
+	}
+
+	/**
+	 * Cancel a durable message or a task that is delayed or waits for a retry. Its key
+	 * can then be used again.
+	 * <p>
+	 * Like a durable message, the cancellation is committed with the active transaction,
+	 * or with the state of the calling {@code STORE} process. In these two cases the
+	 * returned future is already complete.
+	 * @param key the {@linkplain SendOptions#key(String) key} of the message
+	 * @return a future of whether such a message was found; {@code false} if the message
+	 * is already due or has been handled
+	 */
+	default CompletableFuture<Boolean> cancelMessage(String key) {
+		throw DefaultMethods.notImplemented(this, "cancelMessage");
+	}
+
+	/**
 	 * Send a one-way message to every instance of a replicated process.
 	 * @param id the process id
 	 * @param message the message

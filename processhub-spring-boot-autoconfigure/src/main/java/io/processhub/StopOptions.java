@@ -18,7 +18,7 @@ import io.processhub.time.Durations;
  * @param disableLogging whether to suppress the log message for the stop
  * @since 0.1.0
  */
-public record StopOptions(Duration timeout, boolean disableLogging) {
+public record StopOptions(Duration timeout, boolean disableLogging) implements StopSettings {
 
 	private static final StopOptions DEFAULTS = new StopOptions(Duration.ofSeconds(10), false);
 
@@ -41,6 +41,7 @@ public record StopOptions(Duration timeout, boolean disableLogging) {
 	 * @param timeout how long to wait for the processes to stop
 	 * @return the changed copy
 	 */
+	@Override
 	public StopOptions withTimeout(Duration timeout) {
 		return new StopOptions(timeout, this.disableLogging);
 	}
@@ -50,6 +51,7 @@ public record StopOptions(Duration timeout, boolean disableLogging) {
 	 * @param disableLogging whether to suppress the log message for the stop
 	 * @return the changed copy
 	 */
+	@Override
 	public StopOptions withDisableLogging(boolean disableLogging) {
 		return new StopOptions(this.timeout, disableLogging);
 	}

@@ -43,6 +43,21 @@ public interface StoreOperations {
 	}
 
 	/**
+	 * Call {@link io.processhub.process.StateProjection#update} with the stored state of
+	 * each process of a type, for example after a projection has been added or changed.
+	 * The processes are handled one at a time on this node, and none is activated.
+	 * Processes that have their initial state are skipped.
+	 * @param type the name of the process type
+	 * @return a future of the number of updated processes. If an update fails, the others
+	 * are still made, and the future then fails with a
+	 * {@link ProcessUnavailableException}
+	 * @throws IllegalArgumentException if the type has no projection on this node
+	 */
+	default CompletableFuture<Long> reproject(String type) {
+		throw DefaultMethods.notImplemented(this, "reproject");
+	}
+
+	/**
 	 * Query the database for durable messages that have not been handled, ordered by
 	 * process id and then by the order in which they were stored.
 	 * @param query the filter and the page to return

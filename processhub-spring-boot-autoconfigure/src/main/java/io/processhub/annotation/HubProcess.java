@@ -153,6 +153,16 @@ public @interface HubProcess {
 	String idle() default "";
 
 	/**
+	 * How long a process may stay {@linkplain #idle() passivated} before it is deleted
+	 * with its state, as a simple ({@code 90d}) or ISO-8601 duration. A process does not
+	 * expire while it has a reminder, an open request or an unhandled durable message.
+	 * Requires {@code idle} and {@code durable = STORE}. By default, processes do not
+	 * expire.
+	 * @return the time after which a passivated process is deleted
+	 */
+	String expireAfter() default "";
+
+	/**
 	 * Determines what happens to the state of a process of this type when its node is
 	 * lost. By default, the next instance resumes from a backup that is about a second
 	 * old.

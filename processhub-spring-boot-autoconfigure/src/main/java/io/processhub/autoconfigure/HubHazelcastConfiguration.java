@@ -75,6 +75,7 @@ import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.CommitFaults;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -188,7 +189,8 @@ class HubHazelcastConfiguration {
 				memory, executors, scheduler, monitors.getIfAvailable(() -> (hubId) -> HubMonitor.NONE),
 				observations.getIfAvailable(() -> HubObservations.NONE), propagation,
 				(processes != null) ? new HubEngineStore(processes, executors.store(),
-						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable()) : null);
+						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable(), executors.tasks(),
+						CommitFaults.NONE) : null);
 	}
 
 	private static MemoryBudget memoryBudget(@Nullable DataSize limit) {

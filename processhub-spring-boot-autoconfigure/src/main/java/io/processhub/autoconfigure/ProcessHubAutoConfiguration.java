@@ -113,6 +113,8 @@ public final class ProcessHubAutoConfiguration {
 			HubProcesses beans = found.getOrDefault(id, HubProcesses.NONE);
 			HubEngineStrategies resolved = strategies.resolve(id, hub);
 			ProcessTypes.check(id, resolved, beans.types(), stored);
+			WorkflowStoreCheck.check(id, beans.types().values(), beanFactory.getBeanProvider(ProcessStore.class),
+					codecs);
 			HubEngineSettings settings = new HubSettingsMapper(id, resolved.distribution().isGuided(),
 					new StaticArguments(typedBinder, environment, id))
 				.map(hub, properties.nodeName(), properties.cluster(), beans);

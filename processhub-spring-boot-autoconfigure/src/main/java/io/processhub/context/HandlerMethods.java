@@ -7,7 +7,8 @@ package io.processhub.context;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.util.Arrays;
+import java.time.Duration;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ import io.processhub.process.ConflictAware;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.HubRunnable;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 /**
@@ -67,15 +69,15 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 		return targetClass;
 	}
 
-	MessageHandlers handlers(ProxyTargets targets, String hub, String type) {
+	MessageHandlers handlers(ProxyTargets targets, Function<String, Duration> durations, String hub, String type) {
 		try {
-			return OnMessageHandlers.of(this.userClass, this::invocable, targets, hub, type);
+			return OnMessageHandlers.of(this.userClass, this::invocable, targets, durations, hub, type);
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			throw new HubConfigurationException(hub,
 					"The message handlers of the @HubProcess bean '%s' are not valid: %s".formatted(this.beanName,
 							ex.getMessage()),
-					"Correct the @OnMessage methods of %s.".formatted(this.userClass.getName()), ex);
+					"Correct the annotated methods of %s.".formatted(this.userClass.getName()), ex);
 		}
 	}
 
@@ -152,31 +154,15 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	 * or the type cannot be resolved.
 	 */
 	Type stateType(@Nullable StateFields fields) {
-		return (fields != null) ? fields.type()
-				: resolve(ResolvableType.forClass(this.userClass).as(HandoverAware.class).getGeneric(0));
-	}
-
-	/**
-	 * Return the type with its type variables replaced by actual types, because a type
-	 * variable has no meaning outside the class that declares it.
-	 */
-	static Type resolve(ResolvableType type) {
-		if (type.isArray()) {
-			ResolvableType component = ResolvableType.forType(resolve(type.getComponentType()));
-			return ResolvableType.forArrayComponent(component).getType();
-		}
-		Class<?> resolved = type.resolve(Object.class);
-		ResolvableType[] generics = Arrays.stream(type.getGenerics())
-			.map((generic) -> ResolvableType.forType(resolve(generic)))
-			.toArray(ResolvableType[]::new);
-		return (generics.length > 0) ? ResolvableType.forClassWithGenerics(resolved, generics).getType() : resolved;
+		return (fields != null) ? fields.type() : MessageTypes
+			.resolveVariables(ResolvableType.forClass(this.userClass).as(HandoverAware.class).getGeneric(0));
 	}
 
 	private static boolean isListener(Method method) {
 		return AnnotatedElementUtils.hasAnnotation(method, EventListener.class);
 	}
 
-	private Method invocable(Method method) {
+	Method invocable(Method method) {
 		return AopUtils.selectInvocableMethod(method, this.exposedClass);
 	}
 

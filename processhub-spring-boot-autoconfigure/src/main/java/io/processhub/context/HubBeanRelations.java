@@ -135,6 +135,9 @@ final class HubBeanRelations {
 		List<String> processes = processes(this.beanFactory);
 		List<String> needing = new ArrayList<>(processes);
 		needing.add(hubs);
+		List<String> invoked = new ArrayList<>(HubTaskScanner.taskBeans(this.beanFactory));
+		invoked.addAll(ProjectionBeans.names(this.beanFactory));
+		needing.addAll(invoked);
 		Set<String> needs = closure(needing, (bean) -> {
 			Set<String> needed = new LinkedHashSet<>(List.of(this.beanFactory.getDependenciesForBean(bean)));
 			if (processes.contains(bean)) {
@@ -144,6 +147,7 @@ final class HubBeanRelations {
 			}
 			return needed;
 		});
+		needs.addAll(invoked);
 		needs.remove(hubs);
 		return needs;
 	}

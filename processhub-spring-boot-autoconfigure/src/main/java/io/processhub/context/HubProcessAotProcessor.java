@@ -5,7 +5,11 @@
 
 package io.processhub.context;
 
+import java.lang.reflect.Method;
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
@@ -28,7 +32,10 @@ final class HubProcessAotProcessor implements BeanRegistrationAotProcessor {
 		HubProcess process = bean.isInnerBean() ? null
 				: beanFactory.findAnnotationOnBean(name, HubProcess.class, false);
 		if (process == null) {
-			return null;
+			Class<?> userClass = ClassUtils.getUserClass(bean.getBeanClass());
+			List<Method> tasks = HubTaskScanner.taskMethods(userClass);
+			return tasks.isEmpty() ? null : (context, code) -> tasks
+				.forEach((task) -> new HubProcessHints(context.getRuntimeHints()).register(task, userClass));
 		}
 		Class<?> type = AutoProxyUtils.determineTargetClass(beanFactory, name);
 		return (type == null) ? null : (context, code) -> new HubProcessHints(context.getRuntimeHints())

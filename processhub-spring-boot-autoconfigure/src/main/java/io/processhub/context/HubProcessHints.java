@@ -22,6 +22,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.process.ConflictAware;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
+import io.processhub.supervisor.handler.OutcomeHandlers;
 
 /**
  * Registers the runtime hints for a process class: its handler methods, the interfaces
@@ -45,6 +46,7 @@ final class HubProcessHints {
 						.findMergedAnnotation(method, OnMessage.class))
 			.keySet()
 			.forEach((method) -> register(method, userClass));
+		OutcomeHandlers.methods(userClass).forEach((method) -> register(method, userClass));
 		for (Class<?> type : ClassUtils.getAllInterfacesForClassAsSet(userClass)) {
 			if (mayBeCalledThrough(type)) {
 				registerInterface(type, userClass);
@@ -70,7 +72,7 @@ final class HubProcessHints {
 		}
 	}
 
-	private void register(Method method, Class<?> userClass) {
+	void register(Method method, Class<?> userClass) {
 		this.hints.reflection().registerMethod(method, ExecutableMode.INVOKE);
 		for (int i = 0; i < method.getParameterCount(); i++) {
 			if (method.getParameterTypes()[i] != ProcessContext.class) {

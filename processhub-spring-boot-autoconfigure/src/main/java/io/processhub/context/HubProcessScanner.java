@@ -33,6 +33,7 @@ import io.processhub.directory.Labels;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Durations;
 
 /**
  * Finds the {@link HubProcess} bean definitions of an application, validates them and
@@ -46,6 +47,8 @@ public final class HubProcessScanner {
 
 	private final String primary;
 
+	private final ProjectionBeans projections;
+
 	private final Function<String, Duration> durationParser;
 
 	private final Map<String, Map<String, FoundType>> found = new LinkedHashMap<>();
@@ -55,6 +58,7 @@ public final class HubProcessScanner {
 		this.beanFactory = beanFactory;
 		this.hubIds = hubIds;
 		this.primary = primary;
+		this.projections = new ProjectionBeans(beanFactory);
 		this.durationParser = durationParser;
 		hubIds.forEach((hub) -> this.found.put(hub, new LinkedHashMap<>()));
 	}
@@ -86,6 +90,7 @@ public final class HubProcessScanner {
 		for (String beanName : beanFactory.getBeanDefinitionNames()) {
 			scanner.scanBean(beanName);
 		}
+		scanner.projections.warnOfUnused();
 		return scanner.results();
 	}
 
@@ -158,7 +163,7 @@ public final class HubProcessScanner {
 				duration(beanName, "shutdownTimeout", annotation.shutdownTimeout(), hub), resolve(annotation.tag()),
 				new PrototypeInstanceFactory(this.beanFactory, beanName, targets,
 						SendableTypes.ofInstances(annotation, methods.stateType(fields))),
-				methods.handlers(targets, hub, type))
+				methods.handlers(targets, this::parseDuration, hub, type))
 			.withErrorPolicy(annotation.onError());
 		ProcessType processType = annotation.callerRuns() ? onWorkers.withCallerRuns() : onWorkers;
 		Durability durability = methods.durability(hub, annotation.durable(), fields);
@@ -166,7 +171,8 @@ public final class HubProcessScanner {
 			ReactiveTransactionCheck.check(this.beanFactory, methods, hub, durability == Durability.STORE);
 		}
 		return processType
-			.withPersistence(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields))
+			.withPersistence(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields,
+					this.projections.find(methods, annotation, hub)))
 			.withOnDemand(onDemand(methods, annotation, hub, durability, fields))
 			.withLabels(labels(beanName, annotation, hub))
 			.withMaxConcurrency(maxConcurrency(beanName, annotation, hub));
@@ -198,6 +204,13 @@ public final class HubProcessScanner {
 			Durability durability, @Nullable StateFields fields) {
 		String pattern = resolve(annotation.onDemand());
 		Duration idle = duration(methods.beanName(), "idle", annotation.idle(), hub);
+		Duration expiry = duration(methods.beanName(), "expireAfter", annotation.expireAfter(), hub);
+		if (expiry != null && (idle == null || durability != Durability.STORE || expiry.toSeconds() < 1)) {
+			throw new HubConfigurationException(hub,
+					"The @HubProcess bean '%s' cannot expire after '%s'.".formatted(methods.beanName(),
+							annotation.expireAfter()),
+					"Only passivated processes expire, so set 'onDemand', 'idle' and durable = STORE. Use a duration of a second or more with a unit, such as 90d.");
+		}
 		if (idle == null) {
 			return (pattern != null) ? new OnDemand(pattern, null) : null;
 		}
@@ -212,7 +225,7 @@ public final class HubProcessScanner {
 				.formatted(annotation.idle(), methods.beanName()), "Use a second or more.");
 		}
 		methods.checkPassivation(hub, durability, fields);
-		return new OnDemand(pattern, idle);
+		return new OnDemand(pattern, idle, (expiry != null) ? Durations.bounded(expiry) : null);
 	}
 
 	private static int stateVersion(String beanName, HubProcess annotation, String hub) {
@@ -243,6 +256,10 @@ public final class HubProcessScanner {
 		}
 	}
 
+	private Duration parseDuration(String text) {
+		return this.durationParser.apply(Objects.requireNonNullElse(resolve(text), text));
+	}
+
 	private @Nullable String resolve(String value) {
 		String resolved = this.beanFactory.resolveEmbeddedValue(value);
 		return StringUtils.hasText(resolved) ? resolved : null;
@@ -250,12 +267,15 @@ public final class HubProcessScanner {
 
 	private Map<String, HubProcesses> results() {
 		Map<String, HubProcesses> results = new LinkedHashMap<>();
-		this.found.forEach((hub, byName) -> results.put(hub, result(hub, byName)));
+		Map<String, Map<String, ProcessType>> queues = new HubTaskScanner(this.beanFactory, this.hubIds, this.primary,
+				this::parseDuration)
+			.scan();
+		this.found.forEach((hub, byName) -> results.put(hub, result(hub, byName, queues.getOrDefault(hub, Map.of()))));
 		return results;
 	}
 
-	private static HubProcesses result(String hub, Map<String, FoundType> byName) {
-		Map<String, ProcessType> types = new LinkedHashMap<>();
+	private static HubProcesses result(String hub, Map<String, FoundType> byName, Map<String, ProcessType> queues) {
+		Map<String, ProcessType> types = new LinkedHashMap<>(queues);
 		Map<String, Class<?>> arguments = new LinkedHashMap<>();
 		Map<String, Type> states = new LinkedHashMap<>();
 		Map<String, String> beanNames = new LinkedHashMap<>();
@@ -292,6 +312,7 @@ public final class HubProcessScanner {
 				}
 			}
 		});
+		OutcomeHandlerCheck.check(hub, types.values());
 		return new HubProcesses(types, arguments, states, processes);
 	}
 

@@ -6,6 +6,7 @@
 package io.processhub.context;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -28,6 +29,7 @@ import org.springframework.util.StringUtils;
 
 import io.processhub.annotation.OnMessage;
 import io.processhub.supervisor.handler.OnMessageHandlers;
+import io.processhub.supervisor.handler.OutcomeHandlers;
 import io.processhub.supervisor.handler.ReactiveTypes;
 
 /**
@@ -52,8 +54,15 @@ final class ReactiveTransactionCheck {
 	 * @param stored whether the state of the process is in the process store
 	 */
 	static void check(ConfigurableListableBeanFactory beanFactory, HandlerMethods bean, String hub, boolean stored) {
+		List<Method> methods = new ArrayList<>(OnMessageHandlers.handlerMethods(bean.userClass()));
+		methods.addAll(OutcomeHandlers.methods(bean.userClass()));
+		check(beanFactory, bean, methods, "@HubProcess", hub, stored);
+	}
+
+	static void check(ConfigurableListableBeanFactory beanFactory, HandlerMethods bean, List<Method> methods,
+			String kind, String hub, boolean stored) {
 		TransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
-		for (Method method : OnMessageHandlers.handlerMethods(bean.userClass())) {
+		for (Method method : methods) {
 			TransactionAttribute attribute = isReactive(method)
 					? attributes.getTransactionAttribute(method, bean.userClass()) : null;
 			if (attribute == null || WITHOUT_TRANSACTION.contains(attribute.getPropagationBehavior())) {
@@ -63,7 +72,7 @@ final class ReactiveTransactionCheck {
 			long reactive = managers.stream()
 				.filter((name) -> beanFactory.isTypeMatch(name, ReactiveTransactionManager.class))
 				.count();
-			String handler = "The @Transactional handler '%s' of the @HubProcess bean '%s'".formatted(method.getName(),
+			String handler = "The @Transactional handler '%s' of the %s bean '%s'".formatted(method.getName(), kind,
 					bean.beanName());
 			if (reactive == 0 && !managers.isEmpty()) {
 				reportBlockingManager(beanFactory, method, handler, hub);

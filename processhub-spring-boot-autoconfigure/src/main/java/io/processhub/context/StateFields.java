@@ -36,6 +36,7 @@ import io.processhub.annotation.ProcessState;
 import io.processhub.process.HandoverAware;
 import io.processhub.state.StateAccess;
 import io.processhub.store.NamedValues;
+import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.value.SortedContainers;
 
 /**
@@ -144,7 +145,7 @@ final class StateFields implements StateAccess {
 	NamedValues type() {
 		Map<String, Type> types = new LinkedHashMap<>();
 		this.fields.forEach((name, field) -> types.put(name,
-				HandlerMethods.resolve(ResolvableType.forField(field, this.userClass))));
+				MessageTypes.resolveVariables(ResolvableType.forField(field, this.userClass))));
 		return new NamedValues(this.userClass, types, this.aliases);
 	}
 

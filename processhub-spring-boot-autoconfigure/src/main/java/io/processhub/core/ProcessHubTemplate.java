@@ -35,6 +35,7 @@ import io.processhub.StateInfo;
 import io.processhub.StateProblems;
 import io.processhub.StopFuture;
 import io.processhub.StopOptions;
+import io.processhub.StopSettings;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
@@ -126,6 +127,14 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
+	public StopFuture stop(Collection<String> ids, StopSettings settings) {
+		Assert.notNull(ids, "'ids' must not be null");
+		Assert.notNull(settings, "'settings' must not be null");
+		StopOptions options = new StopOptions(settings.timeout(), settings.disableLogging());
+		return settings.erase() ? new StopFuture(this.engine.eraseProcesses(ids, options)) : stop(ids, options);
+	}
+
+	@Override
 	@SuppressWarnings("unchecked")
 	public <R> CompletableFuture<R> call(String id, Object message) {
 		check(id, message);
@@ -193,6 +202,20 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
+	public CompletableFuture<Void> submit(Object task, SendOptions options) {
+		Assert.notNull(task, "'task' must not be null");
+		Assert.notNull(options, "'options' must not be null");
+		return this.engine.submit(task, options);
+	}
+
+	@Override
+	public CompletableFuture<Boolean> cancelMessage(String key) {
+		// Reject a key that no message can have
+		SendOptions.durable().key(key);
+		return this.engine.cancelMessage(key);
+	}
+
+	@Override
 	public <T> T sender(Class<T> type, String id, SendOptions options) {
 		return reference(id).durable(options).as(type);
 	}
@@ -223,6 +246,12 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	public CompletableFuture<Optional<String>> storedState(String id) {
 		Assert.notNull(id, "'id' must not be null");
 		return this.engine.storedState(id);
+	}
+
+	@Override
+	public CompletableFuture<Long> reproject(String type) {
+		Assert.notNull(type, "'type' must not be null");
+		return this.engine.reproject(type);
 	}
 
 	@Override

@@ -267,6 +267,11 @@ public final class HubEngine {
 		return withQuorum((hub) -> hub.commands.stop(ids, options));
 	}
 
+	public CompletableFuture<StopResult> eraseProcesses(Collection<String> ids, StopOptions options) {
+		return withQuorum((hub) -> (hub.durable != null) ? result(hub, hub.durable.eraser().erase(ids, options))
+				: hub.commands.stop(ids, options));
+	}
+
 	public CompletableFuture<EnsureResult> ensureProcesses(String tag, Collection<ProcessSpec> specs,
 			StartOptions options) {
 		return withQuorum((hub) -> result(hub, hub.sets.ensure(tag, specs, options)));
@@ -401,6 +406,14 @@ public final class HubEngine {
 		return hubWithQuorum().messages().sender().send(id, type, message, options);
 	}
 
+	public CompletableFuture<Void> submit(Object task, SendOptions options) {
+		return hubWithQuorum().messages().requests().submit(task, options);
+	}
+
+	public CompletableFuture<Boolean> cancelMessage(String key) {
+		return hubWithQuorum().messages().sender().cancel(key);
+	}
+
 	public CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
 		HubParts hub = hub();
 		return result(hub, hub.messages().backlog().list(query));
@@ -422,6 +435,11 @@ public final class HubEngine {
 	public CompletableFuture<Optional<String>> storedState(String id) {
 		HubParts hub = hub();
 		return result(hub, hub.catalog.state(id));
+	}
+
+	public CompletableFuture<Long> reproject(String type) {
+		HubParts hub = hub();
+		return result(hub, hub.reprojections.get().run(type));
 	}
 
 	public void broadcast(String id, Object message) {
@@ -578,7 +596,10 @@ public final class HubEngine {
 	 * hub open.
 	 */
 	public TransactionListener transactions() {
-		return read((hub) -> hub.supervisor.callers().transactions(), TransactionListener.NONE);
+		return read((hub) -> {
+			TransactionListener task = (hub.durable != null) ? hub.durable.tasks().transactions() : null;
+			return (task != null) ? task : hub.supervisor.callers().transactions();
+		}, TransactionListener.NONE);
 	}
 
 	/**

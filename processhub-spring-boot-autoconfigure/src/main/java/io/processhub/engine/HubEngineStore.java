@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.CommitFaults;
 
 /**
  * The store for processes that survive a full cluster restart, with its settings.
@@ -20,8 +21,18 @@ import io.processhub.store.ProcessStore;
  * @param executor runs the calls to the store, which may block
  * @param messages the policy for durable messages, or {@code null} if they are not
  * available
+ * @param tasks provides a thread for each running task
+ * @param faults the faults that a test has switched on
  */
-public record HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages) {
+public record HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages, Executor tasks,
+		CommitFaults faults) {
+
+	/**
+	 * Create a store whose executor also runs the tasks.
+	 */
+	public HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages) {
+		this(store, executor, messages, executor, CommitFaults.NONE);
+	}
 
 	/**
 	 * Explain why durable messages are not available.

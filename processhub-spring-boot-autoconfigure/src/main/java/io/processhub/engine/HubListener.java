@@ -21,7 +21,9 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.observation.MethodFigures;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
+import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.Envelope;
+import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
 import io.processhub.supervisor.SupervisorListener;
@@ -128,6 +130,18 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	@Override
 	public Object stream(StreamCall call, StreamSource source) {
 		return this.hub.outlets.open(call, source);
+	}
+
+	@Override
+	public void request(StoredSender requester, @Nullable String recipient, Object message,
+			@Nullable Duration timeout) {
+		this.hub.messages().requests().request(requester, recipient, message, timeout);
+	}
+
+	@Override
+	public CommitFaults faults() {
+		HubEngineStore store = this.hub.ports.store();
+		return (store != null) ? store.faults() : CommitFaults.NONE;
 	}
 
 	@Override

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +37,7 @@ import io.processhub.engine.control.ProcessPresence;
 import io.processhub.engine.control.ProcessReset;
 import io.processhub.engine.control.ReminderActivator;
 import io.processhub.engine.durable.DurableMessages;
-import io.processhub.engine.durable.DurableSender;
-import io.processhub.engine.durable.MessageBacklog;
-import io.processhub.engine.durable.MessageGroups;
-import io.processhub.engine.durable.MessageNotifier;
-import io.processhub.engine.durable.MessagePoller;
-import io.processhub.engine.durable.MessageReader;
-import io.processhub.engine.durable.MessageResults;
 import io.processhub.engine.durable.MessageTable;
-import io.processhub.engine.durable.MessageWriter;
 import io.processhub.engine.events.History;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.events.MembershipLog;
@@ -126,6 +119,9 @@ import io.processhub.engine.store.DirectoryRestorer;
 import io.processhub.engine.store.OrphanedRowLookup;
 import io.processhub.engine.store.OrphanedRowRecovery;
 import io.processhub.engine.store.PassivatedProcesses;
+import io.processhub.engine.store.ProcessExpiry;
+import io.processhub.engine.store.ProjectedRows;
+import io.processhub.engine.store.Reprojection;
 import io.processhub.engine.store.StateTranscoder;
 import io.processhub.engine.store.StoreAccess;
 import io.processhub.engine.store.StoreCatalog;
@@ -292,7 +288,7 @@ final class HubParts {
 
 	final NodeCommands nodeCommands;
 
-	private final BatchingProcessCreator creation;
+	final BatchingProcessCreator creation;
 
 	final IdlePassivator idle;
 
@@ -301,6 +297,10 @@ final class HubParts {
 	final SpecReplacer replacer;
 
 	final StoreCatalog catalog;
+
+	final Supplier<Reprojection> reprojections;
+
+	final ProcessExpiry expiry;
 
 	final @Nullable DurableMessages durable;
 
@@ -367,7 +367,10 @@ final class HubParts {
 		HubEngineStore store = ports.store();
 		this.store = (store != null) ? new StoreAccess(this.context, store.store(), store.executor())
 				: new StoreAccess(this.context, null, ports.workers());
-		StoreRequests requests = new StoreRequests(this.context, this.store, types.values());
+		ProjectedRows projected = new ProjectedRows(this.context, (store != null) ? store.store() : null,
+				ports.continuations());
+		this.reprojections = () -> new Reprojection(this.context, readiness, projected, codec);
+		StoreRequests requests = new StoreRequests(this.context, this.store, types.values(), projected);
 		this.sleeping = new PassivatedProcesses(this.context, types, requests);
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		StateTranscoder states = new StateTranscoder(codec);
@@ -501,10 +504,11 @@ final class HubParts {
 				storeFailover::handOver);
 		this.catalog = new StoreCatalog(this.context, requests);
 		this.durable = (store != null && store.messages() != null && HubEngineStore.whyNoMessages(store) == null)
-				? durableMessages(
+				? DurableParts.create(this, store,
 						new MessageTable(this.context, requests, store.store().messages(), store.messages(), peers),
-						readiness, specs, observer)
+						requests, readiness, specs, observer)
 				: null;
+		this.expiry = new ProcessExpiry(this.context, this.nodes, readiness, requests, this.durable != null);
 	}
 
 	private static Map<String, ProcessType> typesForHub(Map<String, ProcessType> declared, PeerVersions peers) {
@@ -515,21 +519,6 @@ final class HubParts {
 
 	private boolean hasOlderNodes() {
 		return this.nodes.cluster().protocol() < Protocol.EXACT_VALUES;
-	}
-
-	private DurableMessages durableMessages(MessageTable table, NodeReadiness readiness, SpecReader specs,
-			Observer observer) {
-		MessageWriter writer = new MessageWriter(this.context, table);
-		MessageResults results = new MessageResults(this.context, table, writer, this.ports.monitor());
-		MessageReader reader = new MessageReader(this.context, this.supervisor, readiness, table, results,
-				this.ports.memory());
-		MessageNotifier notices = new MessageNotifier(this.context, this.registry, this.nodes, this.requests, readiness,
-				this.creation, reader);
-		return new DurableMessages(table,
-				new DurableSender(this.calls, table, writer, notices, specs, observer, this.ports.propagation(),
-						this.ports.scheduler(), this.settings.callTimeout()),
-				writer, reader, results, new MessagePoller(this.context, this.nodes, readiness, table, notices),
-				new MessageBacklog(table, notices), new MessageGroups(this.context, table, notices));
 	}
 
 	DurableMessages messages() {

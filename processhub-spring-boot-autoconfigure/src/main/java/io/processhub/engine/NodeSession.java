@@ -163,6 +163,7 @@ final class NodeSession {
 				this.hub.saver.start();
 				this.hub.idle.start();
 				this.hub.due.start();
+				this.hub.expiry.start();
 				this.hub.orphanedRows.start();
 				this.hub.storeReachability.start();
 				if (this.hub.durable != null) {

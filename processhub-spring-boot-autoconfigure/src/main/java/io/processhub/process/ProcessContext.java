@@ -254,6 +254,67 @@ public interface ProcessContext {
 	}
 
 	/**
+	 * Return the number of the current attempt to handle a durable message.
+	 * @return the number, starting at 1; also 1 if no durable message is being handled
+	 */
+	default int attempt() {
+		return 1;
+	}
+
+	/**
+	 * Send a durable request to a process. The request is committed together with the
+	 * state of this process. The return value of the recipient's handler is delivered to
+	 * the matching {@link io.processhub.annotation.OnReply} method, and a permanent
+	 * failure to the matching {@link io.processhub.annotation.OnFailure} method.
+	 * @param id the id of the recipient
+	 * @param message the request, for which the recipient has an {@code @OnMessage}
+	 * method
+	 * @throws IllegalStateException unless called on the thread of a handler that may
+	 * change the state of a process with {@code durable = STORE}, or if the process
+	 * already has 1,000 open requests and reminders
+	 * @throws io.processhub.MessageSerializationException if the request cannot be stored
+	 * as JSON
+	 */
+	default void request(String id, Object message) {
+		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Send a {@linkplain #request(String, Object) request} with a timeout. When the
+	 * timeout elapses, the {@code @OnFailure} method is called with an
+	 * {@linkplain RequestFailure#isOutcomeUnknown() unknown outcome}. The request is not
+	 * cancelled, and a late reply is still delivered.
+	 * @param id the id of the recipient
+	 * @param message the request
+	 * @param timeout how long to wait for the reply
+	 * @throws IllegalStateException if this process has no {@code @OnFailure} method for
+	 * the request
+	 */
+	default void request(String id, Object message, Duration timeout) {
+		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Send a {@linkplain #request(String, Object) request} to a
+	 * {@link io.processhub.annotation.HubTask} method.
+	 * @param task the argument of the method
+	 * @throws IllegalArgumentException if no task method accepts the argument
+	 */
+	default void request(Object task) {
+		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Send a {@linkplain #request(String, Object, Duration) request with a timeout} to a
+	 * {@link io.processhub.annotation.HubTask} method.
+	 * @param task the argument of the method
+	 * @param timeout how long to wait for the reply
+	 */
+	default void request(Object task, Duration timeout) {
+		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
+	}
+
+	/**
 	 * Return the last item that a subscriber received before its stream was interrupted.
 	 * After a move, a crash or a failover, a streaming method is invoked again for each
 	 * subscriber, and can resume after this item. The item is available only while that

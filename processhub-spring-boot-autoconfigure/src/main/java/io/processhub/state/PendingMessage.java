@@ -24,7 +24,21 @@ public final class PendingMessage {
 
 	private final MessageChange change;
 
+	private final boolean ordered;
+
+	private volatile boolean cancelled;
+
 	public PendingMessage(MessageChange change) {
+		this(change, change instanceof NewMessage);
+	}
+
+	/**
+	 * Create a new {@code PendingMessage}.
+	 * @param ordered whether the change must be written before the messages that are sent
+	 * later
+	 */
+	public PendingMessage(MessageChange change, boolean ordered) {
+		this.ordered = ordered;
 		this.change = change;
 	}
 
@@ -41,8 +55,24 @@ public final class PendingMessage {
 		return new StateCommit.Change(this.revision, this.change);
 	}
 
-	public boolean isSent() {
-		return this.change instanceof NewMessage;
+	public boolean isOrdered() {
+		return this.ordered;
+	}
+
+	public MessageChange change() {
+		return this.change;
+	}
+
+	/**
+	 * Set whether the message has been cancelled, in which case further snapshots do not
+	 * insert it.
+	 */
+	public void setCancelled(boolean cancelled) {
+		this.cancelled = cancelled;
+	}
+
+	public boolean isCancelled() {
+		return this.cancelled;
 	}
 
 	/**

@@ -19,9 +19,10 @@ import io.processhub.annotation.Durability;
  * do
  * @param access reads and writes the {@code @ProcessState} fields, or {@code null} if the
  * class has none
+ * @param projection the projections of the state, or {@code null} if there are none
  */
 public record PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
-		@Nullable StateAccess access) {
+		@Nullable StateAccess access, @Nullable Projection projection) {
 
 	/**
 	 * The settings of a type whose state is lost with its node.
@@ -30,6 +31,11 @@ public record PersistenceSettings(Durability durability, int version, @Nullable 
 
 	public PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json) {
 		this(durability, version, json, null);
+	}
+
+	public PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
+			@Nullable StateAccess access) {
+		this(durability, version, json, access, null);
 	}
 
 	/**

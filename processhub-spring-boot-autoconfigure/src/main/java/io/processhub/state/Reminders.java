@@ -54,7 +54,8 @@ public record Reminders(Map<String, Reminder> byName) {
 		else {
 			changed.remove(name);
 		}
-		Assert.state(changed.size() <= CAPACITY, () -> "A process can have %d reminders at most".formatted(CAPACITY));
+		Assert.state(changed.size() <= CAPACITY,
+				() -> "A process can have %d reminders at most, including its open requests".formatted(CAPACITY));
 		return changed.isEmpty() ? NONE : new Reminders(Collections.unmodifiableMap(changed));
 	}
 

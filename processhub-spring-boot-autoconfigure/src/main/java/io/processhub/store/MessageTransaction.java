@@ -27,6 +27,29 @@ public interface MessageTransaction {
 	CompletionStage<Boolean> add(String hub, NewMessage message);
 
 	/**
+	 * Remove a message and add its outcome as part of the transaction. Required only for
+	 * a {@link WorkflowMessageStore}.
+	 * @param hub the hub id
+	 * @param message the message
+	 * @return a stage that completes as {@link StoreTransaction#end()} does, or
+	 * {@code null} if the message has already been handled or deleted
+	 */
+	default @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
+		throw new UnsupportedOperationException("complete() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Delete a delayed message as part of the transaction. Required only for a
+	 * {@link WorkflowMessageStore}.
+	 * @param hub the hub id
+	 * @param key the idempotency key of the message
+	 * @return whether there was such a message
+	 */
+	default boolean cancel(String hub, String key) {
+		throw new UnsupportedOperationException("cancel() is not implemented by " + getClass().getName());
+	}
+
+	/**
 	 * Return the name of the transaction. For a declarative transaction, that is the name
 	 * of the transactional class and method.
 	 * @return the name, or {@code null} if the transaction has none

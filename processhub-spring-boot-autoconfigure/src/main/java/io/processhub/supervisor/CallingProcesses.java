@@ -156,4 +156,11 @@ public final class CallingProcesses {
 		return current != null && current.cell().id.equals(id);
 	}
 
+	/**
+	 * Return whether the calling thread is running the code of any process.
+	 */
+	public boolean hasCurrentProcess() {
+		return this.context.waits.currentTurn() != null;
+	}
+
 }

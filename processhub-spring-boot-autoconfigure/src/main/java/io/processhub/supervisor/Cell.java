@@ -128,6 +128,27 @@ final class Cell extends StoppableCell {
 		return claimed;
 	}
 
+	/**
+	 * Claim the turn although the cell has no work. Called under the monitor.
+	 * @return the turn, or {@code null} if it is taken or the cell is not
+	 * {@linkplain #isUndisturbed() undisturbed}
+	 */
+	@Nullable Turn claimIdleTurn() {
+		if (this.turn != null || !isUndisturbed()) {
+			return null;
+		}
+		this.turn = new Turn(this);
+		return this.turn;
+	}
+
+	/**
+	 * Return whether the cell is the running primary instance of its process and has no
+	 * work, such as a requested move or stop.
+	 */
+	synchronized boolean isUndisturbed() {
+		return phase() == Phase.UP && replica().number() == 0 && !this.blocked && nextWork() == Work.NONE;
+	}
+
 	void submitTurn(@Nullable Turn next) {
 		if (next != null) {
 			this.context.execute(next);
@@ -141,6 +162,7 @@ final class Cell extends StoppableCell {
 		assert Thread.holdsLock(this);
 		if (this.turn == finished) {
 			this.turn = null;
+			finished.released();
 		}
 	}
 

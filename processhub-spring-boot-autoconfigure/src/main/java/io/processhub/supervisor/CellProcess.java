@@ -14,6 +14,7 @@ import org.springframework.util.Assert;
 import io.processhub.directory.StoredSpec;
 import io.processhub.observation.ProcessMonitor;
 import io.processhub.process.ProcessStart;
+import io.processhub.state.Projection;
 import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.supervisor.CellPhase.Phase;
@@ -277,6 +278,11 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	@Override
 	public StateWriter stateWriter() {
 		return this.context.listener.stateWriter(type());
+	}
+
+	@Override
+	public @Nullable Projection projection() {
+		return type().states().projection();
 	}
 
 	@Override

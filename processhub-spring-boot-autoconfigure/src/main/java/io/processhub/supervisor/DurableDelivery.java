@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.state.OpenRequest;
 import io.processhub.state.PendingMessage;
-import io.processhub.store.HandledMessage;
+import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.persistence.StoreCommits;
 
 /**
@@ -26,7 +26,14 @@ public final class DurableDelivery implements Envelope {
 
 	private final CompletableFuture<Result> result = new CompletableFuture<>();
 
-	private @Nullable Content content;
+	private @Nullable PendingOutcome outcome;
+
+	/**
+	 * The request of which this message is an outcome, as it was before the handler.
+	 */
+	private @Nullable OpenRequest request;
+
+	private volatile boolean attemptCounts = true;
 
 	/**
 	 * The removal of this message from the store, which is committed together with the
@@ -39,24 +46,11 @@ public final class DurableDelivery implements Envelope {
 
 	private final Recipient recipient;
 
-	private final String key;
+	private final DurableMessage stored;
 
-	private final Supplier<Content> reader;
-
-	private final HandledMessage removal;
-
-	/**
-	 * Create the delivery of a message that was read from the store.
-	 * @param recipient the instance that the message was read for
-	 * @param key the idempotency key that the handler sees
-	 * @param reader deserializes the message, on the thread of the handler
-	 * @param removal the change that removes the message from the store
-	 */
-	public DurableDelivery(Recipient recipient, String key, Supplier<Content> reader, HandledMessage removal) {
+	public DurableDelivery(Recipient recipient, DurableMessage stored) {
 		this.recipient = recipient;
-		this.key = key;
-		this.reader = reader;
-		this.removal = removal;
+		this.stored = stored;
 	}
 
 	/**
@@ -93,7 +87,38 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	String key() {
-		return this.key;
+		return this.stored.key();
+	}
+
+	long id() {
+		return this.stored.removal().id();
+	}
+
+	int attempt() {
+		return this.stored.attempt();
+	}
+
+	/**
+	 * Redeliver the message immediately if this attempt fails.
+	 */
+	void doNotCountAttempt() {
+		this.attemptCounts = false;
+	}
+
+	/**
+	 * Return whether this message is an outcome that the process no longer expects. Its
+	 * request is closed, was made by an earlier process with the same id, or has already
+	 * been reported as failed.
+	 */
+	boolean isObsolete(Cell cell) {
+		DurableMessage.Correlation correlation = this.stored.correlation();
+		if (correlation == null) {
+			return false;
+		}
+		synchronized (cell) {
+			this.request = OpenRequest.find(cell.reminders(), correlation.requestId());
+		}
+		return this.request == null || (this.request.failureReported() && !correlation.reply());
 	}
 
 	boolean isFor(Instance instance) {
@@ -104,19 +129,54 @@ public final class DurableDelivery implements Envelope {
 	 * Prepare for the invocation of the handler. For a stored process, the next commit of
 	 * the state also removes the message from the store.
 	 */
-	void begin(Cell cell) {
+	void begin(Cell cell, HandlerMethod method) {
+		this.stored.handledBy(method);
 		this.commits = cell.isRunnable() ? null : cell.persistence().storeCommits();
-		this.pending = (this.commits != null) ? this.commits.include(this.removal) : null;
+		this.pending = (this.commits != null) ? this.commits.include(this.stored.removal()) : null;
+		if (this.commits != null && this.stored.isRequest()) {
+			this.outcome = new PendingOutcome(this.stored, this.commits);
+		}
+		DurableMessage.Correlation correlation = this.stored.correlation();
+		if (correlation != null && this.request != null) {
+			updateRequest(cell, correlation.last() ? null : this.request.withFailureReported());
+		}
+	}
+
+	private void updateRequest(Cell cell, @Nullable OpenRequest next) {
+		if (this.request != null) {
+			synchronized (cell) {
+				cell.reminderScheduler().change(this.request.reminderName(), (next != null) ? next.toReminder() : null);
+			}
+		}
+	}
+
+	/**
+	 * Prepare the outcome for the next commit, if this message is a request.
+	 * @throws RuntimeException if the reply cannot be serialized
+	 */
+	void setOutcome(@Nullable Object value, @Nullable Throwable error) {
+		if (this.outcome != null) {
+			this.outcome.set(value, error);
+		}
+		else if (error == null && this.stored.isRequest()) {
+			this.stored.reply(value);
+		}
 	}
 
 	/**
 	 * Leave the message in the store, because the transaction of its handler has rolled
 	 * back.
 	 */
-	void rollBack() {
+	void rollBack(Cell cell) {
 		PendingMessage removed = this.pending;
 		if (this.commits != null && removed != null) {
 			this.commits.exclude(removed);
+			if (!removed.committed().getNow(false)) {
+				updateRequest(cell, this.request);
+			}
+		}
+		if (this.outcome != null) {
+			this.outcome.discard();
 		}
 	}
 
@@ -135,36 +195,32 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	private void end(Result result, @Nullable Throwable error) {
-		if (error != null && result != Result.COMMITTED) {
+		if (!this.attemptCounts && result != Result.COMMITTED) {
+			leaveInStore();
+		}
+		else if (error != null && result != Result.COMMITTED) {
 			this.result.completeExceptionally(error);
 		}
 		else if (this.result.complete(result) && error != null) {
 			this.recipient
 				.warn("the durable message '%s' counts as handled: the state was committed before the exception"
-					.formatted(this.key), error);
+					.formatted(key()), error);
 		}
-	}
-
-	private Content content() {
-		if (this.content == null) {
-			this.content = this.reader.get();
-		}
-		return this.content;
 	}
 
 	@Override
 	public Object message() {
-		return content().message();
+		return this.stored.payload();
 	}
 
 	@Override
 	public Map<String, String> trace() {
-		return content().trace();
+		return this.stored.trace();
 	}
 
 	@Override
 	public Map<String, Object> context() {
-		return Map.copyOf(content().context());
+		return Map.copyOf(this.stored.context());
 	}
 
 	@Override

@@ -28,6 +28,7 @@ import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.supervisor.handler.DeferredReply;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.Publishers;
+import io.processhub.supervisor.handler.RequestOutcome;
 import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.supervisor.persistence.TransactionResult;
 import io.processhub.work.WorkerFuture;
@@ -101,7 +102,8 @@ final class HandlerInvocation {
 		try {
 			message = message();
 			handler = (message instanceof StateOffer.OtherState) ? StateOffer.OtherState.HANDLER
-					: this.cell.type().handlers().find(this.cell.id, message);
+					: (message instanceof RequestOutcome outcome) ? outcome.handler()
+							: this.cell.type().handlers().find(this.cell.id, message);
 		}
 		catch (Throwable ex) {
 			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex));
@@ -125,6 +127,9 @@ final class HandlerInvocation {
 	}
 
 	private Object message() {
+		if (this.envelope instanceof DurableDelivery delivery && delivery.isObsolete(this.cell)) {
+			return RequestOutcome.IGNORED;
+		}
 		Object message = this.envelope.message();
 		if (message instanceof StreamCall call) {
 			this.stream = call;
@@ -236,9 +241,7 @@ final class HandlerInvocation {
 			return Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex);
 		}
 		try (scope) {
-			if (this.envelope instanceof DurableDelivery delivery) {
-				delivery.begin(this.cell);
-			}
+			this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message));
 			Object result = invoke(handler, message);
 			if (this.stream != null) {
 				result = this.context.listener.stream(this.stream,
@@ -296,7 +299,7 @@ final class HandlerInvocation {
 		AtomicBoolean done = new AtomicBoolean();
 		BiConsumer<@Nullable Object, @Nullable Throwable> completion = (value, error) -> {
 			if (done.compareAndSet(false, true)) {
-				complete(Outcome.completed(this.envelope, value, error));
+				completeFromAnyThread(Outcome.completed(this.envelope, value, error));
 			}
 		};
 		try {
@@ -304,6 +307,17 @@ final class HandlerInvocation {
 		}
 		catch (Throwable ex) {
 			completion.accept(null, ex);
+		}
+	}
+
+	private void completeFromAnyThread(Outcome outcome) {
+		if (this.persistence.projected() != null) {
+			// The projection blocks, which the thread that completes a stage may not
+			// allow
+			this.context.execute(() -> this.turn.resume(() -> complete(outcome)));
+		}
+		else {
+			complete(outcome);
 		}
 	}
 
@@ -316,10 +330,23 @@ final class HandlerInvocation {
 	}
 
 	private Outcome finishMessage(Outcome handled) {
-		TransactionResult transaction = this.persistence.takeTransactionResult(isRedelivered(this.envelope),
-				handled.error() != null, this.asynchronous && !this.readOnly);
-		this.instance.completeReversal();
+		TransactionResult transaction = takeTransactionResult(handled, this.asynchronous && !this.readOnly);
 		Outcome outcome = withResult(handled, transaction);
+		HandlerCommit commit = this.turn.commit();
+		this.turn.commit(null);
+		if (commit != null && outcome.kind() == Outcome.Kind.HANDLED) {
+			outcome = commit.afterHandler(outcome, transaction);
+			if (transaction == TransactionResult.NONE) {
+				// The projection may have run a transaction
+				transaction = takeTransactionResult(outcome, false);
+				outcome = withResult(outcome, transaction);
+			}
+			else if (outcome.error() != null) {
+				// The transaction of the handler has ended before this failure, and has
+				// not undone its changes
+				transaction = TransactionResult.NONE;
+			}
+		}
 		Throwable error = outcome.error();
 		if (error != null && outcome.kind() == Outcome.Kind.FAILED) {
 			this.cell.type().monitor().failed();
@@ -329,8 +356,11 @@ final class HandlerInvocation {
 			if (transaction == TransactionResult.ROLLED_BACK || transaction == TransactionResult.DISCARDED) {
 				rolledBack(error);
 			}
-			else {
+			else if (commit == null || !commit.isLost()) {
 				failed(error);
+			}
+			else if (this.persistence.storeCommits() != null) {
+				this.instance.rollBack(error);
 			}
 		}
 		if (this.envelope instanceof Tick tick) {
@@ -339,7 +369,17 @@ final class HandlerInvocation {
 		if (error == null) {
 			this.instance.handledSuccessfully();
 		}
+		if (commit != null) {
+			commit.end(error != null);
+		}
 		return persist(outcome);
+	}
+
+	private TransactionResult takeTransactionResult(Outcome outcome, boolean asynchronous) {
+		TransactionResult result = this.persistence.takeTransactionResult(isRedelivered(this.envelope),
+				outcome.error() != null, asynchronous);
+		this.instance.completeReversal();
+		return result;
 	}
 
 	/**
@@ -431,7 +471,7 @@ final class HandlerInvocation {
 	 */
 	private void rolledBack(Throwable error) {
 		if (this.envelope instanceof DurableDelivery delivery) {
-			delivery.rollBack();
+			delivery.rollBack(this.cell);
 		}
 		else if (!this.envelope.isCall()) {
 			this.context.handlerErrors.log(this.cell, error);

@@ -46,7 +46,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	 */
 	static final int MAX_TIMERS = 10_000;
 
-	private static final ProcessTimer NO_TIMER = () -> {
+	static final ProcessTimer NO_TIMER = () -> {
 	};
 
 	private final Cell cell;
@@ -146,6 +146,11 @@ final class Instance implements ProcessContext, InstanceHandle {
 		Object current = this.target;
 		Assert.state(current != null, "There is no instance");
 		return current;
+	}
+
+	@Override
+	public Object unwrappedTarget() {
+		return this.cell.type().factory().unwrap(requiredTarget());
 	}
 
 	void lacksState(boolean lacksState) {
@@ -532,6 +537,41 @@ final class Instance implements ProcessContext, InstanceHandle {
 			return (this.cell.current() instanceof DurableDelivery delivery) ? Optional.of(delivery.key())
 					: Optional.empty();
 		}
+	}
+
+	@Override
+	public int attempt() {
+		return (current() instanceof DurableDelivery delivery) ? delivery.attempt() : 1;
+	}
+
+	@Override
+	public void request(String id, Object message) {
+		Assert.notNull(id, "'id' must not be null");
+		sendRequest(id, message, null);
+	}
+
+	@Override
+	public void request(String id, Object message, Duration timeout) {
+		Assert.notNull(id, "'id' must not be null");
+		Assert.notNull(timeout, "'timeout' must not be null");
+		sendRequest(id, message, timeout);
+	}
+
+	@Override
+	public void request(Object task) {
+		sendRequest(null, task, null);
+	}
+
+	@Override
+	public void request(Object task, Duration timeout) {
+		Assert.notNull(timeout, "'timeout' must not be null");
+		sendRequest(null, task, timeout);
+	}
+
+	private void sendRequest(@Nullable String id, Object message, @Nullable Duration timeout) {
+		Assert.notNull(message, "The request must not be null");
+		Assert.isTrue(timeout == null || isPositive(timeout), "'timeout' must be positive");
+		this.cell.context.listener.request(StoredSender.forRequest(this), id, message, timeout);
 	}
 
 	@Override

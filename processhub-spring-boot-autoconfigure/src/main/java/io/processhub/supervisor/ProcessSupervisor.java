@@ -272,6 +272,17 @@ public final class ProcessSupervisor {
 	}
 
 	/**
+	 * Keep a process on this node until the hold is released.
+	 * @param interruption runs if a move or a stop has waited for the shutdown timeout
+	 * @param retry runs when the process has finished the work that keeps it busy now
+	 * @return the hold, or {@code null} if the process is busy or does not run here
+	 */
+	public @Nullable ProcessHold hold(String id, Runnable interruption, Runnable retry) {
+		Cell cell = this.context.cells.get(id);
+		return (cell != null) ? ProcessHold.acquire(cell, interruption, retry) : null;
+	}
+
+	/**
 	 * Return the ids of the processes that have been idle for long enough to be
 	 * passivated.
 	 */

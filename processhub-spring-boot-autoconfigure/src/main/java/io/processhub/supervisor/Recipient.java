@@ -23,10 +23,13 @@ public final class Recipient {
 
 	private final long epoch;
 
+	private final long storeEpoch;
+
 	private Recipient(Cell cell, Instance instance, long epoch) {
 		this.cell = cell;
 		this.instance = instance;
 		this.epoch = epoch;
+		this.storeEpoch = (cell.persistence().storeCommits() != null) ? cell.initialEpoch() : 0;
 	}
 
 	static @Nullable Recipient of(Cell cell) {
@@ -41,6 +44,14 @@ public final class Recipient {
 
 	public ProcessType type() {
 		return this.cell.type();
+	}
+
+	/**
+	 * Return the epoch under which the instance owns its row in the store, or 0 if the
+	 * process is not stored.
+	 */
+	public long storeEpoch() {
+		return this.storeEpoch;
 	}
 
 	/**

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.process.When;
+import io.processhub.state.OpenRequest;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.supervisor.CellPhase.Phase;
@@ -108,6 +109,7 @@ final class ReminderScheduler implements Runnable {
 		synchronized (cell) {
 			cell.reminders().byName().forEach((name, reminder) -> due.put(name, Instant.ofEpochMilli(reminder.due())));
 		}
+		due.keySet().removeIf(OpenRequest::isReminderName);
 		return due;
 	}
 
@@ -172,7 +174,7 @@ final class ReminderScheduler implements Runnable {
 		}
 		long next = Long.MAX_VALUE;
 		for (Map.Entry<String, Reminder> reminder : this.reminders.byName().entrySet()) {
-			if (!this.enqueued.contains(reminder.getKey())) {
+			if (!this.enqueued.contains(reminder.getKey()) && !OpenRequest.isReminderName(reminder.getKey())) {
 				next = Math.min(next, reminder.getValue().due());
 			}
 		}

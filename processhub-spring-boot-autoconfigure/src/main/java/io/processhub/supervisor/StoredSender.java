@@ -5,13 +5,18 @@
 
 package io.processhub.supervisor;
 
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
+import io.processhub.state.OpenRequest;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
+import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.persistence.StoreCommits;
 import io.processhub.work.Worker;
 
@@ -38,6 +43,25 @@ public final class StoredSender {
 			return (instance != null && commits != null && !instance.isRunnable()) ? new StoredSender(instance, commits)
 					: null;
 		}
+	}
+
+	/**
+	 * Return the sender for a request of an instance.
+	 * @throws IllegalStateException if the instance cannot make a request on this thread
+	 */
+	static StoredSender forRequest(Instance instance) {
+		Cell cell = instance.cell();
+		Turn turn = cell.context.waits.currentTurn();
+		StoredSender sender = of(cell);
+		Assert.state(cell.persistence().storeCommits() != null && !instance.isRunnable(), () -> cell.context.describe(
+				cell.id,
+				"a request is committed with the state, so the process must be durable = STORE and must not be a HubRunnable"));
+		if (sender == null || sender.instance != instance || turn == null || turn.cell() != cell
+				|| turn.current() == null || turn.isHandlerReadOnly()) {
+			throw new IllegalStateException(cell.context.describe(cell.id,
+					"a request must be made on the thread of a handler that is not readOnly; from other code, send the process a message first"));
+		}
+		return sender;
 	}
 
 	public String id() {
@@ -82,6 +106,28 @@ public final class StoredSender {
 	 */
 	public CompletionStage<Boolean> include(MessageChange change) {
 		return this.commits.include(change).committed();
+	}
+
+	/**
+	 * Cancel a delayed message together with the next write of the state.
+	 * @see StoreCommits#cancel
+	 */
+	public boolean cancel(String key, Supplier<Optional<Long>> stored) {
+		return this.commits.cancel(key, stored);
+	}
+
+	public MessageHandlers handlers() {
+		return this.instance.cell().type().handlers();
+	}
+
+	/**
+	 * Record a request as open, together with the next write of the state.
+	 */
+	public void open(OpenRequest request) {
+		Cell cell = this.instance.cell();
+		synchronized (cell) {
+			cell.reminderScheduler().change(request.reminderName(), request.toReminder());
+		}
 	}
 
 	/**

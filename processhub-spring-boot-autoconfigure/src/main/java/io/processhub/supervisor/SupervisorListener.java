@@ -8,6 +8,8 @@ package io.processhub.supervisor;
 import java.time.Duration;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.MessageSerializationException;
 import io.processhub.observation.MethodFigures;
 import io.processhub.supervisor.definition.ProcessType;
@@ -70,6 +72,19 @@ public interface SupervisorListener {
 	 */
 	default Object stream(StreamCall call, StreamSource source) {
 		throw new UnsupportedOperationException("This supervisor has no streams");
+	}
+
+	/**
+	 * Send a durable request, which is committed with the state of the requester.
+	 * @param recipient the id of a process, or {@code null} if the message is a task
+	 */
+	default void request(StoredSender requester, @Nullable String recipient, Object message,
+			@Nullable Duration timeout) {
+		throw new UnsupportedOperationException("This supervisor has no durable messages");
+	}
+
+	default CommitFaults faults() {
+		return CommitFaults.NONE;
 	}
 
 	/**

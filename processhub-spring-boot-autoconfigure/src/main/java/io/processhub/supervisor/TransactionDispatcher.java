@@ -79,6 +79,16 @@ final class TransactionDispatcher implements TransactionListener {
 	}
 
 	@Override
+	public void afterMethod(String name, @Nullable Object value, @Nullable Throwable error) {
+		dispatch((turn, commits) -> {
+			HandlerCommit commit = turn.commit();
+			if (commit != null && turn.isAroundHandler(name)) {
+				commit.setResult(value, error);
+			}
+		});
+	}
+
+	@Override
 	public void afterReturn(String name, Object bean, @Nullable Object value) {
 		dispatch((turn, commits) -> {
 			if (turn.isAroundHandler(name) && isRecordedReply(turn.current(), value)

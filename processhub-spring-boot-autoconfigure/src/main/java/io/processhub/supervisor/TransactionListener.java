@@ -34,6 +34,14 @@ public interface TransactionListener {
 	}
 
 	/**
+	 * Called inside the transaction when the method that has begun it has returned or
+	 * thrown. An exception from this listener rolls the transaction back.
+	 * @param value the result of the method, without an asynchronous wrapper
+	 */
+	default void afterMethod(String name, @Nullable Object value, @Nullable Throwable error) {
+	}
+
+	/**
 	 * Called before the commit, when the method that has begun a transaction has
 	 * returned. Not called if the commit may change the return value, so the caller of
 	 * the method receives exactly this value.

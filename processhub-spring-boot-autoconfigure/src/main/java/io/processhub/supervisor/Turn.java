@@ -96,6 +96,15 @@ final class Turn implements GroupedTask {
 
 	private long methodStartedAt;
 
+	private @Nullable HandlerCommit commit;
+
+	/**
+	 * Interrupts the work for which a {@link ProcessHold} has taken this turn.
+	 */
+	private @Nullable Runnable interruption;
+
+	private @Nullable Runnable whenReleased;
+
 	Turn(Cell cell) {
 		this.cell = cell;
 	}
@@ -167,6 +176,34 @@ final class Turn implements GroupedTask {
 			this.interrupted = true;
 			this.thread.interrupt();
 		}
+		if (this.interruption != null) {
+			this.cell.context.execute(this.interruption);
+		}
+	}
+
+	void onInterrupt(Runnable interruption) {
+		this.interruption = interruption;
+	}
+
+	void whenReleased(Runnable callback) {
+		this.whenReleased = callback;
+	}
+
+	/**
+	 * Called under the monitor of the cell when this turn has ended.
+	 */
+	void released() {
+		if (this.whenReleased != null) {
+			this.cell.context.execute(this.whenReleased);
+		}
+	}
+
+	void commit(@Nullable HandlerCommit commit) {
+		this.commit = commit;
+	}
+
+	@Nullable HandlerCommit commit() {
+		return this.commit;
 	}
 
 	void observeAsync(HubObservation observation) {
@@ -215,7 +252,7 @@ final class Turn implements GroupedTask {
 	 * @param name the name of the transaction
 	 */
 	boolean isAroundHandler(String name) {
-		return this.handler != null && this.handler.isMethod(name);
+		return this.handler != null && this.handler.method().hasName(name);
 	}
 
 	boolean isHandlerAsynchronous() {

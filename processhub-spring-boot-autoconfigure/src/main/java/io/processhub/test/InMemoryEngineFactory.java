@@ -54,6 +54,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private final Random random = new Random(1);
 
+	private final TestFaults faults = new TestFaults();
+
 	private final ProcessStore store;
 
 	private final @Nullable MessagePolicy messages;
@@ -128,7 +130,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	private HubEnginePorts ports(InMemoryMember member, PayloadCodec codec) {
 		return new HubEnginePorts(member, member, member, member, codec, this.scheduler, this.executor, this.executor,
 				this.loopThreads, this.random, LoadSource.IDLE, HubMonitor.NONE, this.observations, this.propagation,
-				this.executor, new HubEngineStore(this.store, this.executor, this.messages), MemoryBudget.ofHeap());
+				this.executor, new HubEngineStore(this.store, this.executor, this.messages, this.executor, this.faults),
+				MemoryBudget.ofHeap());
 	}
 
 	/**
@@ -197,6 +200,10 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 */
 	List<HubEngine> all() {
 		return hubs().stream().flatMap((hub) -> hub.nodes().stream()).map(InMemoryNode::engine).toList();
+	}
+
+	TestFaults faults() {
+		return this.faults;
 	}
 
 	TaskTracker work() {

@@ -6,6 +6,7 @@
 package io.processhub.test;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -23,20 +24,21 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
-import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
+import io.processhub.store.WorkflowMessageStore;
 
 /**
  * The durable messages of an {@link InMemoryProcessStore}. Code that needs the locks of
  * both stores must lock the process store first.
  */
-final class InMemoryMessageStore implements MessageStore {
+final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	private final Map<String, NavigableMap<Long, Entry>> hubs = new HashMap<>();
 
@@ -99,11 +101,9 @@ final class InMemoryMessageStore implements MessageStore {
 	public synchronized Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
 		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
 		for (String id : processIds) {
-			List<StoredMessage> first = find(hub, MessageStatus.WAITING, id::equals).limit(limit)
-				.map((entry) -> new StoredMessage(entry.id, entry.message.key(), entry.attempts, entry.message.body()))
-				.toList();
-			if (!first.isEmpty()) {
-				queues.put(id, new Slice<>(first, first.size() == limit));
+			Slice<StoredMessage> first = readAfter(hub, id, 0, limit);
+			if (!first.items().isEmpty()) {
+				queues.put(id, first);
 			}
 		}
 		return queues;
@@ -194,6 +194,55 @@ final class InMemoryMessageStore implements MessageStore {
 		return entry != null && entry.status != null && entries(hub).remove(id, entry);
 	}
 
+	@Override
+	public List<Boolean> complete(String hub, List<CompletedMessage> messages) {
+		synchronized (this.processes) {
+			return messages.stream().map((message) -> complete(hub, message)).toList();
+		}
+	}
+
+	private synchronized boolean complete(String hub, CompletedMessage message) {
+		if (find(hub, message.message().id()).isEmpty()
+				|| (message.epoch() != 0 && message.epoch() != this.processes.epoch(hub, message.processId()))) {
+			return false;
+		}
+		remove(hub, List.of(message.message()));
+		add(hub, Stream.ofNullable(message.outcome()).toList());
+		return true;
+	}
+
+	@Override
+	public synchronized Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit) {
+		List<StoredMessage> found = find(hub, MessageStatus.WAITING, processId::equals)
+			.filter((entry) -> entry.id > after)
+			.limit(limit)
+			.map(Entry::stored)
+			.toList();
+		return new Slice<>(found, found.size() == limit);
+	}
+
+	@Override
+	public synchronized Optional<StoredMessage> find(String hub, long id) {
+		return Optional.ofNullable(entries(hub).get(id)).filter((entry) -> entry.status != null).map(Entry::stored);
+	}
+
+	@Override
+	public synchronized Optional<Long> findDelayed(String hub, String key) {
+		return find(hub, MessageStatus.DELAYED, (id) -> true).filter((entry) -> key.equals(entry.message.key()))
+			.map((entry) -> entry.id)
+			.findFirst();
+	}
+
+	@Override
+	public synchronized boolean cancel(String hub, String key) {
+		return findDelayed(hub, key).map((id) -> drop(hub, id)).orElse(false);
+	}
+
+	@Override
+	public synchronized void forgetKeys(String hub, Collection<String> processIds) {
+		entries(hub).values().removeIf((entry) -> entry.status == null && processIds.contains(entry.processId()));
+	}
+
 	private Stream<Entry> due(String hub, Instant now) {
 		return entries(hub).values().stream().filter((entry) -> entry.dueAt != null && !entry.dueAt.isAfter(now));
 	}
@@ -235,6 +284,10 @@ final class InMemoryMessageStore implements MessageStore {
 		void become(@Nullable MessageStatus status, @Nullable Instant dueAt) {
 			this.status = status;
 			this.dueAt = dueAt;
+		}
+
+		StoredMessage stored() {
+			return new StoredMessage(this.id, this.message.key(), this.attempts, this.message.body());
 		}
 
 		String processId() {

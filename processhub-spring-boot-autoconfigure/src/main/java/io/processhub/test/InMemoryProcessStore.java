@@ -7,6 +7,7 @@ package io.processhub.test;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
+import io.processhub.store.WorkflowProcessStore;
 
 /**
  * In-memory {@link ProcessStore} for tests, in which the state of processes survives the
@@ -39,11 +42,28 @@ import io.processhub.store.TakeResult;
  *
  * @since 0.1.0
  */
-public class InMemoryProcessStore implements ProcessStore {
+public class InMemoryProcessStore implements WorkflowProcessStore {
 
 	private final Map<String, Map<String, Entry>> hubs = new HashMap<>();
 
 	private @Nullable InMemoryMessageStore messages;
+
+	private final InstantSource clock;
+
+	/**
+	 * Create a store that uses the system clock.
+	 */
+	public InMemoryProcessStore() {
+		this(InstantSource.system());
+	}
+
+	/**
+	 * Create a store with the given clock.
+	 * @param clock provides the times of changes, from which processes expire
+	 */
+	public InMemoryProcessStore(InstantSource clock) {
+		this.clock = clock;
+	}
 
 	/**
 	 * Remove all processes and durable messages of a hub.
@@ -99,7 +119,7 @@ public class InMemoryProcessStore implements ProcessStore {
 				entry.epoch = request.epoch();
 				entry.incarnation = request.incarnation();
 				entry.node = request.node();
-				entry.changedAt = Instant.now();
+				entry.changedAt = this.clock.instant();
 				entry.spec = request.spec();
 			}
 			if (taken && copy != null && late) {
@@ -119,7 +139,7 @@ public class InMemoryProcessStore implements ProcessStore {
 
 	synchronized boolean write(String hub, StateSave save) {
 		Entry entry = entries(hub).get(save.id());
-		return entry != null && entry.save(save);
+		return entry != null && entry.save(save, this.clock.instant());
 	}
 
 	synchronized boolean accepts(String hub, StateSave save) {
@@ -177,7 +197,7 @@ public class InMemoryProcessStore implements ProcessStore {
 			if (entry != null && fits) {
 				entry.passivated = true;
 				entry.wakeAt = request.wakeAt();
-				entry.changedAt = Instant.now();
+				entry.changedAt = this.clock.instant();
 			}
 			asleep.add(fits);
 		}
@@ -195,7 +215,7 @@ public class InMemoryProcessStore implements ProcessStore {
 
 	@Override
 	public synchronized boolean contains(String hub, String id) {
-		return ProcessStore.super.contains(hub, id);
+		return WorkflowProcessStore.super.contains(hub, id);
 	}
 
 	@Override
@@ -217,6 +237,35 @@ public class InMemoryProcessStore implements ProcessStore {
 			removed.add(process.id());
 		});
 		return removed;
+	}
+
+	@Override
+	public synchronized List<StoredProcess> removeIf(String hub, Collection<String> ids,
+			BiPredicate<StoredProcess, Boolean> condition) {
+		List<StoredProcess> found = ids.stream()
+			.map(entries(hub)::get)
+			.filter((entry) -> entry != null && !entry.removed && condition.test(entry.process(), entry.passivated))
+			.map(Entry::process)
+			.toList();
+		Runnable removal = () -> remove(hub,
+				found.stream().map((process) -> new RemoveRequest(process.id(), process.incarnation(), 0, 0)).toList());
+		InMemoryTransaction transaction = InMemoryTransaction.open(this);
+		if (transaction != null) {
+			transaction.onCommit(removal);
+		}
+		else {
+			removal.run();
+		}
+		return found;
+	}
+
+	/**
+	 * {@inheritDoc} This implementation only reads the state, because its transactions
+	 * have no locks.
+	 */
+	@Override
+	public StoredState lockState(String hub, String id) {
+		return state(hub, id);
 	}
 
 	@Override
@@ -264,7 +313,7 @@ public class InMemoryProcessStore implements ProcessStore {
 		return messageStore();
 	}
 
-	private synchronized InMemoryMessageStore messageStore() {
+	synchronized InMemoryMessageStore messageStore() {
 		if (this.messages == null) {
 			this.messages = new InMemoryMessageStore(this);
 		}
@@ -278,6 +327,11 @@ public class InMemoryProcessStore implements ProcessStore {
 	synchronized long revision(String hub, String id) {
 		Entry entry = entries(hub).get(id);
 		return (entry != null) ? entry.revision : 0;
+	}
+
+	synchronized long epoch(String hub, String id) {
+		Entry entry = entries(hub).get(id);
+		return (entry != null) ? entry.epoch : 0;
 	}
 
 	private static final class Entry {
@@ -306,7 +360,7 @@ public class InMemoryProcessStore implements ProcessStore {
 
 		private long removedAt;
 
-		private Instant changedAt = Instant.now();
+		private Instant changedAt = Instant.EPOCH;
 
 		/**
 		 * The incarnations of this process id that have been removed. An incarnation
@@ -337,12 +391,12 @@ public class InMemoryProcessStore implements ProcessStore {
 			return !this.removed && !this.passivated && this.epoch == save.epoch();
 		}
 
-		private boolean save(StateSave save) {
+		private boolean save(StateSave save, Instant now) {
 			boolean fits = accepts(save);
 			if (fits && this.revision <= save.revision()) {
 				this.state = save.state();
 				this.revision = save.revision();
-				this.changedAt = Instant.now();
+				this.changedAt = now;
 			}
 			return fits;
 		}

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
@@ -60,8 +61,25 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 
 	@Override
 	public CompletionStage<Boolean> add(String hub, NewMessage message) {
+		return onCommit(() -> this.store.messages().add(hub, List.of(message)));
+	}
+
+	@Override
+	public @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
+		InMemoryMessageStore messages = this.store.messageStore();
+		return messages.find(hub, message.message().id()).isPresent()
+				? onCommit(() -> messages.complete(hub, List.of(message))) : null;
+	}
+
+	@Override
+	public boolean cancel(String hub, String key) {
+		onCommit(() -> this.store.messageStore().cancel(hub, key));
+		return this.store.messageStore().findDelayed(hub, key).isPresent();
+	}
+
+	CompletionStage<Boolean> onCommit(Runnable change) {
 		InMemoryTransaction part = new InMemoryTransaction(this.store);
-		part.save = () -> this.store.messages().add(hub, List.of(message));
+		part.save = change;
 		return part.end();
 	}
 

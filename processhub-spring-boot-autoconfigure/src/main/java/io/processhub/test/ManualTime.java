@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.context.CronTimes;
-import io.processhub.test.TaskQueue.Task;
+import io.processhub.test.TimerQueue.Task;
 import io.processhub.time.Durations;
 import io.processhub.time.HubScheduler;
 
@@ -51,7 +51,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 
 	private final Object advancing = new Object();
 
-	private final TaskQueue tasks = new TaskQueue();
+	private final TimerQueue tasks = new TimerQueue();
 
 	private final HubScheduler housekeeping = new Housekeeping();
 

@@ -25,9 +25,10 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
  * Annotation for a test slice that focuses on processes. Only {@code @HubProcess} beans,
- * hooks and strategies are scanned, and only the auto-configuration that hubs need is
- * applied. Regular {@code @Component} and {@code @ConfigurationProperties} beans are not
- * scanned: mock, import or enable those that the processes need.
+ * beans with {@code @HubTask} methods, hooks and strategies are scanned, and only the
+ * auto-configuration that hubs need is applied. Regular {@code @Component} and
+ * {@code @ConfigurationProperties} beans are not scanned: mock, import or enable those
+ * that the processes need.
  * <p>
  * Each hub has one in-memory node, which starts in milliseconds and opens no ports. By
  * default, {@linkplain #time() time} stands still until the test advances it.
@@ -81,8 +82,8 @@ public @interface ProcessHubTest {
 	boolean verifySerialization() default false;
 
 	/**
-	 * Whether to use the default filters, which include processes, hooks and strategies
-	 * in the component scan.
+	 * Whether to use the default filters, which include processes, tasks, hooks and
+	 * strategies in the component scan.
 	 * @return whether the default filters are used
 	 * @see #includeFilters()
 	 * @see #excludeFilters()

@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -25,7 +26,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.transaction.PlatformTransactionManager;
 
+import io.processhub.context.ProjectionTransactions;
 import io.processhub.core.ProcessHubs;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.observation.HubObservations;
@@ -58,8 +61,8 @@ public final class ProcessHubTestAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(ProcessStore.class)
-	InMemoryProcessStore processHubTestStore() {
-		return new InMemoryProcessStore();
+	InMemoryProcessStore processHubTestStore(HubScheduler scheduler) {
+		return new InMemoryProcessStore(() -> Instant.ofEpochMilli(scheduler.currentTimeMillis()));
 	}
 
 	@Bean
@@ -133,6 +136,20 @@ public final class ProcessHubTestAutoConfiguration {
 				throw new IllegalStateException("Time was not advanced, as hubs are still busy: " + work.describe()
 						+ ". If the test intends this, use advanceWithoutWaiting");
 			}
+		}
+
+	}
+
+	/**
+	 * Configuration for projections in tests without a transaction manager.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(PlatformTransactionManager.class)
+	static class ProjectionConfiguration {
+
+		@Bean
+		ProjectionTransactions processHubTestProjectionTransactions() {
+			return new ProjectionTransactions(new InMemoryTransactionManager());
 		}
 
 	}

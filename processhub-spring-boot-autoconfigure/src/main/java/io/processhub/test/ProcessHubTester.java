@@ -187,6 +187,39 @@ public final class ProcessHubTester {
 	}
 
 	/**
+	 * Deliver every durable message, request, outcome and task twice, until the test
+	 * method ends. The commit of the first delivery is discarded. The state of a
+	 * {@code STORE} process and the transaction around a method therefore change once,
+	 * but all other effects happen twice.
+	 */
+	public void deliverTwice() {
+		this.engines.faults().deliverTwice();
+	}
+
+	/**
+	 * Discard the next commit of a process, as if its node had been killed between the
+	 * handler and the commit. A durable message is then redelivered. A call to a
+	 * {@code STORE} process fails with a
+	 * {@link io.processhub.ProcessUnavailableException}, and leaves neither state nor
+	 * requests behind.
+	 * @param id the process id
+	 */
+	public void killBeforeCommit(String id) {
+		Assert.notNull(id, "'id' must not be null");
+		this.engines.faults().kill((processId, message) -> id.equals(processId));
+	}
+
+	/**
+	 * Discard the commit of the next task or message of a type, as described for
+	 * {@link #killBeforeCommit(String)}. A task runs again with the same idempotency key.
+	 * @param type the class of the task or message
+	 */
+	public void killBeforeCommit(Class<?> type) {
+		Assert.notNull(type, "'type' must not be null");
+		this.engines.faults().kill((processId, message) -> type.isInstance(message));
+	}
+
+	/**
 	 * Shut a node down gracefully, so that it hands over its processes before it leaves.
 	 */
 	void stop(InMemoryHub hub, InMemoryNode node) {
@@ -260,6 +293,7 @@ public final class ProcessHubTester {
 	 */
 	public void reset() {
 		this.hooks.forEach(Runnable::run);
+		this.engines.faults().reset();
 		if (this.engines.isUntouched()) {
 			return;
 		}

@@ -13,6 +13,7 @@ import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 
 import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.HubTask;
 import io.processhub.annotation.ProcessHubHook;
 import io.processhub.hook.ChildDataAlterer;
 import io.processhub.hook.HookHandler;
@@ -24,7 +25,8 @@ import io.processhub.strategy.StrategyFactory;
 import io.processhub.strategy.SynchronizationStrategy;
 
 /**
- * Excludes all components from scanning, except for processes, hooks and strategies.
+ * Excludes all components from scanning, except for processes, tasks, hooks and
+ * strategies.
  */
 final class ProcessHubTypeExcludeFilter extends StandardAnnotationCustomizableTypeExcludeFilter<ProcessHubTest> {
 
@@ -45,7 +47,8 @@ final class ProcessHubTypeExcludeFilter extends StandardAnnotationCustomizableTy
 	protected boolean defaultInclude(MetadataReader metadataReader, MetadataReaderFactory metadataReaderFactory)
 			throws IOException {
 		return super.defaultInclude(metadataReader, metadataReaderFactory)
-				|| metadataReader.getAnnotationMetadata().hasAnnotatedMethods(ProcessHubHook.class.getName());
+				|| metadataReader.getAnnotationMetadata().hasAnnotatedMethods(ProcessHubHook.class.getName())
+				|| metadataReader.getAnnotationMetadata().hasAnnotatedMethods(HubTask.class.getName());
 	}
 
 }

@@ -38,7 +38,7 @@ class DocumentationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "../README.md", "durable-messages.md", "getting-started.md", "hooks.md", "many-hubs.md",
 			"messages.md", "on-demand.md", "processes.md", "recipes.md", "state.md", "streams.md", "testing.md",
-			"web.md" })
+			"web.md", "workflows.md", "tasks.md", "projections.md" })
 	void snippetsAreFromExamples(String guide) throws IOException {
 		List<String> snippets = SNIPPET.matcher(Files.readString(Path.of("../docs", guide)))
 			.results()

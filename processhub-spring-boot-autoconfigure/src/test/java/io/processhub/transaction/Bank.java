@@ -8,30 +8,27 @@ package io.processhub.transaction;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessUnavailableException;
-import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.testing.transaction.DatabaseCluster;
 import io.processhub.testing.transaction.DatabaseRelay;
-import io.processhub.testing.transaction.TestDatabase;
 import io.processhub.testing.transaction.TransactionConfiguration;
 import io.processhub.testing.transaction.TransactionSetup;
 import io.processhub.transaction.Account.View;
@@ -43,34 +40,17 @@ import static org.awaitility.Awaitility.await;
  * Nodes with {@link Account accounts}, which reach a server through a
  * {@link DatabaseRelay}.
  */
-final class Bank implements AutoCloseable {
-
-	static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-	private final Script script = new Script();
-
-	private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
-
-	private final TestDatabase database;
-
-	private final @Nullable DatabaseRelay relay;
+final class Bank extends DatabaseCluster {
 
 	Bank(TransactionSetup setup, int size, String... properties) throws IOException {
-		this.database = setup.createDatabase();
-		this.relay = setup.isEmbedded() ? null : new DatabaseRelay(this.database);
-		LoopbackCluster cluster = new LoopbackCluster(size);
-		for (int i = 0; i < size; i++) {
-			AnnotationConfigApplicationContext node = new AnnotationConfigApplicationContext();
-			TestPropertyValues.of(cluster.properties(i))
-				.and(this.database.properties((this.relay != null) ? this.relay.url() : this.database.url()))
-				.and("processhub.messages.retry.initial-delay=10ms", "processhub.hubs.default.call-timeout=30s")
-				.and(properties)
-				.applyTo(node);
-			node.registerBean(Script.class, () -> this.script);
+		super(setup, size, beans(new Script()), properties);
+	}
+
+	private static Consumer<AnnotationConfigApplicationContext> beans(Script script) {
+		return (node) -> {
+			node.registerBean(Script.class, () -> script);
 			node.register(Application.class);
-			node.refresh();
-			this.nodes.add(node);
-		}
+		};
 	}
 
 	static String recipientOf(String id) {
@@ -82,22 +62,7 @@ final class Bank implements AutoCloseable {
 	}
 
 	Script script() {
-		return this.script;
-	}
-
-	TestDatabase database() {
-		return this.database;
-	}
-
-	DatabaseRelay relay() {
-		return Objects.requireNonNull(this.relay);
-	}
-
-	/**
-	 * Return a bean of the first node.
-	 */
-	<T> T bean(Class<T> type) {
-		return this.nodes.get(0).getBean(type);
+		return bean(Script.class);
 	}
 
 	ProcessHubOperations hub() {
@@ -109,17 +74,10 @@ final class Bank implements AutoCloseable {
 	}
 
 	/**
-	 * Move an account to a node.
-	 */
-	void move(String id, int node) {
-		hub().move(id, this.nodes.get(node).getBean(ProcessHubOperations.class).localNode()).join();
-	}
-
-	/**
 	 * Read the committed rows of an account, on a connection of the test.
 	 */
 	Row row(String id) {
-		return Objects.requireNonNull(this.database.jdbc()
+		return Objects.requireNonNull(database().jdbc()
 			.queryForObject(
 					"SELECT STATE, BOOK, (SELECT COUNT(*) FROM PROCESSHUB_MESSAGE WHERE PROCESS_ID = ?) "
 							+ "FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ?",
@@ -130,7 +88,7 @@ final class Bank implements AutoCloseable {
 	 * Return the revision of the stored state, which each write raises.
 	 */
 	long revision(String id) {
-		return Objects.requireNonNull(this.database.jdbc()
+		return Objects.requireNonNull(database().jdbc()
 			.queryForObject("SELECT REVISION FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ?", Long.class, id));
 	}
 
@@ -146,7 +104,7 @@ final class Bank implements AutoCloseable {
 			.pollDelay(Duration.ZERO)
 			.pollInterval(Duration.ofMillis(20))
 			.alias("messages of " + id)
-			.until(() -> this.database.jdbc()
+			.until(() -> database().jdbc()
 				.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE PROCESS_ID = ?", id)
 				.isEmpty());
 	}
@@ -167,7 +125,7 @@ final class Bank implements AutoCloseable {
 		assertThat(account(id).view()).as("instance")
 			.isEqualTo(new View(List.of(entries), entries.length, Set.of(entries)));
 		assertThat(row(id).entries()).as("stored state").containsExactly(entries);
-		assertThat(this.database.ledger(id)).as("ledger").containsExactlyInAnyOrder(entries);
+		assertThat(database().ledger(id)).as("ledger").containsExactlyInAnyOrder(entries);
 	}
 
 	/**
@@ -177,14 +135,6 @@ final class Bank implements AutoCloseable {
 		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
 		return cause instanceof ProcessUnavailableException
 				&& String.valueOf(cause.getMessage()).matches("(?s).*(unknown|may or may not).*");
-	}
-
-	@Override
-	public void close() throws IOException {
-		this.nodes.forEach(ConfigurableApplicationContext::close);
-		if (this.relay != null) {
-			this.relay.close();
-		}
 	}
 
 	/**

@@ -129,9 +129,9 @@ public final class ProcessStoreAutoConfiguration {
 		}
 
 		@Bean
-		static ReactiveHandlerInterceptor processHubReactiveHandlerInterceptor(
+		static TransactionalMethodInterceptor processHubTransactionalMethodInterceptor(
 				ObjectProvider<ManagedProcessHubs> hubs) {
-			return new ReactiveHandlerInterceptor(hubs);
+			return new TransactionalMethodInterceptor(hubs);
 		}
 
 	}

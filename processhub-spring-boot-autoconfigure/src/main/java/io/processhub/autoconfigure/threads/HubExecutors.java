@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -39,6 +40,8 @@ public final class HubExecutors implements AutoCloseable {
 
 	private static final String LOOP = "processhub-loop-";
 
+	private static final String TASK = "processhub-task-";
+
 	private final Function<String, Executor> executorFactory;
 
 	private final Map<String, Executor> workers = new ConcurrentHashMap<>();
@@ -53,7 +56,11 @@ public final class HubExecutors implements AutoCloseable {
 
 	private final ThreadFactory loopThreads;
 
-	private HubExecutors(Function<String, Executor> executorFactory, ThreadFactory loopThreads) {
+	private final ExecutorService tasks;
+
+	private HubExecutors(Function<String, Executor> executorFactory, ThreadFactory loopThreads,
+			ThreadFactory taskThreads) {
+		this.tasks = Executors.newCachedThreadPool(taskThreads);
 		this.executorFactory = executorFactory;
 		this.background = threads(Math.max(2, Runtime.getRuntime().availableProcessors()), "processhub-background-");
 		this.loopThreads = loopThreads;
@@ -62,14 +69,14 @@ public final class HubExecutors implements AutoCloseable {
 	public static HubExecutors platformThreads(int workerThreads, HubScheduler scheduler) {
 		ThreadLocalCleaner bindings = new ThreadLocalCleaner(Thread.currentThread().getContextClassLoader());
 		return new HubExecutors((name) -> new WorkerPool(workerThreads, WORKER + name + "-", scheduler, bindings),
-				WorkerThreads.platform(LOOP));
+				WorkerThreads.platform(LOOP), WorkerThreads.platform(TASK));
 	}
 
 	public static HubExecutors virtualThreads() {
 		return new HubExecutors((name) -> {
 			ThreadFactory threads = WorkerThreads.virtual(WORKER + name + "-");
 			return (task) -> threads.newThread(task).start();
-		}, WorkerThreads.virtual(LOOP));
+		}, WorkerThreads.virtual(LOOP), WorkerThreads.virtual(TASK));
 	}
 
 	/**
@@ -104,6 +111,18 @@ public final class HubExecutors implements AutoCloseable {
 	}
 
 	/**
+	 * Return the executor for {@code @HubTask} methods. The executor is unbounded,
+	 * because each task limits its own threads.
+	 */
+	public Executor tasks() {
+		ThreadLocalCleaner cleaner = new ThreadLocalCleaner(Thread.currentThread().getContextClassLoader());
+		return (task) -> this.tasks.execute(() -> {
+			task.run();
+			cleaner.run();
+		});
+	}
+
+	/**
 	 * Return the shared executor for coordination messages from other nodes, whose
 	 * handlers may block briefly.
 	 * @param threads the pool size; ignored if an earlier call has already created the
@@ -133,6 +152,7 @@ public final class HubExecutors implements AutoCloseable {
 				pool.shutdownNow();
 			}
 		});
+		this.tasks.shutdownNow();
 		this.background.shutdownNow();
 		this.store.shutdownNow();
 		synchronized (this) {

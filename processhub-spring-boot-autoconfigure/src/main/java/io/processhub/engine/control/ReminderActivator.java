@@ -17,7 +17,6 @@ import io.processhub.engine.store.PassivatedProcesses;
 import io.processhub.engine.store.PassivatedProcesses.Due;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
-import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 
 /**
@@ -74,7 +73,7 @@ public final class ReminderActivator {
 	 * @return whether more processes may be due
 	 */
 	private CompletionStage<Boolean> activateDue() {
-		if (!this.readiness.mayAct() || !isFirst(this.nodes.cluster())) {
+		if (!this.readiness.mayAct() || !this.nodes.cluster().isFirstWithStoreOf(this.sleeping.types())) {
 			return CompletableFuture.completedStage(false);
 		}
 		return this.sleeping.due(BATCH).thenCompose((due) -> {
@@ -88,18 +87,6 @@ public final class ReminderActivator {
 					.postpone(due.stream().filter((each) -> !started.ids().contains(each.spec().id())).toList()))
 				.thenApply((postponed) -> due.size() == BATCH);
 		});
-	}
-
-	private boolean isFirst(Cluster cluster) {
-		return cluster.view()
-			.targets()
-			.stream()
-			.filter((node) -> this.sleeping.types()
-				.stream()
-				.anyMatch((type) -> cluster.knows(node, type) && !cluster.topology().lacksStore(node, type)))
-			.findFirst()
-			.filter(cluster::isHere)
-			.isPresent();
 	}
 
 }

@@ -6,18 +6,21 @@
 package io.processhub.engine.durable;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -26,6 +29,7 @@ import io.processhub.state.ReminderMessage;
 import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.value.ValueRefusedException;
 
@@ -67,13 +71,55 @@ final class DurableMessageSerializer {
 					content.context(), content.trace());
 		}
 		else {
-			Class<?> type = classOf(content.message());
-			Assert.isTrue(type.getTypeParameters().length == 0 && !(content.message() instanceof Collection<?>),
-					"its class is generic, so what it contains would lose its type. Put it into a record");
-			json = new Json(type.getName(), null, List.of(), List.of(text(this.checked.write(content.message(), type))),
-					content.context(), content.trace());
+			MessageDocument document = toDocument(content);
+			json = new Json(document.type(), null, List.of(), document.values(), content.context(), content.trace());
 		}
-		byte[] bytes = this.codec.write(json, Json.class);
+		return checkSize(this.codec.write(json, Json.class));
+	}
+
+	/**
+	 * Serialize the payload of a message that is not a method invocation.
+	 */
+	MessageDocument toDocument(Content content) {
+		Class<?> type = classOf(content.message());
+		Assert.isTrue(type.getTypeParameters().length == 0 && !(content.message() instanceof Collection<?>),
+				"its class is generic, so what it contains would lose its type. Put it into a record");
+		return new MessageDocument(type.getName(), null, List.of(),
+				List.of(text(checkSize(this.checked.write(content.message(), type)))), content.context(),
+				content.trace(), null);
+	}
+
+	byte[] write(MessageDocument document) {
+		return this.codec.write(document, MessageDocument.class);
+	}
+
+	/**
+	 * Serialize a reply. A class of the application is written as itself, so that a
+	 * method can return any subtype. Generic classes and those of the JDK need the
+	 * declared type.
+	 */
+	WorkflowHeader.Result writeReply(Object reply, ResolvableType declared) {
+		Class<?> actual = classOf(reply);
+		boolean concrete = actual.getTypeParameters().length == 0
+				&& !(reply instanceof Collection<?> || reply instanceof Map<?, ?>)
+				&& (!actual.getName().startsWith("java.") || Modifier.isPublic(actual.getModifiers()));
+		byte[] json = checkSize(this.checked.write(reply, concrete ? actual : MessageTypes.resolveVariables(declared)));
+		return new WorkflowHeader.Result(List.of((concrete ? actual : declared.toClass()).getName()), text(json), 0);
+	}
+
+	@Nullable Object readReply(WorkflowHeader.Result reply, ResolvableType parameter, @Nullable ClassLoader loader) {
+		String name = reply.types().get(0);
+		Class<?> wanted = ClassUtils.resolvePrimitiveIfNecessary(parameter.toClass());
+		Class<?> written = ClassUtils.isPresent(name, loader) ? ClassUtils.resolveClassName(name, loader) : wanted;
+		Assert.isTrue(wanted.isAssignableFrom(written) || written.isAssignableFrom(wanted),
+				() -> "The reply is a %s, but the @OnReply method takes a %s".formatted(name, wanted.getName()));
+		boolean subtype = wanted != written && wanted.isAssignableFrom(written)
+				&& written.getTypeParameters().length == 0;
+		return this.codec.read(reply.text().getBytes(StandardCharsets.UTF_8),
+				subtype ? written : MessageTypes.resolveVariables(parameter));
+	}
+
+	private static byte[] checkSize(byte[] bytes) {
 		Assert.isTrue(bytes.length <= MAX_SIZE,
 				() -> "it has %,d bytes, and the limit is %,d".formatted(bytes.length, MAX_SIZE));
 		return bytes;
@@ -99,15 +145,29 @@ final class DurableMessageSerializer {
 		return text(json);
 	}
 
-	Content read(byte[] body, MessageHandlers handlers) {
-		Json json = (Json) Objects.requireNonNull(this.codec.read(body, Json.class));
-		return new Content(message(json, handlers), json.context(), json.trace());
+	MessageDocument parse(byte[] body) {
+		return (MessageDocument) Objects.requireNonNull(this.codec.read(body, MessageDocument.class));
 	}
 
-	private Object message(Json json, MessageHandlers handlers) {
+	/**
+	 * Parse a body that may be damaged.
+	 */
+	Optional<MessageDocument> tryParse(byte[] body) {
+		try {
+			return Optional.of(parse(body));
+		}
+		catch (RuntimeException ex) {
+			return Optional.empty();
+		}
+	}
+
+	/**
+	 * Deserialize the payload of a message that is not an outcome.
+	 */
+	Object message(MessageDocument json, MessageHandlers handlers) {
 		String method = json.method();
 		if (method == null) {
-			return single(json, json.type(), handlers);
+			return single(json, (json.workflow() != null) ? json.header().type() : json.type(), handlers);
 		}
 		Class<?> through = handlers.implemented(json.type());
 		if (through == null) {
@@ -124,7 +184,7 @@ final class DurableMessageSerializer {
 		return call;
 	}
 
-	private Object single(Json json, String className, MessageHandlers handlers) {
+	private Object single(MessageDocument json, String className, MessageHandlers handlers) {
 		Class<?> primitive = ClassUtils.resolvePrimitiveClassName(className);
 		return Objects
 			.requireNonNull(
@@ -134,7 +194,7 @@ final class DurableMessageSerializer {
 					"The message is null");
 	}
 
-	private @Nullable Object value(Json json, int index, Type type) {
+	@Nullable Object value(MessageDocument json, int index, Type type) {
 		String value = json.values().get(index);
 		return value.equals(NULL) ? null : this.codec.read(value.getBytes(StandardCharsets.UTF_8), type);
 	}

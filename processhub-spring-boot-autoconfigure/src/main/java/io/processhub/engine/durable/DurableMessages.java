@@ -21,10 +21,13 @@ import java.util.concurrent.CompletionStage;
  * @param groups counts unhandled messages by status and error
  */
 public record DurableMessages(MessageTable table, DurableSender sender, MessageWriter writer, MessageReader reader,
-		MessageResults results, MessagePoller poller, MessageBacklog backlog, MessageGroups groups) {
+		MessageResults results, MessagePoller poller, MessageBacklog backlog, MessageGroups groups,
+		MessageNotifier notifier, RequestSender requests, TaskDispatcher tasks, UnhandledMessageCheck check,
+		ProcessEraser eraser) {
 
 	public void start() {
 		this.poller.start();
+		this.check.start();
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,14 @@ import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.routing.CallContext;
+import io.processhub.engine.routing.CallFuture;
 import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
+import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.CallingProcesses;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.StoredSender;
@@ -99,13 +102,25 @@ public final class DurableSender {
 	}
 
 	private CommitFuture store(String id, @Nullable Class<?> through, Object message, SendOptions options) {
+		return send(id, message, (content) -> {
+			Instant now = this.table.now();
+			return new NewMessage(id, options.key(), shorten(MessageNames.of(message)),
+					this.table.serializer().write(content, through), now, options.dueAt(now));
+		}, this::store);
+	}
+
+	/**
+	 * Serialize a message with the context of the calling thread and commit it, both
+	 * within an observation.
+	 */
+	<S, R> R send(String id, Object message, Function<Content, S> serializer, Function<S, R> committer) {
 		this.specs.checkId(id);
 		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);
 		try {
-			CommitFuture commit = store(write(id, through,
-					new Content(message, this.propagation.captureTexts(), sending.trace()), options));
+			R result = committer.apply(
+					serialize(id, new Content(message, this.propagation.captureTexts(), sending.trace()), serializer));
 			sending.end(null);
-			return commit;
+			return result;
 		}
 		catch (RuntimeException ex) {
 			sending.end(ex);
@@ -113,30 +128,55 @@ public final class DurableSender {
 		}
 	}
 
-	private NewMessage write(String id, @Nullable Class<?> through, Content content, SendOptions options) {
-		String name = MessageNames.of(content.message());
-		Instant now = this.table.now();
+	private <S> S serialize(String id, Content content, Function<Content, S> serializer) {
 		try {
-			return new NewMessage(id, options.key(), name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)),
-					this.table.serializer().write(content, through), now, options.dueAt(now));
+			return serializer.apply(content);
 		}
 		catch (RuntimeException ex) {
 			throw new MessageSerializationException(this.calls.hubId(), id,
-					"The durable message %s to process '%s' of hub '%s' cannot be stored as JSON: %s".formatted(name,
-							id, this.calls.hubId(), ErrorText.message(ex)),
+					"The durable message %s to process '%s' of hub '%s' cannot be stored as JSON: %s".formatted(
+							MessageNames.of(content.message()), id, this.calls.hubId(), ErrorText.message(ex)),
 					ex);
 		}
 	}
 
-	private CommitFuture store(NewMessage message) {
-		CallingProcesses callers = this.calls.supervisor().callers();
-		StoredSender process = callers.storedSender();
+	static String shorten(String name) {
+		return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
+	}
+
+	/**
+	 * Cancel a delayed message, in the same commit in which the calling thread would send
+	 * one.
+	 */
+	public CompletableFuture<Boolean> cancel(String key) {
+		WorkflowMessageStore messages = this.table.workflows();
+		String hub = this.calls.hubId();
+		StoredSender process = this.calls.supervisor().callers().storedSender();
+		MessageTransaction transaction = joinTransaction(process);
+		if (transaction != null) {
+			return CompletableFuture.completedFuture(transaction.cancel(hub, key));
+		}
+		if (process != null) {
+			return CompletableFuture.completedFuture(process.cancel(key, () -> messages.findDelayed(hub, key)));
+		}
+		return new CallFuture<Boolean>(this.calls).follow(this.writer.flush()
+			.thenCompose((flushed) -> this.table.queryForCaller((store, id) -> messages.cancel(hub, key))));
+	}
+
+	private @Nullable MessageTransaction joinTransaction(@Nullable StoredSender process) {
 		MessageTransaction transaction = (process == null || process.ownsTransactions()) ? this.table.transaction()
 				: null;
+		if (transaction != null && process != null) {
+			process.join(transaction);
+		}
+		return transaction;
+	}
+
+	CommitFuture store(NewMessage message) {
+		CallingProcesses callers = this.calls.supervisor().callers();
+		StoredSender process = callers.storedSender();
+		MessageTransaction transaction = joinTransaction(process);
 		if (transaction != null) {
-			if (process != null) {
-				process.join(transaction);
-			}
 			Thread thread = Thread.currentThread();
 			return follow(message, transaction.add(this.calls.hubId(), message),
 					"was not sent: its transaction was rolled back", () -> Thread.currentThread() == thread,

@@ -37,8 +37,11 @@ public final class MessageBacklog {
 
 	private final MessageNotifier notifier;
 
-	public MessageBacklog(MessageTable table, MessageNotifier notifier) {
-		this.table = table;
+	private final WorkflowMessages messages;
+
+	public MessageBacklog(WorkflowMessages messages, MessageNotifier notifier) {
+		this.messages = messages;
+		this.table = messages.table();
 		this.notifier = notifier;
 	}
 
@@ -90,7 +93,7 @@ public final class MessageBacklog {
 	}
 
 	public CompletionStage<Boolean> drop(long id) {
-		return this.table.queryForCaller((store, hub) -> store.drop(hub, id));
+		return this.table.queryForCaller((store, hub) -> this.messages.drop(store, hub, id, true));
 	}
 
 	/**

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
@@ -54,7 +55,11 @@ public final class MessageNotifier {
 
 	private final Set<String> pending = new LinkedHashSet<>();
 
-	private final Set<String> starting = ConcurrentHashMap.newKeySet();
+	/**
+	 * The processes that are being started, and whether each has been notified again
+	 * since.
+	 */
+	private final Map<String, Boolean> starting = new ConcurrentHashMap<>();
 
 	private final Set<String> unstartable = ConcurrentHashMap.newKeySet();
 
@@ -74,8 +79,15 @@ public final class MessageNotifier {
 
 	private final MessageReader reader;
 
+	private final AbsentRecipients absent;
+
+	private final WorkflowMessages messages;
+
 	public MessageNotifier(HubContext context, Registry registry, Nodes nodes, Requests requests,
-			NodeReadiness readiness, ProcessCreator creator, MessageReader reader) {
+			NodeReadiness readiness, ProcessCreator creator, MessageReader reader, AbsentRecipients absent,
+			WorkflowMessages messages) {
+		this.absent = absent;
+		this.messages = messages;
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
@@ -90,7 +102,7 @@ public final class MessageNotifier {
 	 * Notify the node of a process asynchronously, batched with the notifications for
 	 * other messages of the same commit.
 	 */
-	void notifyRecipients(String processId) {
+	public void notifyRecipients(String processId) {
 		boolean first;
 		synchronized (this.pending) {
 			first = this.pending.isEmpty();
@@ -119,7 +131,10 @@ public final class MessageNotifier {
 		List<CompletableFuture<?>> starts = new ArrayList<>();
 		for (String id : processIds) {
 			ProcessRecord record = this.registry.get(id);
-			if (record != null && record.state() != ProcessState.FAILED) {
+			if (id.equals(WorkflowMessages.HELD)) {
+				this.messages.forwardHeld();
+			}
+			else if (record != null && record.state() != ProcessState.FAILED) {
 				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(id);
 			}
 			else {
@@ -144,24 +159,41 @@ public final class MessageNotifier {
 
 	private CompletionStage<?> start(String id) {
 		ProcessSpec spec = this.context.onDemand(id);
-		if (spec == null || !this.readiness.mayAct() || this.unstartable.contains(id)
-				|| this.starting.size() >= MAX_STARTING || !this.starting.add(id)) {
+		boolean examine = this.registry.get(id) == null && this.absent.mayBeRequester(id);
+		if ((spec == null && !examine) || !this.readiness.mayAct() || this.unstartable.contains(id)
+				|| this.starting.size() >= MAX_STARTING || this.starting.merge(id, false, (before, ignored) -> true)) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.creator.create(spec).handle((started, failure) -> {
-			ProcessRecord record = this.registry.get(id);
-			if (failure != null) {
-				this.unstartable.add(id);
-				this.context.retryLater(BACKOFF, () -> this.unstartable.remove(id));
-				this.warnings.warn(() -> "Durable messages wait for process '%s' of hub '%s', which does not start: %s"
-					.formatted(id, this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
-			}
-			this.starting.remove(id);
-			if (record != null) {
-				notifyNode(record.node(), List.of(id));
-			}
-			return null;
-		});
+		CompletionStage<Boolean> wanted = examine ? this.absent.examine(id) : CompletableFuture.completedStage(true);
+		return wanted.thenCompose((create) -> create ? create(id, spec) : CompletableFuture.completedStage(null))
+			.handle((started, failure) -> {
+				ProcessRecord record = this.registry.get(id);
+				if (failure != null) {
+					this.unstartable.add(id);
+					this.context.retryLater(BACKOFF, () -> this.unstartable.remove(id));
+					this.warnings
+						.warn(() -> "Durable messages wait for process '%s' of hub '%s', which does not start: %s"
+							.formatted(id, this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
+				}
+				boolean again = Boolean.TRUE.equals(this.starting.remove(id));
+				if (record != null) {
+					notifyNode(record.node(), List.of(id));
+				}
+				else if (again) {
+					notifyRecipients(id);
+				}
+				return null;
+			});
+	}
+
+	private CompletionStage<Void> create(String id, @Nullable ProcessSpec spec) {
+		if (spec != null) {
+			return this.creator.create(spec).thenApply((started) -> null);
+		}
+		// Do not read an undeliverable message again after every poll
+		this.unstartable.add(id);
+		this.context.pollLater(BACKOFF.maxDelay(), () -> this.unstartable.remove(id));
+		return CompletableFuture.completedStage(null);
 	}
 
 	/**
@@ -170,7 +202,7 @@ public final class MessageNotifier {
 	 */
 	boolean isStuck(String id) {
 		ProcessRecord record = this.registry.get(id);
-		return (record == null || record.state() == ProcessState.FAILED)
+		return !id.equals(WorkflowMessages.HELD) && (record == null || record.state() == ProcessState.FAILED)
 				&& (this.context.onDemand(id) == null || this.unstartable.contains(id));
 	}
 

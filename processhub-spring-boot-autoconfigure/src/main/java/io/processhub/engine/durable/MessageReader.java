@@ -13,7 +13,6 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +29,7 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
+import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.DurableDelivery;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Recipient;
@@ -90,13 +90,23 @@ public final class MessageReader {
 
 	private final MemoryBudget memory;
 
-	public MessageReader(HubContext context, ProcessSupervisor supervisor, NodeReadiness readiness, MessageTable table,
-			MessageResults results, MemoryBudget memory) {
+	private final WorkflowMessages messages;
+
+	private final TaskDispatcher tasks;
+
+	private final CommitFaults faults;
+
+	public MessageReader(HubContext context, ProcessSupervisor supervisor, NodeReadiness readiness,
+			WorkflowMessages messages, MessageResults results, TaskDispatcher tasks, MemoryBudget memory,
+			CommitFaults faults) {
+		this.messages = messages;
+		this.tasks = tasks;
+		this.faults = faults;
 		this.memory = memory;
 		this.context = context;
 		this.supervisor = supervisor;
 		this.readiness = readiness;
-		this.table = table;
+		this.table = messages.table();
 		this.results = results;
 		this.readTask = new CoalescingTask(context.background(), "Reading messages", this::readNext);
 	}
@@ -106,9 +116,10 @@ public final class MessageReader {
 	 * @param processIds the processes that have waiting messages
 	 */
 	public void read(Collection<String> processIds) {
+		List<String> others = processIds.stream().filter((id) -> !this.tasks.onTasksWaiting(id)).toList();
 		List<Batch> busy = new ArrayList<>();
 		synchronized (this) {
-			for (String id : processIds) {
+			for (String id : others) {
 				Batch batch = this.batches.get(id);
 				if (batch != null) {
 					batch.more = true;
@@ -133,7 +144,9 @@ public final class MessageReader {
 		if (next.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.table.query((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), BATCH))
+		// Without a batch, no message can overtake one whose commit a test discards
+		int limit = this.faults.isActive() ? 1 : BATCH;
+		return this.table.query((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), limit))
 			.whenComplete((queues, failure) -> {
 				// A failed read is not retried here. The messages stay in the store,
 				// where the MessagePoller finds them and triggers another read
@@ -189,12 +202,11 @@ public final class MessageReader {
 		List<CompletableFuture<Boolean>> settled = new ArrayList<>();
 		boolean accepted = true;
 		for (StoredMessage message : messages) {
-			DurableDelivery delivery = new DurableDelivery(batch.recipient,
-					Objects.requireNonNullElse(message.key(), "#" + message.id()),
-					() -> this.table.serializer().read(message.body(), batch.recipient.type().handlers()),
-					this.results.removal(message));
+			ReceivedMessage received = new ReceivedMessage(this.messages, batch.id, batch.recipient.storeEpoch(),
+					message, batch.recipient.type().handlers());
+			DurableDelivery delivery = new DurableDelivery(batch.recipient, received);
 			batch.deliveries.add(delivery);
-			settled.add(this.results.record(batch.id, message, delivery.result()).toCompletableFuture());
+			settled.add(this.results.record(received, delivery.result()).toCompletableFuture());
 			// Once a message is rejected, reject the rest of the batch too, to preserve
 			// the order
 			accepted = accepted && batch.recipient.offer(delivery);

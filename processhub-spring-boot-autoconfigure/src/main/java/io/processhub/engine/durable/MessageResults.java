@@ -18,15 +18,18 @@ import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.core.log.LogMessage;
+
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.store.RequestKind;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubMonitor;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.EntryRefusedException;
-import io.processhub.store.HandledMessage;
-import io.processhub.store.StoredMessage;
+import io.processhub.store.MessageStore;
 import io.processhub.supervisor.DurableDelivery.Result;
 
 /**
@@ -53,18 +56,16 @@ public final class MessageResults {
 
 	private final HubMonitor monitor;
 
-	public MessageResults(HubContext context, MessageTable table, MessageWriter writer, HubMonitor monitor) {
+	private final WorkflowMessages messages;
+
+	public MessageResults(HubContext context, WorkflowMessages messages, MessageWriter writer, HubMonitor monitor) {
 		this.context = context;
-		this.table = table;
+		this.messages = messages;
+		this.table = messages.table();
 		this.writer = writer;
 		this.monitor = monitor;
 		this.removalTask = new CoalescingTask(context.background(), "Removing messages", this::removeHandled);
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
-	}
-
-	HandledMessage removal(StoredMessage message) {
-		return new HandledMessage(message.id(),
-				(message.key() != null) ? this.table.now().plus(this.table.policy().keepKeys()) : null);
 	}
 
 	/**
@@ -73,11 +74,11 @@ public final class MessageResults {
 	 * been stored, or with {@code false} if the message was not handled and must be
 	 * delivered again
 	 */
-	CompletionStage<Boolean> record(String processId, StoredMessage message, CompletionStage<Result> result) {
+	CompletionStage<Boolean> record(ReceivedMessage message, CompletionStage<Result> result) {
 		long losses = this.writer.losses();
 		return result
-			.handle((done, failure) -> (failure != null) ? fail(processId, message, FailureCode.unwrap(failure))
-					: finish(new Removal(processId, message, losses, new CompletableFuture<>()), done))
+			.handle((done, failure) -> (failure != null) ? fail(message, FailureCode.unwrap(failure))
+					: finish(new Removal(message, losses, new CompletableFuture<>()), done))
 			.thenCompose((recorded) -> recorded);
 	}
 
@@ -87,6 +88,13 @@ public final class MessageResults {
 		}
 		this.monitor.durableMessageHandled();
 		if (result == Result.COMMITTED) {
+			String timeout = removal.message().obsoleteTimeout();
+			if (timeout != null) {
+				// One attempt is enough, because the requester ignores the timeout of a
+				// closed request
+				this.table.query(RequestKind.CONDITIONAL_WRITE,
+						(store, hub) -> this.table.workflows().cancel(hub, timeout));
+			}
 			return CompletableFuture.completedStage(true);
 		}
 
@@ -108,19 +116,27 @@ public final class MessageResults {
 	 */
 	private CompletionStage<?> remove(List<Removal> batch) {
 		long losses = this.writer.losses();
-		List<HandledMessage> safe = batch.stream()
+		List<CompletedMessage> safe = batch.stream()
 			.filter((each) -> each.losses() == losses)
-			.map((each) -> removal(each.message()))
+			.map((each) -> each.message().toCompleted())
 			.toList();
 		CompletionStage<Boolean> removed = safe.isEmpty() ? CompletableFuture.completedStage(true)
-				: this.table.changeWithRetries((store, hub) -> store.remove(hub, safe));
+				: this.table.changeWithRetries((store, hub) -> remove(store, hub, safe));
 		for (Removal each : batch) {
-			CompletionStage<Boolean> recorded = (each.losses() == losses) ? removed : fail(each.processId(),
-					each.message(),
+			CompletionStage<Boolean> recorded = (each.losses() == losses) ? removed : fail(each.message(),
 					new IllegalStateException("A durable message that its handler may have sent was not stored"));
 			recorded.whenComplete((done, failure) -> each.done().complete(failure == null));
 		}
 		return removed;
+	}
+
+	private void remove(MessageStore store, String hub, List<CompletedMessage> completed) {
+		if (completed.stream().allMatch((each) -> each.outcome() == null)) {
+			store.remove(hub, completed.stream().map(CompletedMessage::message).toList());
+		}
+		else {
+			this.messages.replace(hub, completed);
+		}
 	}
 
 	/**
@@ -130,14 +146,21 @@ public final class MessageResults {
 		return this.removalTask.isRunning() ? this.removalTask.trigger() : CompletableFuture.completedStage(null);
 	}
 
-	private CompletionStage<Boolean> fail(String processId, StoredMessage message, Throwable error) {
-		int attempts = message.attempts() + 1;
-		Duration delay = this.table.policy().delayAfter(attempts);
+	private CompletionStage<Boolean> fail(ReceivedMessage message, Throwable error) {
+		int attempts = message.attempt();
+		Duration delay = message.delayAfter(error);
+		CompletedMessage reported = (delay == null) ? message.toFailed(error) : null;
+		if (reported != null) {
+			this.monitor.durableMessageFailed(false);
+			logger.debug(LogMessage.format("Request %d to '%s' has failed, which is reported to its requester",
+					message.id(), message.processId()), error);
+			return this.table.changeWithRetries((store, hub) -> this.messages.replace(hub, List.of(reported)));
+		}
 		Instant retryAt = (delay != null) ? this.table.now().plus(delay) : null;
 		this.monitor.durableMessageFailed(delay == null);
 		this.warnings
 			.warn(() -> "Process '%s' of hub '%s' could not handle the durable message %d at attempt %d; %s: %s"
-				.formatted(processId, this.context.hubId(), message.id(), attempts,
+				.formatted(message.processId(), this.context.hubId(), message.id(), attempts,
 						(delay != null) ? "retrying in " + delay.toMillis() + " ms" : "it is kept as failed",
 						ErrorText.withRoot(error)),
 					(attempts == 1 || delay == null) ? error : null);
@@ -161,7 +184,7 @@ public final class MessageResults {
 	 * @param losses the value of {@link MessageWriter#losses()} before the message was
 	 * handled
 	 */
-	private record Removal(String processId, StoredMessage message, long losses, CompletableFuture<Boolean> done) {
+	private record Removal(ReceivedMessage message, long losses, CompletableFuture<Boolean> done) {
 	}
 
 }

@@ -14,12 +14,15 @@ import java.util.function.BiFunction;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.engine.store.RequestKind;
 import io.processhub.engine.store.StoreRequests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageTransaction;
+import io.processhub.store.WorkflowMessageStore;
 import io.processhub.time.Backoff;
 import io.processhub.value.PeerVersions;
 
@@ -54,6 +57,21 @@ public final class MessageTable {
 
 	MessagePolicy policy() {
 		return this.policy;
+	}
+
+	boolean supportsWorkflows() {
+		return this.store instanceof WorkflowMessageStore;
+	}
+
+	/**
+	 * Return the store with its optional operations, which block.
+	 * @throws IllegalStateException if the store does not have them
+	 */
+	WorkflowMessageStore workflows() {
+		Assert.state(supportsWorkflows(),
+				() -> "Requests, tasks, cancellation and erasure need a WorkflowMessageStore, which %s does not implement"
+					.formatted(this.store.getClass().getName()));
+		return (WorkflowMessageStore) this.store;
 	}
 
 	DurableMessageSerializer serializer() {

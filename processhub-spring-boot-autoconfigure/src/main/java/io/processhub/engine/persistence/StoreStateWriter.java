@@ -233,7 +233,11 @@ public final class StoreStateWriter implements StateWriter {
 
 	private static List<StateCommit.Change> changes(Snapshot state, long revision) {
 		return state.messages().isEmpty() ? List.of()
-				: state.messages().stream().map((message) -> message.toChange(revision)).toList();
+				: state.messages()
+					.stream()
+					.filter((message) -> !message.isCancelled())
+					.map((message) -> message.toChange(revision))
+					.toList();
 	}
 
 	private void finish(List<Save> saves, List<Boolean> saved, List<@Nullable StoreRefusedException> refused) {

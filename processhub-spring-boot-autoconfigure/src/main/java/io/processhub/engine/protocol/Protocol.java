@@ -23,7 +23,7 @@ public final class Protocol {
 	/**
 	 * The newest version that this node supports.
 	 */
-	public static final int NEWEST = 8;
+	public static final int NEWEST = 9;
 
 	/**
 	 * The first protocol version in which nodes replicate the state of {@code CLUSTER}
@@ -59,6 +59,12 @@ public final class Protocol {
 	 * in parts.
 	 */
 	public static final int STATE_PARTS = 8;
+
+	/**
+	 * The first protocol version in which nodes handle durable requests and their
+	 * outcomes.
+	 */
+	public static final int DURABLE_REQUESTS = 9;
 
 	private Protocol() {
 	}

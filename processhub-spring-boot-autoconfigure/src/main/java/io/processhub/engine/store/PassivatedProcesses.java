@@ -184,6 +184,9 @@ public final class PassivatedProcesses {
 	 */
 	public CompletionStage<Set<String>> remove(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
+		if (this.store.projected().isUsed()) {
+			return this.store.projected().removeIf(wanted, (process, passivated) -> passivated);
+		}
 		return this.store
 			.retryForCaller(RequestKind.CONDITIONAL_WRITE, wanted,
 					(store, some) -> store.removeAsleep(this.context.hubId(), some), List.of())

@@ -6,6 +6,7 @@
 package io.processhub.engine.store;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +21,7 @@ import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
+import io.processhub.state.OpenRequest;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
@@ -86,10 +88,10 @@ public final class StoreCatalog {
 
 	private StoredProcessInfo info(ListedProcess row) {
 		StoredSpec spec = this.specs.read(row.process().id(), row.process().spec());
+		Instant wakeAt = row.asleep() ? row.wakeAt()
+				: SnapshotFormat.fromColumns(new StoredState(1, null, row.calls())).wakeAt();
 		return new StoredProcessInfo(spec.id(), spec.type(), spec.tag(), row.asleep(), row.process().node(),
-				row.asleep() ? row.wakeAt()
-						: SnapshotFormat.fromColumns(new StoredState(1, null, row.calls())).wakeAt(),
-				row.changedAt());
+				OpenRequest.NEVER.equals(wakeAt) ? null : wakeAt, row.changedAt());
 	}
 
 	public CompletionStage<Optional<String>> state(String id) {

@@ -54,7 +54,11 @@ public final class StoreRequests {
 
 	private final RateLimitedLog warnings;
 
-	public StoreRequests(HubContext context, StoreAccess store, Collection<ProcessType> types) {
+	private final ProjectedRows projected;
+
+	public StoreRequests(HubContext context, StoreAccess store, Collection<ProcessType> types,
+			ProjectedRows projected) {
+		this.projected = projected;
 		this.context = context;
 		this.store = store;
 		this.used = store.isPresent() && types.stream().anyMatch((type) -> type.isStored());
@@ -94,6 +98,10 @@ public final class StoreRequests {
 		return retry(() -> attempt(entries, request, ofEntry(refused)), Long.MAX_VALUE);
 	}
 
+	ProjectedRows projected() {
+		return this.projected;
+	}
+
 	InDoubtCommits commits() {
 		return this.store.commits();
 	}
@@ -115,6 +123,13 @@ public final class StoreRequests {
 	 * store refuses
 	 */
 	CompletionStage<Void> remove(List<RemoveRequest> processes) {
+		// The second step remains necessary, for the tombstones of incarnations that have
+		// no row
+		return this.projected.isUsed() ? retry(() -> this.projected.remove(processes), Long.MAX_VALUE)
+			.thenCompose((removed) -> removeRows(processes)) : removeRows(processes);
+	}
+
+	private CompletionStage<Void> removeRows(List<RemoveRequest> processes) {
 		return retryUntilDone(processes, (store, some) -> {
 			store.remove(this.context.hubId(), some);
 			return List.of();

@@ -87,7 +87,10 @@ final class TombstonedRows {
 				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
 			}
 		}
-		if (!removals.isEmpty()) {
+		if (this.store.projected().isUsed()) {
+			this.store.projected().remove(removals);
+		}
+		else if (!removals.isEmpty()) {
 			store.remove(this.context.hubId(), removals);
 		}
 		if (!passivations.isEmpty()) {

@@ -23,6 +23,7 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -124,6 +125,7 @@ public record HubContext(String hubId, HubNode node, Map<String, ProcessType> ty
 	public ProcessNotFoundException notFoundException(String id) {
 		List<String> patterns = this.types.values()
 			.stream()
+			.filter((type) -> TaskType.of(type) == null)
 			.map(ProcessType::onDemand)
 			.filter(Objects::nonNull)
 			.map(OnDemand::pattern)

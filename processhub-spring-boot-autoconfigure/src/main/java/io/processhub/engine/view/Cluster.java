@@ -277,6 +277,20 @@ public record Cluster(HubView view, Placement placement, int replicas, boolean q
 	}
 
 	/**
+	 * Return whether this node is the first one that accepts processes, has one of the
+	 * given types, and can reach the store.
+	 */
+	public boolean isFirstWithStoreOf(Collection<String> types) {
+		return this.view.targets()
+			.stream()
+			.filter((node) -> types.stream()
+				.anyMatch((type) -> knows(node, type) && !this.topology.lacksStore(node, type)))
+			.findFirst()
+			.filter(this::isHere)
+			.isPresent();
+	}
+
+	/**
 	 * Return the id of the node that runs on a member, or {@code null} if there is none.
 	 */
 	public @Nullable String nodeOn(String member) {

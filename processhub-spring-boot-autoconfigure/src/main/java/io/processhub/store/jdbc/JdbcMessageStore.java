@@ -6,6 +6,8 @@
 package io.processhub.store.jdbc;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
@@ -28,11 +31,12 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.UncertainCommitException;
+import io.processhub.store.WorkflowMessageStore;
 
 /**
  * {@link MessageStore} that keeps each durable message in a row of a table.
  */
-final class JdbcMessageStore implements MessageStore {
+final class JdbcMessageStore implements WorkflowMessageStore {
 
 	/**
 	 * The start of the condition on {@code PHASE} in a statement that selects a row by
@@ -105,7 +109,7 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
-		return this.access.read(() -> this.queues.read(hub, processIds, limit));
+		return this.access.read(() -> this.queues.read(hub, processIds, 0, limit));
 	}
 
 	@Override
@@ -191,6 +195,51 @@ final class JdbcMessageStore implements MessageStore {
 		return this.access.change(() -> this.jdbc.update(
 				"DELETE FROM " + this.table + " WHERE ID = ? AND HUB_ID = ?" + AND_PHASE + "<> ?", id, hub,
 				MessageRows.HANDLED)) > 0;
+	}
+
+	@Override
+	public List<Boolean> complete(String hub, List<CompletedMessage> messages) {
+		return this.access.change(() -> this.rows.complete(this.jdbc, hub, messages));
+	}
+
+	@Override
+	public Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit) {
+		return this.access.read(() -> this.queues.read(hub, List.of(processId), after, limit))
+			.getOrDefault(processId, new Slice<>(List.of(), false));
+	}
+
+	@Override
+	public Optional<StoredMessage> find(String hub, long id) {
+		return this.access
+			.read(() -> this.jdbc.query(
+					"SELECT MESSAGE_KEY, ATTEMPTS, BODY FROM " + this.table
+							+ " WHERE ID = ? AND HUB_ID = ? AND BODY IS NOT NULL",
+					(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3)), id, hub))
+			.stream()
+			.findFirst();
+	}
+
+	@Override
+	public Optional<Long> findDelayed(String hub, String key) {
+		return this.access.read(() -> this.rows.findDelayed(this.jdbc, hub, key));
+	}
+
+	@Override
+	public boolean cancel(String hub, String key) {
+		return this.access.change(() -> this.rows.cancel(this.jdbc, hub, key));
+	}
+
+	@Override
+	public void forgetKeys(String hub, Collection<String> processIds) {
+		// The condition on DUE_AT is for PostgreSQL, which does not index handled
+		// messages by process
+		remove(hub, this.transaction.read(() -> {
+			List<HandledMessage> handled = new ArrayList<>();
+			RowsById.query(this.jdbc, "SELECT ID FROM " + this.table,
+					"AND DUE_AT IS NOT NULL AND PHASE = " + MessageRows.HANDLED, hub, processIds,
+					(row) -> handled.add(new HandledMessage(row.getLong(1), null)));
+			return handled;
+		}));
 	}
 
 	private record Due(long id, int phase, long at, String processId) {

@@ -18,6 +18,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 
@@ -74,6 +75,19 @@ final class JdbcMessageTransaction implements MessageTransaction {
 		watch.beforeWrite();
 		UncommittedMessages.of(watch, this.jdbc, this.rows).insert(hub, message);
 		return watch.end();
+	}
+
+	@Override
+	public @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
+		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
+		watch.beforeWrite();
+		return this.rows.complete(this.jdbc, hub, List.of(message)).get(0) ? watch.end() : null;
+	}
+
+	@Override
+	public boolean cancel(String hub, String key) {
+		TransactionWatch.of(this.bound, this.markers).beforeWrite();
+		return this.rows.cancel(this.jdbc, hub, key);
 	}
 
 	@Override

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 import javax.sql.DataSource;
 
@@ -36,6 +37,7 @@ import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
+import io.processhub.store.WorkflowProcessStore;
 import io.processhub.store.jdbc.StateRows.Row;
 
 /**
@@ -45,7 +47,7 @@ import io.processhub.store.jdbc.StateRows.Row;
  *
  * @since 0.1.0
  */
-public final class JdbcProcessStore implements ProcessStore {
+public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	static final int RUNNING = 0;
 
@@ -236,6 +238,27 @@ public final class JdbcProcessStore implements ProcessStore {
 	@Override
 	public Set<String> removeAsleep(String hub, Collection<String> ids) {
 		return this.passivated.remove(hub, ids);
+	}
+
+	@Override
+	public List<StoredProcess> removeIf(String hub, Collection<String> ids,
+			BiPredicate<StoredProcess, Boolean> condition) {
+		long now = this.clock.millis();
+		List<StoredProcess> ended = (transaction() instanceof JdbcStoreTransaction open)
+				? this.removed.removeIf(open.forWrite(), hub, ids, condition, now)
+				: Objects.requireNonNull(this.transaction
+					.execute((status) -> this.removed.removeIf(this.jdbc, hub, ids, condition, now)));
+		ended.forEach((process) -> this.states.acknowledged().forget(hub, process.id()));
+		return ended;
+	}
+
+	@Override
+	public StoredState lockState(String hub, String id) {
+		if (!(transaction() instanceof JdbcStoreTransaction open)) {
+			throw new IllegalStateException("There is no transaction on the DataSource of the process store");
+		}
+		Row row = this.states.lock(open.forWrite(), hub, List.of(id), true).get(id);
+		return (row != null) ? row.state() : StoredState.NONE;
 	}
 
 	static void update(JdbcTemplate jdbc, String statement, List<Object[]> arguments) {

@@ -101,6 +101,15 @@ final class JdbcStoreTransaction implements StoreTransaction {
 		return accepted;
 	}
 
+	/**
+	 * Return the template for a write in this transaction, whose commit then fails after
+	 * a silent rollback.
+	 */
+	JdbcTemplate forWrite() {
+		TransactionWatch.of(this.bound, this.markers).beforeWrite();
+		return this.jdbc;
+	}
+
 	@Override
 	public CompletionStage<Boolean> end() {
 		return TransactionWatch.of(this.bound, this.markers).end();

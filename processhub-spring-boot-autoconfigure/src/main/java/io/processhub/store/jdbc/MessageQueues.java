@@ -50,14 +50,14 @@ final class MessageQueues {
 		this.table = table;
 	}
 
-	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
+	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, long after, int limit) {
 		String part = "(SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
 				+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY" + ofProcess(MessageRows.WAITING, limit) + ")";
 		Map<String, List<Row>> rows = new HashMap<>();
 		this.jdbc.query(String.join(" UNION ALL ", Collections.nCopies(processIds.size(), part)), (row) -> {
 			rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
 				.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
-		}, processIds.stream().flatMap((id) -> Stream.of(hub, id, id, 0L)).toArray());
+		}, processIds.stream().flatMap((id) -> Stream.of(hub, id, id, after)).toArray());
 		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
 		rows.forEach((id, found) -> queues.put(id, untilLarge(found, limit)));
 		return queues;

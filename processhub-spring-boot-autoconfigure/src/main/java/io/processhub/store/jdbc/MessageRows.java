@@ -11,9 +11,12 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.jdbc.support.KeyHolder;
 
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.NewMessage;
@@ -199,6 +203,55 @@ final class MessageRows {
 				deleted.stream().sorted().map((id) -> new Object[] { id }).toList());
 		JdbcProcessStore.update(jdbc, "UPDATE " + this.table + " SET PHASE = " + HANDLED
 				+ ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?", kept);
+	}
+
+	/**
+	 * Replace messages with their outcomes, unless they have been handled or deleted.
+	 * @return for each message, whether it was replaced
+	 */
+	List<Boolean> complete(JdbcTemplate jdbc, String hub, List<CompletedMessage> messages) {
+		// Lock processes before messages, as save() does, to avoid deadlocks
+		List<String> fenced = messages.stream()
+			.filter((each) -> each.epoch() != 0)
+			.map(CompletedMessage::processId)
+			.toList();
+		Map<String, StateRows.Row> owners = fenced.isEmpty() ? Map.of() : this.states.lock(jdbc, hub, fenced);
+		Set<Long> open = lockUnhandled(jdbc, hub,
+				messages.stream().map((each) -> each.message().id()).sorted().toList());
+		List<Boolean> results = new ArrayList<>();
+		List<CompletedMessage> accepted = new ArrayList<>();
+		for (CompletedMessage message : messages) {
+			StateRows.Row owner = owners.get(message.processId());
+			boolean completed = (message.epoch() == 0 || (owner != null && owner.epoch() == message.epoch()))
+					&& open.remove(message.message().id());
+			results.add(completed);
+			if (completed) {
+				accepted.add(message);
+			}
+		}
+		remove(jdbc, accepted.stream().map(CompletedMessage::message).toList());
+		add(jdbc, hub, accepted.stream().map(CompletedMessage::outcome).filter(Objects::nonNull).toList());
+		return results;
+	}
+
+	private Set<Long> lockUnhandled(JdbcTemplate jdbc, String hub, List<Long> ids) {
+		Set<Long> found = new HashSet<>();
+		RowsById.query(jdbc, "SELECT ID FROM " + RowsById.forLocking(jdbc, this.table), "ID",
+				"AND PHASE + 0 <> " + HANDLED + " ORDER BY ID FOR UPDATE", hub, ids,
+				(row) -> found.add(row.getLong(1)));
+		return found;
+	}
+
+	Optional<Long> findDelayed(JdbcTemplate jdbc, String hub, String key) {
+		return jdbc.query("SELECT ID" + delayedByKey(), (row, number) -> row.getLong(1), key, hub).stream().findFirst();
+	}
+
+	boolean cancel(JdbcTemplate jdbc, String hub, String key) {
+		return jdbc.update("DELETE" + delayedByKey(), key, hub) > 0;
+	}
+
+	private String delayedByKey() {
+		return " FROM " + this.table + " WHERE MESSAGE_KEY = ? AND HUB_ID = ? AND PHASE + 0 = " + DELAYED;
 	}
 
 	/**

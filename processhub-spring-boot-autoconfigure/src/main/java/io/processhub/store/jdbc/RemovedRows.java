@@ -5,15 +5,21 @@
 
 package io.processhub.store.jdbc;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+
+import io.processhub.store.StoredProcess;
 
 /**
  * Deletes the rows of processes that were removed long ago, without reading or locking
@@ -62,6 +68,30 @@ final class RemovedRows {
 	 */
 	static long wakeAtOf(long removedAt) {
 		return WAKE_AT_OFFSET + removedAt;
+	}
+
+	/**
+	 * Lock rows in the current transaction of a template, and turn those that meet a
+	 * condition into tombstones.
+	 */
+	List<StoredProcess> removeIf(JdbcTemplate jdbc, String hub, Collection<String> ids,
+			BiPredicate<StoredProcess, Boolean> condition, long now) {
+		List<StoredProcess> removed = new ArrayList<>();
+		RowsById.query(jdbc,
+				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE FROM "
+						+ RowsById.forLocking(jdbc, this.table),
+				"AND PHASE <> " + JdbcProcessStore.REMOVED + " " + StateRows.lockClause(jdbc), hub, new TreeSet<>(ids),
+				(row) -> {
+					StoredProcess process = JdbcProcessStore.process(row, 0);
+					if (condition.test(process, row.getInt(6) == JdbcProcessStore.PASSIVATED)) {
+						removed.add(process);
+					}
+				});
+		JdbcProcessStore.update(jdbc, "UPDATE " + this.table + REMOVE + "WHERE PROCESS_ID = ? AND HUB_ID = ?",
+				removed.stream()
+					.map((process) -> new Object[] { NO_SPEC, wakeAtOf(now), now, process.id(), hub })
+					.toList());
+		return removed;
 	}
 
 	/**

@@ -34,12 +34,20 @@ final class RowsById {
 	 */
 	static void query(JdbcTemplate jdbc, String select, String rest, String hub, Collection<String> ids,
 			RowCallbackHandler rows) {
-		List<String> all = List.copyOf(ids);
+		query(jdbc, select, "PROCESS_ID", rest, hub, ids, rows);
+	}
+
+	/**
+	 * Query the rows that have one of the given values in a column.
+	 */
+	static void query(JdbcTemplate jdbc, String select, String column, String rest, String hub, Collection<?> ids,
+			RowCallbackHandler rows) {
+		List<?> all = List.copyOf(ids);
 		for (int from = 0; from < all.size(); from += BATCH_SIZE) {
 			List<Object> arguments = new ArrayList<>(all.subList(from, Math.min(from + BATCH_SIZE, all.size())));
 			String marks = String.join(", ", Collections.nCopies(arguments.size(), "?"));
 			arguments.add(hub);
-			jdbc.query(select + " WHERE PROCESS_ID IN (" + marks + ") AND HUB_ID = ? " + rest, rows,
+			jdbc.query(select + " WHERE " + column + " IN (" + marks + ") AND HUB_ID = ? " + rest, rows,
 					arguments.toArray());
 		}
 	}

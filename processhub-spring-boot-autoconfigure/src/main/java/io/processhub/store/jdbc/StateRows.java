@@ -61,11 +61,20 @@ final class StateRows {
 	 * Read the rows of the given processes, and lock them until the transaction ends.
 	 */
 	Map<String, Row> lock(JdbcTemplate jdbc, String hub, Collection<String> ids) {
-		// Lock the rows in the order of their ids, like all other transactions, to avoid
-		// deadlocks
-		String order = "PostgreSQL".equals(StoreTemplate.product(jdbc)) ? " COLLATE \"C\"" : "";
-		return read(jdbc, hub, new TreeSet<>(ids), false, RowsById.forLocking(jdbc, this.table),
-				"ORDER BY PROCESS_ID" + order + " FOR UPDATE");
+		return lock(jdbc, hub, ids, false);
+	}
+
+	Map<String, Row> lock(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates) {
+		return read(jdbc, hub, new TreeSet<>(ids), withStates, RowsById.forLocking(jdbc, this.table), lockClause(jdbc));
+	}
+
+	/**
+	 * Return the clause that locks rows in the order of their ids, like all other
+	 * transactions, to avoid deadlocks.
+	 */
+	static String lockClause(JdbcTemplate jdbc) {
+		return "ORDER BY PROCESS_ID" + ("PostgreSQL".equals(StoreTemplate.product(jdbc)) ? " COLLATE \"C\"" : "")
+				+ " FOR UPDATE";
 	}
 
 	private Map<String, Row> read(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates,

@@ -20,8 +20,21 @@ import org.springframework.util.PatternMatchUtils;
  * called, in which {@code *} matches any characters
  * @param idle the time without a message after which a process is passivated, or
  * {@code null} for never
+ * @param expireAfter how long a process may stay passivated before it is deleted, or
+ * {@code null} for no limit
  */
-public record OnDemand(String pattern, @Nullable Duration idle) {
+public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Duration expireAfter) {
+
+	public OnDemand(String pattern, @Nullable Duration idle) {
+		this(pattern, idle, null);
+	}
+
+	/**
+	 * Return the text with which all matching ids begin.
+	 */
+	public String prefix() {
+		return this.pattern.split("\\*", 2)[0];
+	}
 
 	/**
 	 * Return whether the process with the given id starts on demand.

@@ -84,16 +84,16 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	}
 
 	public ProcessType withDurability(Durability durability) {
-		return withPersistence(
-				new PersistenceSettings(durability, this.states.version(), this.states.json(), this.states.access()));
+		return withPersistence(new PersistenceSettings(durability, this.states.version(), this.states.json(),
+				this.states.access(), this.states.projection()));
 	}
 
 	/**
 	 * Return a copy with the given JSON serializer for the state.
 	 */
 	public ProcessType withJsonSerializer(JsonStateSerializer json) {
-		return withPersistence(
-				new PersistenceSettings(durability(), this.states.version(), json, this.states.access()));
+		return withPersistence(new PersistenceSettings(durability(), this.states.version(), json, this.states.access(),
+				this.states.projection()));
 	}
 
 	/**

@@ -35,21 +35,28 @@ public record DeclaredValue(String description, ResolvableType type) {
 						ResolvableType.forMethodParameter(method, i, userClass)));
 			}
 		}
-		ResolvableType result = ResolvableType.forMethodReturnType(method, userClass);
+		ResolvableType result = resultOf(method, userClass);
 		boolean stream = Publishers.isStream(method.getReturnType());
-		if (stream) {
-			result = result.getGeneric(0);
-		}
-		else if (ReactiveTypes.isDeferred(method)) {
-			result = ReactiveTypes.replyType(method, userClass);
-		}
-		else if (CompletionStage.class.isAssignableFrom(method.getReturnType())) {
-			result = result.as(CompletionStage.class).getGeneric(0);
-		}
 		if (!ClassUtils.isVoidType(result.toClass())) {
 			values.add(new DeclaredValue((stream ? "the items of " : "the reply of ") + name, result));
 		}
 		return values;
+	}
+
+	/**
+	 * Return the type of the reply of a method, or that of its items if the method
+	 * returns a stream.
+	 */
+	static ResolvableType resultOf(Method method, Class<?> userClass) {
+		ResolvableType result = ResolvableType.forMethodReturnType(method, userClass);
+		if (Publishers.isStream(method.getReturnType())) {
+			return result.getGeneric(0);
+		}
+		if (ReactiveTypes.isDeferred(method)) {
+			return ReactiveTypes.replyType(method, userClass);
+		}
+		return CompletionStage.class.isAssignableFrom(method.getReturnType())
+				? result.as(CompletionStage.class).getGeneric(0) : result;
 	}
 
 }

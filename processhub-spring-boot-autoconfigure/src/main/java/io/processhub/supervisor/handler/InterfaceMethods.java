@@ -7,12 +7,14 @@ package io.processhub.supervisor.handler;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,10 @@ final class InterfaceMethods {
 
 	private final ReceiverResolver receivers;
 
-	InterfaceMethods(Class<?> userClass, ReceiverResolver receivers) {
+	private final Function<String, Duration> durations;
+
+	InterfaceMethods(Class<?> userClass, ReceiverResolver receivers, Function<String, Duration> durations) {
+		this.durations = durations;
 		this.userClass = userClass;
 		this.receivers = receivers;
 		ClassUtils.getAllInterfacesForClassAsSet(userClass).forEach(this::add);
@@ -140,7 +145,7 @@ final class InterfaceMethods {
 				this.receivers.decorate(method, MethodInvokers.forInvocation(method, this.userClass)),
 				OnMessageHandlers.isReadOnly(implementation), OnMessageHandlers.isAsynchronous(implementation),
 				AnnotatedElementUtils.findMergedAnnotation(implementation, OnOverflow.class),
-				ClassUtils.getQualifiedMethodName(method, this.userClass)), parameterTypes, declared);
+				HandlerMethod.of(method, this.userClass, this.durations)), parameterTypes, declared);
 	}
 
 	@Nullable Class<?> findInterface(String interfaceName) {

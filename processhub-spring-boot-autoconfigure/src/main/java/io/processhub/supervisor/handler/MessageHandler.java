@@ -7,8 +7,6 @@ package io.processhub.supervisor.handler;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.util.ClassUtils;
-
 import io.processhub.annotation.OnOverflow;
 import io.processhub.process.ProcessContext;
 
@@ -44,10 +42,7 @@ public final class MessageHandler {
 
 	private final @Nullable OnOverflow overflow;
 
-	/**
-	 * The name of the handler method, qualified with the process class.
-	 */
-	private final @Nullable String method;
+	private final HandlerMethod method;
 
 	// The exponential moving average of the execution time. Concurrent updates may be
 	// lost, which only reduces its precision
@@ -64,11 +59,11 @@ public final class MessageHandler {
 	 * @param readOnly whether the handler leaves the state of the process unchanged
 	 */
 	public MessageHandler(Invoker invoker, boolean readOnly) {
-		this(invoker, readOnly, false, null, null);
+		this(invoker, readOnly, false, null, HandlerMethod.NONE);
 	}
 
 	MessageHandler(Invoker invoker, boolean readOnly, boolean asynchronous, @Nullable OnOverflow overflow,
-			@Nullable String method) {
+			HandlerMethod method) {
 		this.asynchronous = asynchronous;
 		this.method = method;
 		this.overflow = overflow;
@@ -84,17 +79,8 @@ public final class MessageHandler {
 		return new MessageHandler(this.invoker, this.readOnly, this.asynchronous, this.overflow, this.method);
 	}
 
-	/**
-	 * Return whether a name is that of the handler method.
-	 * @param name the name of a method, qualified with the process class or with a
-	 * subclass that the container has generated
-	 * @return whether the handler calls that method
-	 */
-	public boolean isMethod(String name) {
-		int generated = name.indexOf(ClassUtils.CGLIB_CLASS_SEPARATOR);
-		int method = name.lastIndexOf('.');
-		return ((generated >= 0 && generated < method) ? name.substring(0, generated) + name.substring(method) : name)
-			.equals(this.method);
+	public HandlerMethod method() {
+		return this.method;
 	}
 
 	public boolean isReadOnly() {

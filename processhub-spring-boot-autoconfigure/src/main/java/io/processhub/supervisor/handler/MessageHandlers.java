@@ -59,6 +59,20 @@ public interface MessageHandlers {
 	}
 
 	/**
+	 * Return the {@code @OnReply} methods.
+	 */
+	default OutcomeHandlers replies() {
+		return OutcomeHandlers.NONE;
+	}
+
+	/**
+	 * Return the {@code @OnFailure} methods.
+	 */
+	default OutcomeHandlers failures() {
+		return OutcomeHandlers.NONE;
+	}
+
+	/**
 	 * Return a view of these handlers in which none ever counts as quick, so that they
 	 * always run on a worker rather than on the thread of a caller.
 	 */
@@ -89,6 +103,16 @@ public interface MessageHandlers {
 			@Override
 			public List<DeclaredValue> declaredValues() {
 				return handlers.declaredValues();
+			}
+
+			@Override
+			public OutcomeHandlers replies() {
+				return handlers.replies();
+			}
+
+			@Override
+			public OutcomeHandlers failures() {
+				return handlers.failures();
 			}
 
 		};

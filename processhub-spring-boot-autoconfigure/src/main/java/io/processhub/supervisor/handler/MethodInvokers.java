@@ -21,7 +21,7 @@ import io.processhub.process.ProcessContext;
 /**
  * Creates invokers for the methods of application classes, based on method handles.
  */
-final class MethodInvokers {
+public final class MethodInvokers {
 
 	private MethodInvokers() {
 	}
@@ -32,7 +32,7 @@ final class MethodInvokers {
 	 */
 	static MessageHandler.Invoker forMessage(Method method, Class<?> userClass) {
 		if (KotlinDetector.isSuspendingFunction(method)) {
-			return suspending(method, userClass, (message, context) -> new Object[] { message, context });
+			return forArguments(method, userClass, (message, context) -> new Object[] { message, context });
 		}
 		MethodHandle handle = unreflect(method);
 		if (method.getParameterCount() == 1) {
@@ -49,7 +49,7 @@ final class MethodInvokers {
 	 */
 	static MessageHandler.Invoker forInvocation(Method method, Class<?> userClass) {
 		if (KotlinDetector.isSuspendingFunction(method)) {
-			return suspending(method, userClass, (message, context) -> ((MethodInvocation) message).arguments());
+			return forArguments(method, userClass, (message, context) -> ((MethodInvocation) message).arguments());
 		}
 		MethodHandle generic = spreading(method);
 		return (instance, message, context) -> {
@@ -59,17 +59,31 @@ final class MethodInvokers {
 	}
 
 	/**
-	 * Return an invoker that returns the {@link DeferredReply} of a suspending function.
-	 * @param arguments returns the arguments, of which the function receives as many as
-	 * it declares
+	 * Return an invoker that derives the arguments of a method from the message and the
+	 * context.
 	 */
-	private static MessageHandler.Invoker suspending(Method method, Class<?> userClass,
+	static MessageHandler.Invoker forArguments(Method method, Class<?> userClass,
 			BiFunction<Object, ProcessContext, @Nullable Object[]> arguments) {
+		Invocable invocable = invocable(method, userClass);
+		return (instance, message, context) -> invocable.invoke(instance, arguments.apply(message, context));
+	}
+
+	/**
+	 * Prepare a method for invocation. A suspending function returns a
+	 * {@link DeferredReply}.
+	 */
+	public static Invocable invocable(Method method, Class<?> userClass) {
 		MethodHandle generic = spreading(method);
 		int count = method.getParameterCount();
+		if (!KotlinDetector.isSuspendingFunction(method)) {
+			return (instance, arguments) -> {
+				@Nullable Object[] declared = Arrays.copyOf(arguments, count);
+				return (Object) generic.invokeExact(instance, declared);
+			};
+		}
 		Class<?> replyType = ReactiveTypes.replyType(method, userClass).toClass();
-		return (instance, message, context) -> CoroutineReply.of((continuation) -> {
-			@Nullable Object[] all = Arrays.copyOf(arguments.apply(message, context), count);
+		return (instance, arguments) -> CoroutineReply.of((continuation) -> {
+			@Nullable Object[] all = Arrays.copyOf(arguments, count);
 			all[count - 1] = continuation;
 			return (Object) generic.invokeExact(instance, all);
 		}, replyType);
@@ -89,6 +103,16 @@ final class MethodInvokers {
 			throw new IllegalStateException("Cannot call " + method.toGenericString()
 					+ "; make it public, or open its package if it is in a named module", ex);
 		}
+	}
+
+	/**
+	 * A method that takes as many of the given arguments as it declares.
+	 */
+	@FunctionalInterface
+	public interface Invocable {
+
+		@Nullable Object invoke(Object instance, @Nullable Object[] arguments) throws Throwable;
+
 	}
 
 }

@@ -5,8 +5,10 @@
 
 package io.processhub.supervisor.handler;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,7 +33,9 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.MessageHandlerException;
+import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.OnReply;
 import io.processhub.process.ProcessContext;
 
 /**
@@ -51,13 +56,19 @@ public final class OnMessageHandlers implements MessageHandlers {
 
 	private final ConcurrentMap<Class<?>, MessageHandler> resolved = new ConcurrentHashMap<>();
 
-	private OnMessageHandlers(Class<?> userClass, ReceiverResolver receivers, String hub, String typeName,
-			Map<Class<?>, MessageHandler> handlers) {
+	private final OutcomeHandlers replies;
+
+	private final OutcomeHandlers failures;
+
+	private OnMessageHandlers(Class<?> userClass, UnaryOperator<Method> invocable, ReceiverResolver receivers,
+			Function<String, Duration> durations, String hub, String typeName, Map<Class<?>, MessageHandler> handlers) {
 		this.userClass = userClass;
 		this.hub = hub;
 		this.typeName = typeName;
 		this.handlers = handlers;
-		this.interfaceMethods = new InterfaceMethods(userClass, receivers);
+		this.interfaceMethods = new InterfaceMethods(userClass, receivers, durations);
+		this.replies = OutcomeHandlers.of(OnReply.class, userClass, invocable, receivers, durations);
+		this.failures = OutcomeHandlers.of(OnFailure.class, userClass, invocable, receivers, durations);
 	}
 
 	/**
@@ -69,7 +80,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 	 */
 	public static OnMessageHandlers of(Class<?> userClass, UnaryOperator<Method> invocable, String hub,
 			String typeName) {
-		return of(userClass, invocable, ReceiverResolver.INSTANCES, hub, typeName);
+		return of(userClass, invocable, ReceiverResolver.INSTANCES, Duration::parse, hub, typeName);
 	}
 
 	/**
@@ -81,11 +92,11 @@ public final class OnMessageHandlers implements MessageHandlers {
 	 * @throws IllegalStateException if a handler method is invalid
 	 */
 	public static OnMessageHandlers of(Class<?> userClass, UnaryOperator<Method> invocable, ReceiverResolver receivers,
-			String hub, String typeName) {
+			Function<String, Duration> durations, String hub, String typeName) {
 		Assert.notNull(userClass, "'userClass' must not be null");
 		Map<Class<?>, Method> methods = new LinkedHashMap<>();
 		Map<Class<?>, List<Method>> called = new LinkedHashMap<>();
-		for (Method method : annotatedMethods(userClass)) {
+		for (Method method : annotatedMethods(userClass, OnMessage.class)) {
 			if (InterfaceMethods.isInterfaceMethod(method, userClass)) {
 				if (takesMessage(method)) {
 					called.computeIfAbsent(messageType(userClass, method), (type) -> new ArrayList<>()).add(method);
@@ -110,23 +121,24 @@ public final class OnMessageHandlers implements MessageHandlers {
 		for (Method method : handlerMethods(userClass)) {
 			String problem = ReactiveTypes.findSuspensionProblem(method, userClass);
 			Assert.state(problem == null, () -> "%s cannot handle messages: %s".formatted(describe(method), problem));
+			// Validate @Redelivery now, because interface methods are resolved on first
+			// use
+			HandlerMethod.of(method, userClass, durations);
 		}
 		Map<Class<?>, MessageHandler> handlers = new LinkedHashMap<>();
-		methods.forEach((messageType, method) -> handlers.put(messageType,
-				new MessageHandler(
-						receivers.decorate(method, MethodInvokers.forMessage(invocable.apply(method), userClass)),
-						isReadOnly(method), isAsynchronous(method), null,
-						ClassUtils.getQualifiedMethodName(method, userClass))));
-		return new OnMessageHandlers(userClass, receivers, hub, typeName, handlers);
+		methods.forEach((messageType, method) -> handlers.put(messageType, new MessageHandler(
+				receivers.decorate(method, MethodInvokers.forMessage(invocable.apply(method), userClass)),
+				isReadOnly(method), isAsynchronous(method), null, HandlerMethod.of(method, userClass, durations))));
+		return new OnMessageHandlers(userClass, invocable, receivers, durations, hub, typeName, handlers);
 	}
 
-	private static List<Method> annotatedMethods(Class<?> userClass) {
+	public static List<Method> annotatedMethods(Class<?> userClass, Class<? extends Annotation> annotation) {
 		// Sort by signature, so that error messages are deterministic
 		Map<String, Method> methods = new TreeMap<>();
 		MethodIntrospector
 			.selectMethods(userClass,
-					(MethodIntrospector.MetadataLookup<OnMessage>) (method) -> AnnotatedElementUtils
-						.findMergedAnnotation(method, OnMessage.class))
+					(MethodIntrospector.MetadataLookup<Annotation>) (method) -> AnnotatedElementUtils
+						.findMergedAnnotation(method, annotation))
 			.keySet()
 			.forEach((method) -> methods.put(method.toGenericString(), method));
 		return new ArrayList<>(methods.values());
@@ -188,6 +200,16 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	@Override
+	public OutcomeHandlers replies() {
+		return this.replies;
+	}
+
+	@Override
+	public OutcomeHandlers failures() {
+		return this.failures;
+	}
+
+	@Override
 	public List<DeclaredValue> declaredValues() {
 		return handlerMethods(this.userClass).stream()
 			.flatMap((method) -> DeclaredValue.of(method, this.userClass).stream())
@@ -199,9 +221,11 @@ public final class OnMessageHandlers implements MessageHandlers {
 	 * interfaces that clients call.
 	 */
 	public static List<Method> handlerMethods(Class<?> userClass) {
-		Stream<Method> annotated = annotatedMethods(userClass).stream()
+		Stream<Method> annotated = annotatedMethods(userClass, OnMessage.class).stream()
 			.filter((method) -> !InterfaceMethods.isInterfaceMethod(method, userClass));
-		return Stream.concat(annotated, new InterfaceMethods(userClass, ReceiverResolver.INSTANCES).clientMethods())
+		return Stream
+			.concat(annotated,
+					new InterfaceMethods(userClass, ReceiverResolver.INSTANCES, Duration::parse).clientMethods())
 			.sorted(Comparator.comparing(Method::toString))
 			.toList();
 	}
@@ -239,13 +263,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 	}
 
 	private MessageHandler resolve(String processId, Class<?> messageClass) {
-		List<Class<?>> fitting = this.handlers.keySet()
-			.stream()
-			.filter((type) -> type.isAssignableFrom(messageClass))
-			.toList();
-		List<Class<?>> best = fitting.stream()
-			.filter((type) -> fitting.stream().noneMatch((other) -> other != type && type.isAssignableFrom(other)))
-			.toList();
+		List<Class<?>> best = MessageTypes.mostSpecific(this.handlers.keySet(), messageClass);
 		if (best.isEmpty()) {
 			throw new MessageHandlerException(this.hub, processId,
 					text(processId, "has no @OnMessage method for a %s; %s takes %s".formatted(messageClass.getName(),
@@ -269,19 +287,9 @@ public final class OnMessageHandlers implements MessageHandlers {
 	 */
 	@Override
 	public Class<?> messageClass(String name) {
-		List<Class<?>> types = new ArrayList<>(this.handlers.keySet());
-		try {
-			Class<?> type = ClassUtils.forName(name, this.userClass.getClassLoader());
-			if (types.stream().anyMatch((handled) -> handled.isAssignableFrom(type))) {
-				return type;
-			}
-		}
-		catch (ClassNotFoundException | LinkageError ex) {
-			String shortName = ClassUtils.getShortName(name);
-			types.removeIf((type) -> !ClassUtils.getShortName(type).equals(shortName));
-			if (types.size() == 1) {
-				return types.get(0);
-			}
+		Class<?> type = MessageTypes.resolve(this.handlers.keySet(), name, this.userClass.getClassLoader());
+		if (type != null) {
+			return type;
 		}
 		throw new IllegalArgumentException(
 				"Type '%s' of hub '%s' has no @OnMessage method for a %s".formatted(this.typeName, this.hub, name));

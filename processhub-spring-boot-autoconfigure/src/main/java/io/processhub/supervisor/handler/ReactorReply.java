@@ -7,6 +7,7 @@ package io.processhub.supervisor.handler;
 
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -49,10 +50,13 @@ public final class ReactorReply implements DeferredReply {
 	 * @param onCheckedException called if the result is a checked exception, which is
 	 * replayed instead of thrown
 	 */
-	public static Object awaitAndReplay(Object reactive, Class<?> type, Runnable onCheckedException) {
+	public static Object awaitAndReplay(Object reactive, Class<?> type, Consumer<@Nullable Object> onResult,
+			Runnable onCheckedException) {
 		ReactiveAdapter adapter = adapter(ReactiveTypes.isReactive(type) ? type : reactive.getClass());
 		try {
-			return adapter.fromPublisher(Mono.justOrEmpty(toMono(reactive).block()));
+			Object result = toMono(reactive).block();
+			onResult.accept(result);
+			return adapter.fromPublisher(Mono.justOrEmpty(result));
 		}
 		catch (RuntimeException ex) {
 			Throwable error = Exceptions.unwrap(ex);

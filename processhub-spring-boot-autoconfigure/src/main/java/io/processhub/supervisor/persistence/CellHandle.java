@@ -9,6 +9,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.state.Projection;
 import io.processhub.state.Reminders;
 
 /**
@@ -22,6 +23,8 @@ public interface CellHandle {
 	PersistenceContext persistenceContext();
 
 	StateWriter stateWriter();
+
+	@Nullable Projection projection();
 
 	/**
 	 * Return the current instance, or {@code null} between two instances.

@@ -63,6 +63,11 @@ final class ExplicitCheckpoint {
 		boolean ownsTransactions = commits != null
 				&& (!this.cell.isOnCallersThread() || commits.isInHandlerTransaction());
 		StateTransaction transaction = ownsTransactions ? this.cell.stateWriter().transaction() : null;
+		ProjectedState projected = this.persistence.projected();
+		if (transaction == null && projected != null) {
+			projected.checkpoint(this.instance, result);
+			return;
+		}
 		if (transaction == null) {
 			writeAlone(result);
 			return;
@@ -104,6 +109,12 @@ final class ExplicitCheckpoint {
 		transaction.write(this.cell.id(), this.persistence.assignment(), snapshot);
 		this.written = snapshot;
 		this.persistence.onOwnershipConfirmed();
+		// Update the projection second, because all transactions lock the row of the
+		// process first
+		ProjectedState projected = this.persistence.projected();
+		if (projected != null) {
+			projected.onWritten(this.instance, snapshot.state());
+		}
 	}
 
 	private void ended(boolean committed, @Nullable Throwable unknown, CheckpointFuture result) {

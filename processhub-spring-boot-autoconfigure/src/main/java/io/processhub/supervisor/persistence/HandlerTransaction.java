@@ -10,9 +10,12 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.state.EncodedState;
 import io.processhub.state.PendingMessage;
+import io.processhub.state.Projection;
 import io.processhub.state.Snapshot;
 
 /**
@@ -68,6 +71,11 @@ final class HandlerTransaction {
 	 */
 	private @Nullable Snapshot afterRollback;
 
+	/**
+	 * The messages that were pending and not cancelled when the transaction began.
+	 */
+	private final List<PendingMessage> uncancelled;
+
 	private volatile boolean ended;
 
 	private volatile boolean committed;
@@ -86,6 +94,7 @@ final class HandlerTransaction {
 		synchronized (this.cell) {
 			this.before = Snapshot.of(state, this.cell.reminders()).withMessages(commits.pending());
 		}
+		this.uncancelled = this.before.messages().stream().filter((message) -> !message.isCancelled()).toList();
 	}
 
 	/**
@@ -264,12 +273,17 @@ final class HandlerTransaction {
 		List<PendingMessage> undone = new ArrayList<>(this.commits.pending());
 		undone.removeAll(target.messages());
 		this.commits.settle(undone, false);
+		this.uncancelled.forEach((message) -> message.setCancelled(false));
 		synchronized (this.cell) {
 			this.cell.restoreReminders(target.reminders());
 			this.persistence.gate().requestFlush();
 		}
 		this.instance.revertTo(target.state());
 		this.rolledBack = true;
+		ProjectedState projected = this.commits.projected();
+		if (projected != null) {
+			projected.onTransactionEnd(null);
+		}
 	}
 
 	/**
@@ -279,6 +293,28 @@ final class HandlerTransaction {
 	 */
 	void onPersisted(Snapshot snapshot) {
 		this.before = snapshot;
+	}
+
+	@Nullable EncodedState stateBefore() {
+		return this.before.state();
+	}
+
+	/**
+	 * Write the snapshot in a transaction that has begun after the handler.
+	 */
+	void joinAndWrite() {
+		join(true);
+		Assert.state(this.transaction != null || this.failure != null, Projection.NO_TRANSACTION);
+		write();
+	}
+
+	/**
+	 * Revert the state if the transaction could not be begun or joined.
+	 */
+	void rollBackUnlessEnded() {
+		if (!this.ended) {
+			end(false, null);
+		}
 	}
 
 	boolean hasEnded() {

@@ -73,6 +73,11 @@ public interface InstanceHandle {
 	boolean isRunnable();
 
 	/**
+	 * Return the application's object without its proxies.
+	 */
+	Object unwrappedTarget();
+
+	/**
 	 * Make the instance crash after the current message.
 	 */
 	void crash(Throwable cause);

@@ -144,6 +144,13 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
+	 * Return the tracker of the projection, or {@code null} if the type has none.
+	 */
+	public @Nullable ProjectedState projected() {
+		return null;
+	}
+
+	/**
 	 * Record that a snapshot has been written. Thread-safe.
 	 * @param size its size in bytes
 	 */

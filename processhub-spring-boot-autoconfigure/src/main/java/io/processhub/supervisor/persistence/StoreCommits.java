@@ -8,13 +8,20 @@ package io.processhub.supervisor.persistence;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.state.PendingMessage;
+import io.processhub.state.Projection;
 import io.processhub.state.Snapshot;
+import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
+import io.processhub.store.NewMessage;
 
 /**
  * Tracks what a {@code STORE} process commits together with its snapshot: the durable
@@ -49,9 +56,29 @@ public final class StoreCommits {
 
 	private volatile boolean atomicityRequested;
 
+	private final @Nullable ProjectedState projected;
+
 	StoreCommits(WriteThroughPersistence persistence) {
 		this.persistence = persistence;
 		this.cell = persistence.cell;
+		Projection projection = this.cell.projection();
+		this.projected = (projection != null) ? new ProjectedState(persistence, this, projection) : null;
+	}
+
+	/**
+	 * Return the tracker of the projection, or {@code null} if the type has none.
+	 */
+	public @Nullable ProjectedState projected() {
+		return this.projected;
+	}
+
+	/**
+	 * Treat a transaction that begins after the handler as if it had surrounded the
+	 * handler.
+	 */
+	void beginAfterHandler(HandlerTransaction following) {
+		beforeTransaction();
+		this.transaction = following;
 	}
 
 	/**
@@ -59,7 +86,10 @@ public final class StoreCommits {
 	 * written even if the state is unchanged.
 	 */
 	public PendingMessage include(MessageChange change) {
-		PendingMessage message = new PendingMessage(change);
+		return include(new PendingMessage(change));
+	}
+
+	public PendingMessage include(PendingMessage message) {
 		synchronized (this.cell) {
 			this.persistence.gate().requestFlush();
 			if (this.messages.isEmpty()) {
@@ -76,6 +106,28 @@ public final class StoreCommits {
 	 */
 	public void exclude(PendingMessage message) {
 		settle(List.of(message), false);
+	}
+
+	/**
+	 * Cancel the delayed message with a key as part of the next commit.
+	 * @param stored looks up the id of the message in the store
+	 * @return whether there is such a message
+	 */
+	public boolean cancel(String key, Supplier<Optional<Long>> stored) {
+		// After this wait, an earlier message of this process is either in the store or
+		// pending, but not in flight
+		Assert.state(this.persistence.awaitWrites(), () -> this.cell.persistenceContext()
+			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
+		Optional<HandledMessage> removal = stored.get()
+			.map((id) -> new HandledMessage(id, null))
+			.filter((change) -> pending().stream().map(PendingMessage::change).noneMatch(change::equals));
+		removal.ifPresent((change) -> include(new PendingMessage(change, true)));
+		List<PendingMessage> unwritten = pending().stream()
+			.filter((message) -> !message.isCancelled() && message.change() instanceof NewMessage sent
+					&& sent.dueAt() != null && key.equals(sent.key()))
+			.toList();
+		unwritten.forEach((message) -> message.setCancelled(true));
+		return removal.isPresent() || !unwritten.isEmpty();
 	}
 
 	List<PendingMessage> pending() {
@@ -153,7 +205,7 @@ public final class StoreCommits {
 			beforeHandlerTransaction(instance);
 			join(false);
 		}
-		if (pending().stream().anyMatch(PendingMessage::isSent)) {
+		if (pending().stream().anyMatch(PendingMessage::isOrdered)) {
 			writeInHandlerTransaction();
 		}
 	}
@@ -225,6 +277,9 @@ public final class StoreCommits {
 	}
 
 	void onCheckpointPersisted(Snapshot snapshot) {
+		if (this.projected != null) {
+			this.projected.onTransactionEnd(snapshot);
+		}
 		HandlerTransaction current = this.transaction;
 		if (current != null) {
 			current.onPersisted(snapshot);

@@ -258,6 +258,10 @@ final class WriteThroughPersistence extends DurablePersistence {
 			if (state != null && !isPersisted(state)) {
 				instance.verifyState(state);
 			}
+			ProjectedState projected = projected();
+			if (projected != null) {
+				projected.catchUp(instance, state);
+			}
 		}
 		catch (Throwable ex) {
 			if (ex instanceof InterruptedException) {
@@ -448,6 +452,12 @@ final class WriteThroughPersistence extends DurablePersistence {
 			}
 		}
 		return this.commits;
+	}
+
+	@Override
+	public @Nullable ProjectedState projected() {
+		StoreCommits current = (this.cell.projection() != null) ? storeCommits() : null;
+		return (current != null) ? current.projected() : null;
 	}
 
 	List<PendingMessage> pendingMessages() {

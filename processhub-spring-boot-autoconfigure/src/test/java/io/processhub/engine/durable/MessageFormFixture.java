@@ -29,7 +29,7 @@ public final class MessageFormFixture {
 	}
 
 	public Object read(byte[] body, MessageHandlers handlers) {
-		return this.form.read(body, handlers).message();
+		return this.form.message(this.form.parse(body), handlers);
 	}
 
 }

@@ -42,7 +42,7 @@ class MessageFormTests {
 		List<Content> read = new ClassPathResource("io/processhub/store/messages.jsonl")
 			.getContentAsString(StandardCharsets.UTF_8)
 			.lines()
-			.map((line) -> this.form.read((line + "\n").getBytes(StandardCharsets.UTF_8), this.handlers))
+			.map((line) -> read((line + "\n").getBytes(StandardCharsets.UTF_8)))
 			.toList();
 		assertThat(read.get(0))
 			.isEqualTo(new Content(new Crate("tea", null), Map.of("tenant", "acme"), Map.of("b3", "1-2-1")));
@@ -56,8 +56,12 @@ class MessageFormTests {
 		MethodInvocation call = MethodInvocation.of(Crates.class, Crates.class.getMethod("put", List.class, long.class),
 				arguments);
 		byte[] stored = this.form.write(new Content(call, Map.of(), Map.of()), Crates.class);
-		assertThat(((MethodInvocation) this.form.read(stored, this.handlers).message()).arguments())
-			.isEqualTo(arguments);
+		assertThat(((MethodInvocation) read(stored).message()).arguments()).isEqualTo(arguments);
+	}
+
+	private Content read(byte[] body) {
+		MessageDocument document = this.form.parse(body);
+		return new Content(this.form.message(document, this.handlers), document.context(), document.trace());
 	}
 
 	record Crate(String goods, @Nullable Instant packed) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The scheduled tasks of {@link ManualTime}, in the order in which they are due.
  * Housekeeping tasks can be postponed together. Not thread-safe.
  */
-final class TaskQueue {
+final class TimerQueue {
 
 	private final Comparator<Task> order = Comparator.comparingLong(this::dueNanos).thenComparingLong(Task::number);
 

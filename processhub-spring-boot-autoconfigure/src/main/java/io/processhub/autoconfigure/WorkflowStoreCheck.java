@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure;
+
+import java.util.Collection;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ObjectProvider;
+
+import io.processhub.context.HubConfigurationException;
+import io.processhub.logging.ErrorText;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StoreCodec;
+import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.WorkflowProcessStore;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
+
+/**
+ * Checks at startup that the store supports the workflow features that a hub uses.
+ */
+final class WorkflowStoreCheck {
+
+	private static final String USE_JDBC = "Set 'processhub.store.type' to 'jdbc' and add spring-boot-starter-jdbc and spring-boot-starter-jackson, or ";
+
+	private WorkflowStoreCheck() {
+	}
+
+	static void check(String hub, Collection<ProcessType> types, ObjectProvider<ProcessStore> stores,
+			ObjectProvider<StoreCodec> codecs) {
+		for (ProcessType type : types) {
+			boolean expires = type.onDemand() != null && type.onDemand().expireAfter() != null;
+			if ((expires || type.states().projection() != null)
+					&& !(stores.getIfAvailable() instanceof WorkflowProcessStore)) {
+				throw new HubConfigurationException(hub,
+						"The process type '%s' has %s, which its store does not support.".formatted(type.name(),
+								expires ? "'expireAfter'" : "a StateProjection"),
+						USE_JDBC + "let your store implement WorkflowProcessStore.");
+			}
+			TaskType task = TaskType.of(type);
+			if (task != null) {
+				checkMessages(hub, "The @HubTask method " + task.method().name(),
+						(codecs.getIfAvailable() != null) ? stores.getIfAvailable() : null);
+			}
+			else if (!type.handlers().replies().byRequest().isEmpty()
+					|| !type.handlers().failures().byRequest().isEmpty()) {
+				checkMessages(hub, "The process type '%s' makes requests and therefore".formatted(type.name()),
+						stores.getIfAvailable());
+			}
+		}
+	}
+
+	private static void checkMessages(String hub, String subject, @Nullable ProcessStore store) {
+		String description = subject + " needs a store for durable messages that supports workflows.";
+		try {
+			if (store == null || !(store.messages() instanceof WorkflowMessageStore)) {
+				throw new HubConfigurationException(hub, description,
+						USE_JDBC + "let your ProcessStore provide a WorkflowMessageStore.");
+			}
+		}
+		catch (UnsupportedOperationException ex) {
+			throw new HubConfigurationException(hub, description, ErrorText.message(ex), ex);
+		}
+	}
+
+}

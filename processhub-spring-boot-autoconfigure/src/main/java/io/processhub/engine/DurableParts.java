@@ -1,0 +1,65 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import io.processhub.engine.durable.AbsentRecipients;
+import io.processhub.engine.durable.DurableMessages;
+import io.processhub.engine.durable.DurableSender;
+import io.processhub.engine.durable.MessageBacklog;
+import io.processhub.engine.durable.MessageGroups;
+import io.processhub.engine.durable.MessageNotifier;
+import io.processhub.engine.durable.MessagePoller;
+import io.processhub.engine.durable.MessageReader;
+import io.processhub.engine.durable.MessageResults;
+import io.processhub.engine.durable.MessageTable;
+import io.processhub.engine.durable.MessageWriter;
+import io.processhub.engine.durable.ProcessEraser;
+import io.processhub.engine.durable.RequestSender;
+import io.processhub.engine.durable.TaskDispatcher;
+import io.processhub.engine.durable.TaskEnvironment;
+import io.processhub.engine.durable.UnhandledMessageCheck;
+import io.processhub.engine.durable.WorkflowMessages;
+import io.processhub.engine.events.Observer;
+import io.processhub.engine.lifecycle.SpecReader;
+import io.processhub.engine.store.StoreRequests;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+
+/**
+ * Creates and wires the components for durable messages, requests and tasks.
+ */
+final class DurableParts {
+
+	private DurableParts() {
+	}
+
+	static DurableMessages create(HubParts hub, HubEngineStore store, MessageTable table, StoreRequests requests,
+			NodeReadiness readiness, SpecReader specs, Observer observer) {
+		HubContext context = hub.context;
+		HubEnginePorts ports = hub.ports;
+		WorkflowMessages messages = new WorkflowMessages(context, table, hub.nodes,
+				(id) -> hub.messages().notifier().notifyRecipients(id));
+		MessageWriter writer = new MessageWriter(context, table);
+		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
+		TaskDispatcher tasks = new TaskDispatcher(
+				new TaskEnvironment(context, hub.supervisor, messages, results, store.tasks(), ports.propagation(),
+						ports.observations(), ports.memory(), store.faults(), new ThreadLocal<>()));
+		MessageReader reader = new MessageReader(context, hub.supervisor, readiness, messages, results, tasks,
+				ports.memory(), store.faults());
+		MessageNotifier notifier = new MessageNotifier(context, hub.registry, hub.nodes, hub.requests, readiness,
+				hub.creation, reader, new AbsentRecipients(context, table, requests, hub.sleeping, hub.commands),
+				messages);
+		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier, specs, observer,
+				ports.propagation(), ports.scheduler(), hub.settings.callTimeout());
+		return new DurableMessages(table, sender, writer, reader, results,
+				new MessagePoller(context, hub.nodes, readiness, table, notifier),
+				new MessageBacklog(messages, notifier), new MessageGroups(context, table, notifier), notifier,
+				new RequestSender(context, sender, messages), tasks,
+				new UnhandledMessageCheck(context, hub.registry, messages),
+				new ProcessEraser(messages, writer, hub.commands, specs));
+	}
+
+}

@@ -1,0 +1,162 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+
+import io.processhub.ProcessError;
+import io.processhub.StartOptions;
+import io.processhub.StartResult;
+import io.processhub.engine.lifecycle.ProcessCommands;
+import io.processhub.engine.store.PassivatedProcesses;
+import io.processhub.engine.store.StoreRequests;
+import io.processhub.engine.support.CoalescingTask;
+import io.processhub.engine.support.HubContext;
+import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
+
+/**
+ * Decides what happens to a process that has waiting messages but is not running. The
+ * outcome of a request must not create a process: it activates a passivated requester,
+ * and is deleted if the requester has been stopped.
+ */
+public final class AbsentRecipients {
+
+	private static final int PROCESSES_PER_READ = 16;
+
+	private final Queue<Lookup> waiting = new ConcurrentLinkedQueue<>();
+
+	private final CoalescingTask lookupTask;
+
+	private final HubContext context;
+
+	private final MessageTable table;
+
+	private final StoreRequests store;
+
+	private final PassivatedProcesses passivated;
+
+	private final ProcessCommands commands;
+
+	public AbsentRecipients(HubContext context, MessageTable table, StoreRequests store, PassivatedProcesses passivated,
+			ProcessCommands commands) {
+		this.context = context;
+		this.table = table;
+		this.store = store;
+		this.passivated = passivated;
+		this.commands = commands;
+		this.lookupTask = new CoalescingTask(context.background(), "Examining recipients", this::examineNext);
+	}
+
+	/**
+	 * Return whether a process may have made requests, which only stored processes can.
+	 */
+	boolean mayBeRequester(String id) {
+		return this.table.supportsWorkflows() && TaskType.nameOf(id) == null
+				&& this.context.types().values().stream().anyMatch(ProcessType::isStored);
+	}
+
+	/**
+	 * Deal with the outcomes at the head of the queue of a process.
+	 * @return whether the next message is of another kind, and may therefore create the
+	 * process; fails if the process could not be activated
+	 */
+	CompletionStage<Boolean> examine(String id) {
+		Lookup lookup = new Lookup(id, new CompletableFuture<>());
+		this.waiting.add(lookup);
+		this.lookupTask.trigger();
+		return lookup.result();
+	}
+
+	private CompletionStage<?> examineNext() {
+		List<Lookup> batch = Stream.generate(this.waiting::poll)
+			.limit(PROCESSES_PER_READ)
+			.takeWhile(Objects::nonNull)
+			.toList();
+		if (batch.isEmpty()) {
+			return CompletableFuture.completedStage(null);
+		}
+		this.lookupTask.trigger();
+		// A failed read is not retried here, because the MessagePoller repeats the
+		// notification
+		return this.store.attempt((processes) -> readHeads(processes, batch.stream().map(Lookup::id).toList()))
+			.exceptionally((failure) -> Map.of())
+			.thenAccept((heads) -> {
+				List<Lookup> requesters = new ArrayList<>();
+				for (Lookup lookup : batch) {
+					switch (heads.getOrDefault(lookup.id(), Head.NONE)) {
+						case NONE -> lookup.result().complete(false);
+						case MESSAGE -> lookup.result().complete(true);
+						case OUTCOME -> requesters.add(lookup);
+						case DELETED -> {
+							this.waiting.add(lookup);
+							this.lookupTask.trigger();
+						}
+					}
+				}
+				activate(requesters);
+			});
+	}
+
+	private Map<String, Head> readHeads(ProcessStore processes, List<String> ids) {
+		String hub = this.context.hubId();
+		Map<String, Head> heads = new HashMap<>();
+		this.table.workflows().read(hub, ids, 1).forEach((id, queue) -> queue.items().forEach((first) -> {
+			if (this.table.serializer().tryParse(first.body()).filter(MessageDocument::outcome).isEmpty()) {
+				heads.put(id, Head.MESSAGE);
+			}
+			else if (processes.contains(hub, id)) {
+				heads.put(id, Head.OUTCOME);
+			}
+			else {
+				this.table.workflows().drop(hub, first.id());
+				heads.put(id, Head.DELETED);
+			}
+		}));
+		return heads;
+	}
+
+	/**
+	 * Activate processes as a reminder does, which has no effect on a process that is
+	 * stopped in the meantime.
+	 */
+	private void activate(List<Lookup> requesters) {
+		this.passivated.find(requesters.stream().map(Lookup::id).toList())
+			.thenCompose((specs) -> specs.isEmpty() ? CompletableFuture.completedStage(List.<ProcessError>of())
+					: this.commands.activate(specs, this.context.now() + StartOptions.defaults().timeout().toNanos())
+						.thenApply(StartResult::errors))
+			.exceptionally((failure) -> List.of())
+			.thenAccept((errors) -> requesters.forEach((lookup) -> errors.stream()
+				.filter((error) -> error.id().equals(lookup.id()))
+				.findFirst()
+				.ifPresentOrElse(
+						(error) -> lookup.result().completeExceptionally(new IllegalStateException(error.message())),
+						() -> lookup.result().complete(false))));
+	}
+
+	/**
+	 * The first waiting message of a process.
+	 */
+	private enum Head {
+
+		NONE, MESSAGE, OUTCOME, DELETED
+
+	}
+
+	private record Lookup(String id, CompletableFuture<Boolean> result) {
+	}
+
+}

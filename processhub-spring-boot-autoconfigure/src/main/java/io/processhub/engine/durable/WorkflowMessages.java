@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.durable;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.SendOptions;
+import io.processhub.engine.protocol.Protocol;
+import io.processhub.engine.store.RequestKind;
+import io.processhub.engine.support.CoalescingTask;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Nodes;
+import io.processhub.store.CompletedMessage;
+import io.processhub.store.HandledMessage;
+import io.processhub.store.MessageStore;
+import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.NewMessage;
+import io.processhub.store.StoredMessage;
+import io.processhub.supervisor.definition.TaskType;
+
+/**
+ * Addresses tasks, requests and outcomes. While the hub has nodes of an earlier release,
+ * requests and outcomes are held back under a reserved process id. They are forwarded
+ * once the {@link MessagePoller} finds them and all nodes can handle them.
+ */
+public final class WorkflowMessages {
+
+	static final String HELD = "processhub.held-requests";
+
+	private static final int BATCH = 256;
+
+	private final CoalescingTask forwarding;
+
+	private final MessageTable table;
+
+	private final Nodes nodes;
+
+	private final Consumer<String> notifier;
+
+	public WorkflowMessages(HubContext context, MessageTable table, Nodes nodes, Consumer<String> notifier) {
+		this.table = table;
+		this.nodes = nodes;
+		this.notifier = notifier;
+		this.forwarding = new CoalescingTask(context.background(), "Forwarding requests", this::forwardNext);
+	}
+
+	MessageTable table() {
+		return this.table;
+	}
+
+	NewMessage create(MessageDocument document) {
+		return create(document, SendOptions.durable());
+	}
+
+	NewMessage create(MessageDocument document, SendOptions options) {
+		String destination = document.header().destination();
+		Instant now = this.table.now();
+		return new NewMessage((isSupported() || TaskType.nameOf(destination) != null) ? destination : HELD,
+				options.key(), DurableSender.shorten(document.header().displayName()),
+				this.table.serializer().write(document), now, options.dueAt(now));
+	}
+
+	private boolean isSupported() {
+		return this.nodes.cluster().protocol() >= Protocol.DURABLE_REQUESTS;
+	}
+
+	void onCommitted(@Nullable NewMessage message) {
+		if (message != null && message.dueAt() == null) {
+			this.notifier.accept(message.processId());
+		}
+	}
+
+	/**
+	 * Delete a message. If a requester waits for the message, the same commit closes its
+	 * request. Blocks.
+	 * @param recipientStays whether the process that the message is for continues to
+	 * exist
+	 * @return whether there was such a message
+	 */
+	boolean drop(MessageStore store, String hub, long id, boolean recipientStays) {
+		NewMessage outcome = this.table.supportsWorkflows() ? this.table.workflows()
+			.find(hub, id)
+			.flatMap((message) -> this.table.serializer().tryParse(message.body()))
+			.filter((document) -> recipientStays || document.request())
+			.map(this::outcomeOfDeletion)
+			.orElse(null) : null;
+		return (outcome != null) ? replace(hub, List.of(replacement(id, outcome))).get(0) : store.drop(hub, id);
+	}
+
+	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
+		if (deleted.request() && deleted.header().expected().failure()) {
+			return create(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
+					WorkflowHeader.Result.unknown("The request was deleted")));
+		}
+		return (deleted.workflow() == null) ? null : switch (deleted.header().kind()) {
+			case REQUEST, REPLY, FAILURE, MISSING -> create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
+			case TASK, TIMEOUT, CLOSE -> null;
+		};
+	}
+
+	void forwardHeld() {
+		if (isSupported() && this.table.supportsWorkflows()) {
+			this.forwarding.trigger();
+		}
+	}
+
+	private CompletionStage<?> forwardNext() {
+		return this.table.query(RequestKind.CONDITIONAL_WRITE, (store, hub) -> {
+			Slice<StoredMessage> held = this.table.workflows().readAfter(hub, HELD, 0, BATCH);
+			List<CompletedMessage> forwarded = held.items()
+				.stream()
+				.flatMap((message) -> this.table.serializer()
+					.tryParse(message.body())
+					.filter((document) -> document.workflow() != null)
+					.map((document) -> replacement(message.id(), create(document)))
+					.stream())
+				.toList();
+			if (replace(hub, forwarded).contains(true) && held.more()) {
+				forwardHeld();
+			}
+			return true;
+		});
+	}
+
+	private static CompletedMessage replacement(long id, NewMessage next) {
+		return new CompletedMessage(new HandledMessage(id, null), next, "", 0);
+	}
+
+	/**
+	 * Replace messages with their outcomes, and notify the recipients of the outcomes.
+	 * Blocks.
+	 */
+	List<Boolean> replace(String hub, List<CompletedMessage> messages) {
+		List<Boolean> replaced = this.table.workflows().complete(hub, messages);
+		messages.forEach((message) -> onCommitted(message.outcome()));
+		return replaced;
+	}
+
+}

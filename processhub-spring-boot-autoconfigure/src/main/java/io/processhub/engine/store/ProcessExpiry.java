@@ -1,0 +1,127 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import io.processhub.MessageStatus;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.view.Nodes;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.ListedProcess;
+import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
+
+/**
+ * Deletes the processes that have been passivated for longer than their type allows. One
+ * node scans the rows of each type in pages, without activating any process.
+ */
+public final class ProcessExpiry {
+
+	private static final int PAGE = 200;
+
+	private static final Duration TICK = Duration.ofSeconds(5);
+
+	private static final Duration MAX_INTERVAL = Duration.ofHours(1);
+
+	private static final List<MessageStatus> UNHANDLED = List.of(MessageStatus.FAILED, MessageStatus.DELAYED,
+			MessageStatus.WAITING);
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final NodeReadiness readiness;
+
+	private final StoreRequests store;
+
+	private final boolean hasMessages;
+
+	public ProcessExpiry(HubContext context, Nodes nodes, NodeReadiness readiness, StoreRequests store,
+			boolean hasMessages) {
+		this.context = context;
+		this.nodes = nodes;
+		this.readiness = readiness;
+		this.store = store;
+		this.hasMessages = hasMessages;
+	}
+
+	public void start() {
+		for (ProcessType type : this.context.types().values()) {
+			OnDemand onDemand = type.onDemand();
+			if (onDemand != null && onDemand.expireAfter() != null) {
+				poll(new Rule(type, onDemand.prefix(), onDemand.expireAfter()), Instant.EPOCH);
+			}
+		}
+	}
+
+	private void poll(Rule rule, Instant nextScan) {
+		this.context.pollLater(TICK, () -> {
+			Instant now = Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+			if (!now.isBefore(nextScan) && isResponsible(rule)) {
+				Duration interval = Collections.min(List.of(rule.after().dividedBy(10), MAX_INTERVAL));
+				scan(rule, now.minus(rule.after()), "")
+					.whenComplete((done, failure) -> poll(rule, (failure != null) ? now : now.plus(interval)));
+			}
+			else if (this.readiness.isRunning()) {
+				poll(rule, nextScan);
+			}
+		});
+	}
+
+	private boolean isResponsible(Rule rule) {
+		return this.readiness.mayAct() && this.nodes.cluster().isFirstWithStoreOf(List.of(rule.type().name()));
+	}
+
+	private CompletionStage<Void> scan(Rule rule, Instant cutoff, String after) {
+		// The epoch shows whether a process has been activated since it was listed
+		Map<String, Long> epochs = new HashMap<>();
+		return this.store.attempt((store) -> {
+			List<ListedProcess> page = store.list(this.context.hubId(), rule.prefix(), after, PAGE);
+			page.stream()
+				.filter((row) -> row.asleep() && row.wakeAt() == null && !row.changedAt().isAfter(cutoff))
+				.map(ListedProcess::process)
+				.filter((process) -> this.store.projected().typeOf(process) == rule.type()
+						&& !hasWork(store, process.id()))
+				.forEach((process) -> epochs.put(process.id(), process.epoch()));
+			return page;
+		})
+			.thenCompose((page) -> this.store.projected()
+				.removeIf(epochs.keySet(),
+						(process, passivated) -> passivated
+								&& Objects.equals(epochs.get(process.id()), process.epoch()))
+				.exceptionally((logged) -> Set.of())
+				.thenCompose((removed) -> (page.size() == PAGE && isResponsible(rule))
+						? scan(rule, cutoff, page.get(PAGE - 1).process().id())
+						: CompletableFuture.completedStage(null)));
+	}
+
+	/**
+	 * Return whether a process has reminders, open requests or messages. The statuses are
+	 * queried in the order in which the message of a passivated process can pass through
+	 * them.
+	 */
+	private boolean hasWork(ProcessStore store, String id) {
+		String hub = this.context.hubId();
+		return !SnapshotFormat.fromColumns(store.state(hub, id)).reminders().isEmpty() || (this.hasMessages
+				&& UNHANDLED.stream().anyMatch((status) -> !store.messages().listOf(hub, status, id, 0, 1).isEmpty()));
+	}
+
+	private record Rule(ProcessType type, String prefix, Duration after) {
+	}
+
+}

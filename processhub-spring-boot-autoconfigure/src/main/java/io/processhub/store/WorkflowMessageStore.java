@@ -1,0 +1,76 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+import io.processhub.store.MessageStore.Slice;
+
+/**
+ * A {@link MessageStore} that also supports requests, tasks, cancellation and erasure.
+ * Its transactions must implement {@link MessageTransaction#complete} and
+ * {@link MessageTransaction#cancel}.
+ *
+ * @since 0.1.0
+ */
+public interface WorkflowMessageStore extends MessageStore {
+
+	/**
+	 * Remove messages and add their outcomes in one commit. An entry is skipped if its
+	 * message has been handled or deleted, or if its epoch does not match. A message
+	 * therefore has at most one outcome, even if this method is retried or called on
+	 * several nodes at once.
+	 * @param hub the hub id
+	 * @param messages the messages
+	 * @return for each message, whether this call has completed it
+	 */
+	List<Boolean> complete(String hub, List<CompletedMessage> messages);
+
+	/**
+	 * Read the waiting messages of one process in the order of their ids.
+	 * @param hub the hub id
+	 * @param processId the process id
+	 * @param after the message id to begin after
+	 * @param limit the maximum number of messages. A store may return fewer if they are
+	 * large
+	 * @return the messages
+	 */
+	Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit);
+
+	/**
+	 * Read a message that is waiting, delayed or failed.
+	 * @param hub the hub id
+	 * @param id the message id
+	 * @return the message, if there is one
+	 */
+	Optional<StoredMessage> find(String hub, long id);
+
+	/**
+	 * Find the delayed message with an idempotency key.
+	 * @param hub the hub id
+	 * @param key the key
+	 * @return the id of the message, if there is one
+	 */
+	Optional<Long> findDelayed(String hub, String key);
+
+	/**
+	 * Delete the delayed message with an idempotency key.
+	 * @param hub the hub id
+	 * @param key the key
+	 * @return whether there was such a message
+	 */
+	boolean cancel(String hub, String key);
+
+	/**
+	 * Delete the idempotency keys of the messages that the given processes have handled.
+	 * @param hub the hub id
+	 * @param processIds the process ids
+	 */
+	void forgetKeys(String hub, Collection<String> processIds);
+
+}

@@ -1,0 +1,83 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.store.HandledMessage;
+import io.processhub.store.NewMessage;
+import io.processhub.supervisor.handler.HandlerMethod;
+
+/**
+ * A durable message that has been read from the store for one attempt. The content is
+ * deserialized on first use, which may fail.
+ */
+public interface DurableMessage {
+
+	/**
+	 * Return an identifier that is the same for all attempts.
+	 */
+	String key();
+
+	int attempt();
+
+	HandledMessage removal();
+
+	Object payload();
+
+	Map<String, String> context();
+
+	Map<String, String> trace();
+
+	/**
+	 * Record the method that is about to handle this message, which determines the
+	 * retries and the type of the reply.
+	 */
+	void handledBy(HandlerMethod method);
+
+	/**
+	 * Return whether the sender expects an outcome.
+	 */
+	boolean isRequest();
+
+	/**
+	 * Serialize the reply to this request. Unless the caller commits the reply with the
+	 * state of a process, the reply is committed when this message is removed.
+	 */
+	NewMessage reply(@Nullable Object value);
+
+	NewMessage failure(Throwable error);
+
+	/**
+	 * Return a delayed message that tells the requester that the outcome of this request
+	 * is unknown.
+	 */
+	NewMessage missingReply();
+
+	/**
+	 * Called when an outcome of this request has been committed.
+	 */
+	void onCommitted(NewMessage outcome);
+
+	/**
+	 * Return the request of which this message is an outcome, or {@code null} if it is
+	 * another kind of message.
+	 */
+	@Nullable Correlation correlation();
+
+	/**
+	 * Links an outcome to its request.
+	 *
+	 * @param requestId the id of the request
+	 * @param reply whether the outcome is a reply
+	 * @param last whether no further outcome can follow
+	 */
+	record Correlation(String requestId, boolean reply, boolean last) {
+	}
+
+}

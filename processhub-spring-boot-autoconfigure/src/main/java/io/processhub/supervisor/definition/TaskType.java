@@ -1,0 +1,135 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.definition;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+import io.processhub.MessageHandlerException;
+import io.processhub.RestartPolicy;
+import io.processhub.process.TaskContext;
+import io.processhub.supervisor.handler.HandlerMethod;
+import io.processhub.supervisor.handler.MessageHandler;
+import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.supervisor.handler.MessageTypes;
+
+/**
+ * A {@code @HubTask} method. Waiting tasks are the durable messages of a built-in
+ * on-demand process, the <em>queue</em>. There is one queue for each key. The node that
+ * runs a queue runs its tasks, so the limits need neither leases nor shared counters.
+ *
+ * @param name the name under which the tasks are stored
+ * @param argumentType the type of the method's first parameter
+ * @param method the declaration of the method
+ * @param invoker invokes the method
+ * @param concurrency the number of tasks of one queue that may run at once
+ * @param interval the minimum time between two starts in one queue
+ * @param key returns the key of a task, which is empty if there is only one queue
+ */
+public record TaskType(String name, Class<?> argumentType, HandlerMethod method, Invoker invoker, int concurrency,
+		Duration interval, Function<Object, String> key) implements ProcessType.InstanceFactory {
+
+	/**
+	 * The prefix of the type names and the ids of queues.
+	 */
+	public static final String PREFIX = "processhub.task:";
+
+	private static final Duration IDLE = Duration.ofMinutes(1);
+
+	private static final Pattern READABLE_KEY = Pattern.compile("[\\w.@-]{0,100}");
+
+	/**
+	 * Return the task whose queues have the given type, or {@code null} if the type is
+	 * one of the application.
+	 */
+	public static @Nullable TaskType of(ProcessType type) {
+		return (type.factory() instanceof TaskType task) ? task : null;
+	}
+
+	/**
+	 * Return the name of the task to which a process id belongs, or {@code null} if the
+	 * process is not a queue.
+	 */
+	public static @Nullable String nameOf(String processId) {
+		int end = processId.startsWith(PREFIX) ? processId.indexOf(':', PREFIX.length()) : -1;
+		return (end > 0) ? processId.substring(PREFIX.length(), end) : null;
+	}
+
+	public String typeName() {
+		return PREFIX + this.name;
+	}
+
+	/**
+	 * Return the process type of the queues. A queue outlives the interval, because its
+	 * instance remembers the last start.
+	 */
+	public ProcessType queueType(@Nullable Duration shutdownTimeout) {
+		return new ProcessType(typeName(), RestartPolicy.PERMANENT, shutdownTimeout, null, this, handlers())
+			.withOnDemand(new OnDemand(typeName() + ":*", IDLE.plus(this.interval)));
+	}
+
+	/**
+	 * Return the id of the queue for a task. A key that is not suitable for a process id
+	 * is replaced by its hash.
+	 */
+	public String queueId(Object task) {
+		String text = this.key.apply(task);
+		return typeName() + ":" + (READABLE_KEY.matcher(text).matches() ? text
+				: "~" + UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	@Override
+	public Object create() {
+		return new TaskPacer(this.interval.toNanos());
+	}
+
+	public MessageHandlers handlers() {
+		return new QueueHandlers(this.name, this.argumentType);
+	}
+
+	private record QueueHandlers(String name, Class<?> argumentType) implements MessageHandlers {
+
+		@Override
+		public MessageHandler find(String processId, Object message) {
+			return new MessageHandler((instance, ignored, context) -> {
+				throw new MessageHandlerException(context.hub(), processId,
+						"Process '%s' is a task queue and cannot be called; use submit() instead".formatted(processId));
+			});
+		}
+
+		/**
+		 * Resolve the class of a stored task. The task may have been stored before its
+		 * class was renamed.
+		 */
+		@Override
+		public Class<?> messageClass(String name) {
+			Class<?> type = MessageTypes.resolve(List.of(this.argumentType), name, this.argumentType.getClassLoader());
+			Assert.isTrue(type != null || !ClassUtils.isPresent(name, this.argumentType.getClassLoader()),
+					() -> "The task '%s' does not accept a %s".formatted(this.name, name));
+			return (type != null) ? type : this.argumentType;
+		}
+
+	}
+
+	/**
+	 * Invokes the method of a task.
+	 */
+	@FunctionalInterface
+	public interface Invoker {
+
+		@Nullable Object invoke(Object task, TaskContext context) throws Throwable;
+
+	}
+}

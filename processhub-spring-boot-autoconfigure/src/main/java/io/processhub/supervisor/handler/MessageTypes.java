@@ -1,0 +1,72 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor.handler;
+
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Matches message classes with the parameter types of handler methods.
+ */
+public final class MessageTypes {
+
+	private MessageTypes() {
+	}
+
+	/**
+	 * Return the most specific of the types that accept a message. More than one result
+	 * means that the match is ambiguous.
+	 */
+	public static List<Class<?>> mostSpecific(Collection<Class<?>> types, Class<?> messageClass) {
+		List<Class<?>> fitting = types.stream().filter((type) -> type.isAssignableFrom(messageClass)).toList();
+		return fitting.stream()
+			.filter((type) -> fitting.stream().noneMatch((other) -> other != type && type.isAssignableFrom(other)))
+			.toList();
+	}
+
+	/**
+	 * Resolve the class of a stored message, even if the class has since moved to another
+	 * package.
+	 * @return the class, or {@code null} if none of the types accepts the message
+	 */
+	public static @Nullable Class<?> resolve(Collection<Class<?>> types, String name, @Nullable ClassLoader loader) {
+		try {
+			Class<?> type = ClassUtils.forName(name, loader);
+			return types.stream().anyMatch((handled) -> handled.isAssignableFrom(type)) ? type : null;
+		}
+		catch (ClassNotFoundException | LinkageError ex) {
+			String shortName = ClassUtils.getShortName(name);
+			List<Class<?>> moved = types.stream()
+				.filter((type) -> ClassUtils.getShortName(type).equals(shortName))
+				.toList();
+			return (moved.size() == 1) ? moved.get(0) : null;
+		}
+	}
+
+	/**
+	 * Return the type with its type variables replaced by actual types, because a type
+	 * variable has no meaning outside the class that declares it.
+	 */
+	public static Type resolveVariables(ResolvableType type) {
+		if (type.isArray()) {
+			ResolvableType component = ResolvableType.forType(resolveVariables(type.getComponentType()));
+			return ResolvableType.forArrayComponent(component).getType();
+		}
+		Class<?> resolved = type.resolve(Object.class);
+		ResolvableType[] generics = Arrays.stream(type.getGenerics())
+			.map((generic) -> ResolvableType.forType(resolveVariables(generic)))
+			.toArray(ResolvableType[]::new);
+		return (generics.length > 0) ? ResolvableType.forClassWithGenerics(resolved, generics).getType() : resolved;
+	}
+
+}

@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.workflow;
+
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.annotation.Transactional;
+
+import io.processhub.annotation.HubTask;
+import io.processhub.annotation.Redelivery;
+import io.processhub.process.TaskContext;
+import io.processhub.workflow.Clerk.Declined;
+import io.processhub.workflow.Clerk.Receipt;
+import io.processhub.workflow.Clerk.Request;
+
+/**
+ * Tasks that run the {@link Steps step} with their name.
+ */
+@Redelivery(maxAttempts = 3, initialDelay = "${test.backoff:10s}", multiplier = 3, noRetryFor = Declined.class)
+class Jobs {
+
+	@Autowired
+	private Steps steps;
+
+	@HubTask(concurrency = "3", per = "#job.tenant", shutdownTimeout = "${test.shutdown-timeout:30s}")
+	Receipt run(Job job, TaskContext task) throws Exception {
+		this.steps.run(job.name(), task);
+		return new Receipt(job.name());
+	}
+
+	@HubTask
+	@Transactional
+	Receipt book(Booking booking, TaskContext task) throws Exception {
+		return run(new Job(booking.name()), task);
+	}
+
+	@HubTask(rate = "2/s")
+	Mono<Receipt> paced(Paced paced, TaskContext task) {
+		return Mono.fromCallable(() -> run(new Job(paced.name()), task));
+	}
+
+	record Job(String name, String tenant) implements Request {
+
+		Job(String name) {
+			this(name, "");
+		}
+	}
+
+	record Booking(String name) implements Request {
+	}
+
+	record Paced(String name) implements Request {
+	}
+
+}

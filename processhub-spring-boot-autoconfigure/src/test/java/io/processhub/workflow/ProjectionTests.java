@@ -1,0 +1,133 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.workflow;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.StopOptions;
+import io.processhub.process.ProcessContext;
+import io.processhub.workflow.Clerk.Declined;
+import io.processhub.workflow.Clerk.Later;
+import io.processhub.workflow.Clerk.Work;
+import io.processhub.workflow.Jobs.Job;
+
+import static io.processhub.workflow.Steps.throwing;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for projections, expiry and erasure.
+ */
+class ProjectionTests extends AbstractWorkflowTests {
+
+	private static final String ID = "listed-1";
+
+	@Test
+	void rowFollowsEveryKindOfChange() {
+		log(ID);
+		assertThat(this.rows.byId).isEmpty();
+		ask(ID, (context) -> context.checkpoint().join());
+		log(ID);
+		assertThat(this.steps.runs("update " + ID)).hasSize(1);
+		this.hub.call(ID, new Later("asynchronous")).join();
+		assertThat(this.rows.byId.get(ID)).endsWith("asynchronous");
+		this.steps.on("kept", throwing(new Declined()));
+		assertThatThrownBy(() -> this.hub.call(ID, "kept").join()).hasRootCauseInstanceOf(Declined.class);
+		assertThat(this.rows.byId.get(ID)).containsExactly("ask", "asynchronous", "kept").isEqualTo(log(ID));
+	}
+
+	@Test
+	void failingUpdateRollsBackTheStateAndTheRequests() {
+		this.steps.on("update " + ID, throwing(new Declined()));
+		assertThatThrownBy(() -> ask(ID, (context) -> context.request(new Job("a"))))
+			.hasRootCauseInstanceOf(Declined.class);
+		assertThat(log(ID)).isEmpty();
+		assertThat(this.steps.runs("a")).isEmpty();
+		assertThat(this.steps.runs("update " + ID)).hasSize(1);
+	}
+
+	@Test
+	void rowIsRemovedHoweverTheProcessEnds() {
+		this.hub.call("listed-passivated", "a").join();
+		advance(100);
+		Stream.of("listed-active", "listed-reset").forEach((id) -> this.hub.call(id, "a").join());
+		assertThat(this.rows.byId).hasSize(3);
+		ask("listed-ended", ProcessContext::stop);
+		this.hub.stop("listed-passivated", "listed-active").join().orThrow();
+		this.hub.reset("listed-reset").join();
+		advance(1);
+		assertThat(this.rows.byId).isEmpty();
+	}
+
+	@Test
+	void reprojectionContinuesAfterAFailureAndActivatesNothing() {
+		IntStream.range(0, 210).forEach((i) -> this.hub.send("listed-" + i, "a"));
+		log("listed-unchanged");
+		this.hub.call("stored-1", "a").join();
+		advance(100);
+		this.rows.byId.clear();
+		this.steps.once("update " + ID, throwing(new Declined()));
+		assertThatThrownBy(() -> this.hub.reproject("listed").join()).hasMessageContainingAll("209", ID);
+		assertThat(this.hub.reproject("listed").join()).isEqualTo(210);
+		assertThat(this.rows.byId.values()).hasSize(210).containsOnly(List.of("a"));
+		assertThat(this.hub.size()).isZero();
+		assertThatIllegalArgumentException().isThrownBy(() -> this.hub.reproject("stored"));
+	}
+
+	@Test
+	void onlyProcessesWithoutWorkExpire() {
+		Duration year = Duration.ofDays(365);
+		Stream.of(ID, "listed-called", "listed-message", "listed-refused", "stored-1")
+			.forEach((id) -> this.hub.call(id, "a").join());
+		this.steps.on("remove listed-refused", throwing(new Declined()));
+		this.steps.on("dead", throwing(new Declined()));
+		this.hub.send("listed-message", "b", DURABLE.after(year));
+		ask("listed-reminder", (context) -> context.remind("r", year, "b"));
+		ask("listed-request", (context) -> context.request("stored-1", "dead"));
+		ask("listed-replied", (context) -> context.request(new Job("a")));
+		this.time.advance(Duration.ofDays(89));
+		assertThat(this.rows.byId).hasSize(7);
+		log("listed-called");
+		this.time.advance(Duration.ofDays(2));
+		assertThat(this.rows.byId).containsOnlyKeys("listed-called", "listed-message", "listed-refused",
+				"listed-reminder", "listed-request");
+		assertThat(Stream.of(ID, "listed-refused", "stored-1").filter(this::isStored)).containsExactly("listed-refused",
+				"stored-1");
+		this.hub.dropMessage(this.hub.messages(MessageQuery.of(MessageStatus.FAILED)).join().items().get(0).id())
+			.join();
+		this.time.advance(Duration.ofDays(91));
+		assertThat(isStored("listed-request")).isFalse();
+	}
+
+	@Test
+	void erasureDeletesMessagesAndTellsRequesters() {
+		this.steps.on("dead", throwing(new Declined()));
+		this.steps.on("retried", throwing(new IOException()));
+		this.hub.call(ID, "a").join();
+		this.hub.send(ID, new Work("dead"), DURABLE);
+		IntStream.range(0, 120).forEach((i) -> this.hub.send(ID, "b", DURABLE.after(Duration.ofSeconds(20))));
+		request(ID, "retried");
+		advance(1);
+		this.hub.stop(List.of(ID), StopOptions.defaults().withErase(true).withTimeout(Duration.ofSeconds(5)))
+			.join()
+			.orThrow();
+		assertThat(messages()).isEmpty();
+		advance(30);
+		assertThat(isStored(ID)).isFalse();
+		assertThat(this.rows.byId).isEmpty();
+		assertThat(log(REQUESTER)).containsExactly("ask", "unknown retried");
+	}
+
+}

@@ -1,0 +1,413 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.workflow;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
+import io.processhub.StartOptions;
+import io.processhub.StopOptions;
+import io.processhub.StoredQuery;
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
+import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.StateProjection;
+import io.processhub.testing.transaction.DatabaseCluster;
+import io.processhub.testing.transaction.DatabaseRelay;
+import io.processhub.testing.transaction.EmbeddedSetups;
+import io.processhub.testing.transaction.ExtendedSetups;
+import io.processhub.testing.transaction.Ledger;
+import io.processhub.testing.transaction.ServerSetups;
+import io.processhub.testing.transaction.TransactionConfiguration;
+import io.processhub.testing.transaction.TransactionSetup;
+import io.processhub.workflow.Clerk.Declined;
+import io.processhub.workflow.Clerk.Reactive;
+import io.processhub.workflow.Clerk.Read;
+import io.processhub.workflow.Clerk.Work;
+import io.processhub.workflow.Jobs.Booking;
+import io.processhub.workflow.Jobs.Job;
+import io.processhub.workflow.Steps.Run;
+
+import static io.processhub.workflow.Steps.throwing;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+/**
+ * Tests requests, tasks and projections on two nodes, with real databases and transaction
+ * managers.
+ */
+class WorkflowDatabaseTests {
+
+	@Nested
+	@EmbeddedSetups
+	class Embedded extends Cases {
+
+	}
+
+	@Nested
+	@ServerSetups
+	class OnServers extends Cases {
+
+	}
+
+	@Nested
+	@ExtendedSetups
+	class Extended extends Cases {
+
+	}
+
+	@Timeout(120)
+	@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+	abstract static class Cases {
+
+		private static final AtomicInteger NUMBER = new AtomicInteger();
+
+		private final Steps steps = new Steps();
+
+		@Parameter
+		private TransactionSetup setup;
+
+		private DatabaseCluster cluster;
+
+		private ProcessHubOperations hub;
+
+		private String name;
+
+		@BeforeParameterizedClassInvocation
+		void start() throws IOException {
+			this.cluster = new DatabaseCluster(this.setup, 2, (node) -> {
+				node.registerBean(Steps.class, () -> this.steps);
+				node.register(Application.class);
+			}, "test.backoff=10ms", "test.shutdown-timeout=1s", "test.idle=1s");
+			this.hub = this.cluster.bean(ProcessHubOperations.class);
+		}
+
+		@AfterParameterizedClassInvocation
+		void stop() throws IOException {
+			if (this.cluster != null) {
+				this.cluster.close();
+			}
+		}
+
+		@BeforeEach
+		void nextName() {
+			this.name = "n" + NUMBER.incrementAndGet();
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "task", "handler", "reactive" })
+		void oneCommitHasTheTablesAndTheReply(String recipient) {
+			CompletableFuture<List<String>> atCommit = new CompletableFuture<>();
+			CountDownLatch observed = new CountDownLatch(1);
+			this.steps.on("reply " + this.name, (run) -> observed.await());
+			this.steps.on(this.name, (run) -> {
+				write("attempt " + run.attempt());
+				if (run.attempt() == 1) {
+					this.cluster.bean(Ledger.class).addInvalid(this.name);
+				}
+				TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCommit() {
+						atCommit.complete(messageNames());
+						observed.countDown();
+					}
+				});
+			});
+			request(recipient);
+			assertOutcome("reply");
+			assertThat(atCommit.join()).singleElement().asString().endsWith("(reply)");
+			assertThat(ledger(this.name)).containsExactly("attempt 2");
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "task", "handler", "reactive" })
+		void terminalExceptionRollsBackAndIsReported(String recipient) {
+			this.steps.on(this.name, (run) -> {
+				write("a");
+				throw new Declined();
+			});
+			request(recipient);
+			assertOutcome("declined");
+			assertThat(ledger(this.name)).isEmpty();
+		}
+
+		@Test
+		void checkedExceptionThatCommitsIsReported() {
+			this.steps.on(this.name, throwing(new IOException()));
+			request("handler");
+			assertOutcome("failed 1 times");
+		}
+
+		@Test
+		void rollbackOnlyRetriesTheTaskAndTheReply() {
+			Stream.of(this.name, "reply " + this.name)
+				.forEach((step) -> this.steps.once(step,
+						(run) -> TransactionAspectSupport.currentTransactionStatus().setRollbackOnly()));
+			request("task");
+			assertOutcome("reply");
+			assertThat(this.steps.runs(this.name)).hasSize(2);
+			assertThat(this.steps.runs("reply " + this.name)).hasSize(2);
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "task", "handler" })
+		void lostReplyToTheCommitHasOneOutcome(String recipient) {
+			assumeFalse(this.setup.isEmbedded(), "An embedded database has no connection that could be cut");
+			CompletableFuture<CompletableFuture<String>> cut = new CompletableFuture<>();
+			this.steps.once(this.name, (run) -> {
+				write("a");
+				cut.complete(this.cluster.relay()
+					.cut(this.cluster.bean(JdbcTemplate.class), DatabaseRelay::isCommit, DatabaseRelay.Moment.AFTER));
+			});
+			request(recipient);
+			assertOutcome("reply");
+			assertThat(cut.join()).isCompleted();
+			assertThat(this.steps.runs(this.name)).hasSize(1);
+			assertThat(ledger(this.name)).containsExactly("a");
+		}
+
+		@Test
+		void taskThatWasRemovedMeanwhileCannotCommit() {
+			CompletableFuture<Integer> status = new CompletableFuture<>();
+			this.steps.on(this.name, (run) -> {
+				this.hub
+					.dropMessage(this.hub.messages(MessageQuery.of(MessageStatus.WAITING)).join().items().get(0).id())
+					.join();
+				write("a");
+				TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCompletion(int completion) {
+						status.complete(completion);
+					}
+				});
+			});
+			request("task");
+			assertOutcome("unknown");
+			assertThat(status.join()).isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
+			assertThat(ledger(this.name)).isEmpty();
+		}
+
+		@Test
+		void submissionAndCancellationJoinTheTransaction() {
+			TransactionTemplate transactions = this.cluster.bean(TransactionTemplate.class);
+			this.hub.send("stored-" + this.name, "a", SendOptions.durable().after(Duration.ofDays(1)).key(this.name))
+				.join();
+			for (boolean rollback : List.of(true, false)) {
+				assertThat(messageNames()).containsExactly("String");
+				transactions.executeWithoutResult((status) -> {
+					assertThat(this.hub.cancelMessage(this.name).join()).isTrue();
+					this.hub.submit(new Job(this.name));
+					if (rollback) {
+						status.setRollbackOnly();
+					}
+				});
+			}
+			awaitMessages();
+			assertThat(this.steps.runs(this.name)).hasSize(1);
+		}
+
+		@Test
+		void largeTasksRunConcurrentlyAndAMoveInterruptsThem() throws InterruptedException {
+			String large = this.name + "x".repeat(20_000);
+			CountDownLatch full = new CountDownLatch(3);
+			AtomicInteger running = new AtomicInteger();
+			AtomicInteger peak = new AtomicInteger();
+			AtomicInteger started = new AtomicInteger();
+			this.steps.on(large, (run) -> {
+				peak.accumulateAndGet(running.incrementAndGet(), Math::max);
+				try {
+					full.countDown();
+					new CountDownLatch((started.incrementAndGet() <= 3) ? 1 : 0).await();
+				}
+				finally {
+					running.decrementAndGet();
+				}
+			});
+			IntStream.range(0, 5).forEach((i) -> this.hub.submit(new Job(large, this.name)).join());
+			full.await();
+			String queue = "processhub.task:Jobs.Job:" + this.name;
+			await().until(() -> this.hub.contains(queue));
+			this.cluster.move(queue, this.hub.lookup(queue).orElseThrow().node().equals(this.hub.localNode()) ? 1 : 0);
+			awaitMessages();
+			assertThat(peak).hasValue(3);
+			assertThat(this.steps.runs(large)).hasSize(8).extracting(Run::attempt).containsOnly(1);
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void uniqueIndexOfTheProjectionRollsTheStateBack(boolean transactional) {
+			String id = "listed-" + this.name;
+			Function<String, Object> message = transactional ? Reactive::new : Work::new;
+			this.hub.call(id, message.apply("a")).join();
+			assertThatExceptionOfType(CompletionException.class)
+				.isThrownBy(() -> this.hub.call(id, message.apply("a")).join());
+			this.hub.call(id, message.apply("b")).join();
+			assertThat(ledger(id)).containsExactly("a", "b").isEqualTo(log(id));
+			this.cluster.database().jdbc().update("DELETE FROM LEDGER WHERE ACCOUNT = ?", id);
+			this.hub.reproject("listed").join();
+			assertThat(ledger(id)).containsExactly("a", "b");
+		}
+
+		@Test
+		void failingRemovalKeepsTheStateAndTheProjection() {
+			String id = "listed-" + this.name;
+			this.hub.call(id, "a").join();
+			await().atMost(DatabaseCluster.TIMEOUT)
+				.until(() -> !this.hub.contains(id)
+						&& !this.hub.stored(StoredQuery.all().withIdPrefix(id).withAsleep(true))
+							.join()
+							.items()
+							.isEmpty());
+			this.steps.once("remove " + id, throwing(new Declined()));
+			assertThat(this.hub.stop(id).join().errors()).singleElement().asString().contains("projection");
+			assertThat(ledger(id)).containsExactly("a").isEqualTo(log(id));
+		}
+
+		@Test
+		void erasureLeavesOnlyATombstone() {
+			String id = "listed-" + this.name;
+			this.hub.send(id, "a", SendOptions.durable().key(this.name)).join();
+			awaitMessages();
+			this.hub.send(id, "b", SendOptions.durable().after(Duration.ofDays(1))).join();
+			this.hub.stop(List.of(id), StopOptions.defaults().withErase(true)).join().orThrow();
+			JdbcTemplate jdbc = this.cluster.database().jdbc();
+			assertThat(jdbc.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE PROCESS_ID = ?", id)).isEmpty();
+			assertThat(jdbc.queryForList(
+					"SELECT PHASE FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ? AND STATE IS NULL AND BOOK IS NULL AND OCTET_LENGTH(SPEC) = 0",
+					Integer.class, id))
+				.containsExactly(2);
+			assertThat(ledger(id)).isEmpty();
+		}
+
+		@Test
+		void passivatedProcessExpires() {
+			String id = "brief-" + this.name;
+			this.hub.call(id, "a").join();
+			await().atMost(DatabaseCluster.TIMEOUT).until(() -> this.hub.storedState(id).join().isEmpty());
+		}
+
+		/**
+		 * Make a request from the second node to the first one, whose beans the steps
+		 * use.
+		 */
+		private void request(String recipient) {
+			String id = recipient.equals("task") ? "processhub.task:Jobs.Booking:" : "atomic-to-" + this.name;
+			this.hub.start(
+					List.of(ProcessSpec.of(id, recipient.equals("task") ? "processhub.task:Jobs.Booking" : "atomic")),
+					StartOptions.defaults().withCheckExisting(false))
+				.join();
+			this.cluster.move(id, 0);
+			log("atomic-" + this.name);
+			this.cluster.move("atomic-" + this.name, 1);
+			this.steps
+				.once("ask",
+						recipient.equals("task") ? (run) -> run.context().request(new Booking(this.name)) : (run) -> run
+							.context()
+							.request(id, recipient.equals("reactive") ? new Reactive(this.name) : new Work(this.name)));
+			this.hub.call("atomic-" + this.name, new Work("ask")).join();
+		}
+
+		private void assertOutcome(String outcome) {
+			awaitMessages();
+			assertThat(log("atomic-" + this.name)).containsExactly("ask", outcome + " " + this.name);
+		}
+
+		private void write(String entry) {
+			this.cluster.bean(Ledger.class).add(this.name, entry);
+		}
+
+		private List<String> ledger(String account) {
+			return this.cluster.database().ledger(account);
+		}
+
+		private List<String> log(String id) {
+			return this.hub.<List<String>>call(id, new Read()).join();
+		}
+
+		private List<String> messageNames() {
+			return this.cluster.database()
+				.jdbc()
+				.queryForList("SELECT NAME FROM PROCESSHUB_MESSAGE WHERE PHASE < 3", String.class);
+		}
+
+		private void awaitMessages() {
+			await().atMost(DatabaseCluster.TIMEOUT).untilAsserted(() -> assertThat(messageNames()).isEmpty());
+		}
+
+	}
+
+	/**
+	 * Projects the log of a process to the ledger, in which each entry must be unique.
+	 */
+	record LedgerRows(Ledger ledger, JdbcTemplate jdbc, Steps steps) implements StateProjection<Clerk.Listed> {
+
+		@Override
+		public void update(String id, Clerk.Listed process) {
+			this.jdbc.update("DELETE FROM LEDGER WHERE ACCOUNT = ?", id);
+			process.log.forEach((entry) -> this.ledger.add(id, entry));
+		}
+
+		@Override
+		public void remove(String id) {
+			this.jdbc.update("DELETE FROM LEDGER WHERE ACCOUNT = ?", id);
+			this.steps.run("remove " + id);
+		}
+	}
+
+	@HubProcess(value = "brief", onDemand = "brief-*", durable = Durability.STORE, idle = "1s", expireAfter = "1s")
+	static class Brief extends Clerk {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@AutoConfigurationPackage
+	@ImportAutoConfiguration({ ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class })
+	@Import({ TransactionConfiguration.class, Clerk.Stored.class, Clerk.Atomic.class, Clerk.Listed.class, Brief.class,
+			Jobs.class, LedgerRows.class })
+	static class Application {
+
+	}
+
+}
