@@ -8,6 +8,7 @@ package io.processhub.context;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,13 @@ import io.processhub.supervisor.handler.OutcomeHandlers;
  */
 final class HubProcessHints {
 
+	/**
+	 * The records of the engine that are written to the store as JSON.
+	 */
+	private static final List<String> STORED_RECORDS = List.of("io.processhub.engine.durable.MessageDocument",
+			"io.processhub.engine.durable.DurableMessageSerializer$Json",
+			"io.processhub.engine.store.StoredSpecSerializer$Json");
+
 	private final RuntimeHints hints;
 
 	private final PayloadHints payloads;
@@ -37,6 +45,8 @@ final class HubProcessHints {
 	HubProcessHints(RuntimeHints hints) {
 		this.hints = hints;
 		this.payloads = new PayloadHints(hints);
+		STORED_RECORDS.forEach((name) -> this.payloads.register(
+				ResolvableType.forClass(ClassUtils.resolveClassName(name, HubProcessHints.class.getClassLoader()))));
 	}
 
 	void register(Class<?> userClass, Class<?> argument) {

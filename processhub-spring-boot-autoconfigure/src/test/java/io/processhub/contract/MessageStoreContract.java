@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
@@ -32,12 +33,16 @@ import io.processhub.store.StateCommit;
 import io.processhub.store.StateCommit.Change;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredMessage;
+import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
+import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.WorkflowProcessStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * What a {@link ProcessStore} must do that also has durable messages and lists its
@@ -179,6 +184,60 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 			.containsExactly("a_4");
 		assertThat(store().list(this.hub, "", "", 10)).hasSize(5);
 		assertThat(store().state(this.hub, "nobody").state()).isNull();
+	}
+
+	@Test
+	void messageHasOneOutcomeAndOnlyFromItsOwner() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		takeUnder(10, "a");
+		add(keyed("k", "request"));
+		HandledMessage request = new HandledMessage(waiting("a").get(0).id(), NOW);
+		CompletedMessage stale = new CompletedMessage(request, message("b", "stale"), "a", 9);
+		CompletedMessage first = new CompletedMessage(request, message("b", "first"), "a", 10);
+		CompletedMessage second = new CompletedMessage(request, message("b", "second"), "a", 0);
+		assertThat(workflows.find(this.hub, request.id())).map(StoredMessage::key).contains("k");
+		assertThat(workflows.complete(this.hub, List.of(stale, first, second))).containsExactly(false, true, false);
+		assertThat(workflows.complete(this.hub, List.of(second))).containsExactly(false);
+		assertThat(texts(waiting("b"))).containsExactly("first");
+		assertThat(workflows.find(this.hub, request.id())).isEmpty();
+		workflows.forgetKeys(this.hub, List.of("b"));
+		add(keyed("k", "duplicate"));
+		workflows.forgetKeys(this.hub, List.of("a"));
+		add(keyed("k", "new"));
+		assertThat(texts(waiting("a"))).containsExactly("new");
+	}
+
+	@Test
+	void onlyDelayedMessagesAreCancelled() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		add(keyed("k", "1"), message("a", "2"), message("a", "3"));
+		long id = waiting("a").get(0).id();
+		assertThat(texts(workflows.readAfter(this.hub, "a", id, 1).items())).containsExactly("2");
+		assertThat(workflows.cancel(this.hub, "k")).isFalse();
+		workflows.fail(this.hub, id, 1, "error", NOW);
+		assertThat(workflows.cancel("other-" + this.hub, "k")).isFalse();
+		assertThat(workflows.findDelayed(this.hub, "k")).contains(id);
+		assertThat(workflows.cancel(this.hub, "k")).isTrue();
+		assertThat(workflows.find(this.hub, id)).isEmpty();
+	}
+
+	@Test
+	void processesAreRemovedOnACondition() {
+		WorkflowProcessStore workflows = optional(store(), WorkflowProcessStore.class);
+		List<String> ids = List.of("a", "b");
+		ids.forEach((id) -> takeUnder(10, id));
+		workflows.sleep(this.hub, List.of(new SleepRequest("a", 10, null)));
+		assertThat(workflows.removeIf(this.hub, ids, (process, passivated) -> passivated)).extracting(StoredProcess::id)
+			.containsExactly("a");
+		assertThat(workflows.removeIf(this.hub, ids, (process, passivated) -> true)).extracting(StoredProcess::id)
+			.containsExactly("b");
+		assertThat(workflows.list(this.hub, "", "", 10)).isEmpty();
+	}
+
+	private static <T> T optional(Object store, Class<T> extension) {
+		assumeTrue(extension.isInstance(store),
+				"The store does not implement the optional " + extension.getSimpleName());
+		return extension.cast(store);
 	}
 
 	private MessageStore messages() {

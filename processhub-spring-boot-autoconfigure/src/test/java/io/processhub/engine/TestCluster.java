@@ -51,6 +51,7 @@ import io.processhub.propagation.Propagation;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.store.EntryRefusedException;
+import io.processhub.store.MessagePolicy;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateSave;
@@ -100,6 +101,11 @@ final class TestCluster {
 	 * The memory budget of the members that join from now on.
 	 */
 	long memoryLimit = 1L << 30;
+
+	/**
+	 * The settings for the durable messages of the members that join from now on.
+	 */
+	@Nullable MessagePolicy messages;
 
 	final Map<Integer, Slot> slots = new TreeMap<>();
 
@@ -501,7 +507,7 @@ final class TestCluster {
 						this.storeClient = member;
 						task.run();
 					}
-				}), null), member.memory);
+				}), this.messages), member.memory);
 		Map<String, ProcessType> types = new LinkedHashMap<>();
 		this.types.apply(member.name).forEach((name) -> types.put(name, this.typeChange.apply(type(member, name))));
 		return new HubEngine(this.settingsChange.apply(settings(member)),

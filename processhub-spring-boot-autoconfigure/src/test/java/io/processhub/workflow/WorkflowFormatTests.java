@@ -1,0 +1,72 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.workflow;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessSpec;
+import io.processhub.autoconfigure.LoopbackCluster;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.workflow.Clerk.Read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests that the rows in {@code workflows.sql} open, as they must in every later version.
+ * They are a requester with three open requests, one request with its timeout, a reply, a
+ * failure, and a submitted task.
+ */
+class WorkflowFormatTests {
+
+	@Test
+	void storedWorkflowContinues() {
+		String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+		DatabasePopulatorUtils.execute(
+				new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/workflows.sql")),
+				new DriverManagerDataSource(url, "sa", ""));
+		application(url).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			for (MessageStatus status : List.of(MessageStatus.FAILED, MessageStatus.DELAYED)) {
+				hub.messages(MessageQuery.of(status))
+					.join()
+					.items()
+					.forEach((message) -> hub.repeatMessage(message.id()).join());
+			}
+			hub.start(ProcessSpec.of("missing", "plain")).join().orThrow();
+			await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+				assertThat(hub.<List<String>>call("stored-1", new Read()).join()).containsExactlyInAnyOrder("ask",
+						"reply a", "declined b", "unknown c", "reply c");
+				assertThat(context.getBean(Steps.class).runs("d")).hasSize(1);
+			});
+		});
+	}
+
+	static ApplicationContextRunner application(String url) {
+		return new LoopbackCluster().application(0)
+			.withConfiguration(
+					AutoConfigurations.of(ProcessStoreAutoConfiguration.class, DataSourceAutoConfiguration.class))
+			.withUserConfiguration(Steps.class, Clerk.Stored.class, Clerk.Plain.class, Jobs.class)
+			.withPropertyValues("spring.application.name=office", "processhub.store.type=jdbc",
+					"spring.datasource.url=" + url);
+	}
+
+}
