@@ -582,7 +582,9 @@ final class Cell extends StoppableCell {
 	 * @param waiting whether waiting for a restart backoff counts as work
 	 */
 	synchronized boolean isActive(boolean waiting) {
-		return this.turn != null || switch (phase()) {
+		// In manual time, an asynchronous task may be waiting for the test, for example
+		// to let a request time out
+		return (this.turn != null && (waiting || !this.turn.isHold())) || switch (phase()) {
 			case GONE -> false;
 			case WAITING -> waiting;
 			case UP -> !isEmpty() || nextWork() != Work.NONE || persistence().isFlushing();

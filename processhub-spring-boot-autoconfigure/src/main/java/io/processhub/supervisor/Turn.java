@@ -185,6 +185,13 @@ final class Turn implements GroupedTask {
 		this.interruption = interruption;
 	}
 
+	/**
+	 * Return whether this turn belongs to a {@link ProcessHold}.
+	 */
+	boolean isHold() {
+		return this.interruption != null;
+	}
+
 	void whenReleased(Runnable callback) {
 		this.whenReleased = callback;
 	}

@@ -5,6 +5,8 @@
 
 package io.processhub.workflow;
 
+import java.util.concurrent.CompletableFuture;
+
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -17,6 +19,8 @@ import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Receipt;
 import io.processhub.workflow.Clerk.Request;
 
+import static org.awaitility.Awaitility.await;
+
 /**
  * Tasks that run the {@link Steps step} with their name.
  */
@@ -25,6 +29,8 @@ class Jobs {
 
 	@Autowired
 	private Steps steps;
+
+	private volatile CompletableFuture<Receipt> pending = new CompletableFuture<>();
 
 	@HubTask(concurrency = "3", per = "#job.tenant", shutdownTimeout = "${test.shutdown-timeout:30s}")
 	Receipt run(Job job, TaskContext task) throws Exception {
@@ -41,6 +47,20 @@ class Jobs {
 	@HubTask(rate = "2/s")
 	Mono<Receipt> paced(Paced paced, TaskContext task) {
 		return Mono.fromCallable(() -> run(new Job(paced.name()), task));
+	}
+
+	@HubTask
+	@Redelivery(maxAttempts = 1)
+	CompletableFuture<Receipt> await(Pending pending) {
+		return this.pending;
+	}
+
+	CompletableFuture<Receipt> nextResult() {
+		this.pending = new CompletableFuture<>();
+		return this.pending;
+	}
+
+	record Pending(String name) implements Request {
 	}
 
 	record Job(String name, String tenant) implements Request {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.util.Assert;
 
 import io.processhub.MessageInfo;
@@ -117,6 +119,24 @@ class RequestTests extends AbstractWorkflowTests {
 		ask(REQUESTER, (context) -> context.request(new Job("a"), Duration.ofSeconds(5)));
 		advance(15);
 		assertThat(log(REQUESTER)).containsExactly("ask", "unknown a", "reply a");
+	}
+
+	@Test
+	void pendingTaskLetsManualTimeReachTheTimeout(@Autowired Jobs jobs) {
+		CompletableFuture<Clerk.Receipt> result = jobs.nextResult();
+		ask(REQUESTER, (context) -> context.request(new Jobs.Pending("a"), Duration.ofMinutes(10)));
+		advance(602);
+		result.complete(new Clerk.Receipt("a"));
+		assertThat(log(REQUESTER)).containsExactly("ask", "unknown a", "reply a");
+	}
+
+	@Test
+	void replyThatCannotBeStoredIsADeadLetterRatherThanAFailure(@Autowired Jobs jobs) {
+		jobs.nextResult().complete(new Clerk.Receipt("x".repeat(1 << 20)));
+		ask(REQUESTER, (context) -> context.request(new Jobs.Pending("a")));
+		advance(5);
+		assertThat(messages()).extracting(MessageInfo::status).containsExactly(MessageStatus.FAILED);
+		assertThat(log(REQUESTER)).containsExactly("ask");
 	}
 
 	@Test

@@ -123,8 +123,9 @@ public final class MessageResults {
 		CompletionStage<Boolean> removed = safe.isEmpty() ? CompletableFuture.completedStage(true)
 				: this.table.changeWithRetries((store, hub) -> remove(store, hub, safe));
 		for (Removal each : batch) {
-			CompletionStage<Boolean> recorded = (each.losses() == losses) ? removed : fail(each.message(),
-					new IllegalStateException("A durable message that its handler may have sent was not stored"));
+			CompletionStage<Boolean> recorded = (each.losses() == losses) ? removed
+					: fail(each.message(), new UnrecordedResultException(
+							"A durable message that its handler may have sent was not stored", null));
 			recorded.whenComplete((done, failure) -> each.done().complete(failure == null));
 		}
 		return removed;

@@ -167,7 +167,7 @@ final class ReceivedMessage implements DurableMessage {
 		}
 		catch (RuntimeException ex) {
 			if (document().header().expected().reply()) {
-				throw new IllegalStateException("The reply of %s cannot be stored as JSON: %s"
+				throw new UnrecordedResultException("The reply of %s cannot be stored as JSON: %s"
 					.formatted(this.method.name(), ErrorText.message(ex)), ex);
 			}
 			return document().toOutcome(WorkflowHeader.Kind.CLOSE, null);
@@ -206,7 +206,9 @@ final class ReceivedMessage implements DurableMessage {
 	 * permanently.
 	 */
 	@Nullable Duration delayAfter(Throwable error) {
-		return this.method.redelivery().delayAfter(attempt(), error, this.messages.table().policy());
+		RedeliveryPolicy policy = (error instanceof UnrecordedResultException) ? RedeliveryPolicy.DEFAULT
+				: this.method.redelivery();
+		return policy.delayAfter(attempt(), error, this.messages.table().policy());
 	}
 
 	/**
@@ -223,8 +225,9 @@ final class ReceivedMessage implements DurableMessage {
 	 */
 	@Nullable CompletedMessage toFailed(Throwable error) {
 		MessageDocument parsed = this.document;
-		return (parsed != null && parsed.request() && parsed.header().expected().failure())
-				? new CompletedMessage(removal(), failure(error), this.processId, this.storeEpoch) : null;
+		return (parsed != null && parsed.request() && parsed.header().expected().failure()
+				&& !(error instanceof UnrecordedResultException))
+						? new CompletedMessage(removal(), failure(error), this.processId, this.storeEpoch) : null;
 	}
 
 	/**

@@ -232,7 +232,10 @@ final class TaskExecution implements TransactionListener {
 				this.result.complete(DurableDelivery.Result.UNHANDLED);
 			}
 			else {
-				statistics.failed(now, Histogram.Failure.ERROR);
+				// A refusal, such as a declined card, is a regular result of a task
+				if (!this.type.method().redelivery().isTerminal(ex)) {
+					statistics.failed(now, Histogram.Failure.ERROR);
+				}
 				this.result.completeExceptionally(ex);
 			}
 		}

@@ -72,7 +72,7 @@ public record RedeliveryPolicy(int maxAttempts, @Nullable Duration initialDelay,
 	 * failed permanently.
 	 */
 	public @Nullable Duration delayAfter(int attempts, Throwable error, MessagePolicy defaults) {
-		if (exceptionTypes(error).anyMatch(this.noRetryFor::contains)) {
+		if (isTerminal(error)) {
 			return null;
 		}
 		Duration initial = Objects.requireNonNullElse(this.initialDelay, defaults.initialDelay());
@@ -83,6 +83,10 @@ public record RedeliveryPolicy(int maxAttempts, @Nullable Duration initialDelay,
 				initial, (this.multiplier > 0) ? this.multiplier : defaults.multiplier(),
 				Objects.requireNonNullElse(this.maxDelay, max), defaults.keepKeys())
 			.delayAfter(attempts);
+	}
+
+	public boolean isTerminal(Throwable error) {
+		return exceptionTypes(error).anyMatch(this.noRetryFor::contains);
 	}
 
 	/**
