@@ -387,6 +387,8 @@
 			<properties>
 				<excludedGroups>container</excludedGroups>
 				<test.forks>2</test.forks>
+				<!-- A rolling restart under a fixed rate of calls needs two processors for itself. -->
+				<e2e.forks>1</e2e.forks>
 				<test.compiler/>
 			</properties>
 		</profile>

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("browser")
 @Tag("slow")
+@Tag("extended")
 class DashboardStateProblemsE2eTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for a fleet of 10,000 devices on several JVMs that come and go.
  */
 @Tag("slow")
+@Tag("extended")
 class FleetE2eTests {
 
 	private static final int SIZE = 10_000;

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("application")
 @Tag("slow")
+@Tag("extended")
 class FullRestartE2eTests {
 
 	private static final int DEVICES = 20;

@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("application")
 @Tag("slow")
+@Tag("extended")
 class OperationsE2eTests {
 
 	private static final int CALLED = 300;

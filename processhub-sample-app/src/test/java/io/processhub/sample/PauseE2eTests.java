@@ -20,6 +20,7 @@ import org.springframework.http.HttpStatus;
  * Tests for a node that hangs for a while and comes back.
  */
 @Tag("slow")
+@Tag("extended")
 class PauseE2eTests {
 
 	private static final int SIZE = 1000;

@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * die.
  */
 @Tag("slow")
+@Tag("extended")
 class QuorumE2eTests {
 
 	private static final int SIZE = 300;

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("kubernetes")
 @Tag("slow")
+@Tag("extended")
 class RealKubernetesApiE2eTests {
 
 	private static final String FAST = "--processhub.cluster.failure-detection.preset=fast";

@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("strategy")
 @Tag("slow")
+@Tag("extended")
 class RollingRestartE2eTests {
 
 	@RegisterExtension

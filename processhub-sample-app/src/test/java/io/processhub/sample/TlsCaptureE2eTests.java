@@ -27,6 +27,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 @Tag("application")
 @Tag("slow")
+@Tag("extended")
 class TlsCaptureE2eTests {
 
 	private static final int DEVICES = 100;

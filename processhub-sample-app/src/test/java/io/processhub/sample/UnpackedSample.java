@@ -112,9 +112,9 @@ final class UnpackedSample {
 		java("unpack", "-Djarmode=tools", "-jar", this.jar.toString(), "extract", "--force", "--destination",
 				this.directory.toString());
 		Path written = this.directory.resolve("classes.part");
-		java("archive", "-XX:ArchiveClassesAtExit=" + written, "-Dspring.context.exit=onRefresh", "-jar", unpacked(),
-				"--processhub.cluster.discovery=none", "--processhub.cluster.port=" + FreePorts.next(),
-				"--server.port=0", "--spring.profiles.active=memory");
+		java("archive", "-XX:TieredStopAtLevel=1", "-XX:ArchiveClassesAtExit=" + written,
+				"-Dspring.context.exit=onRefresh", "-jar", unpacked(), "--processhub.cluster.discovery=none",
+				"--processhub.cluster.port=" + FreePorts.next(), "--server.port=0", "--spring.profiles.active=memory");
 		try {
 			Files.move(written, this.archive, StandardCopyOption.ATOMIC_MOVE);
 		}

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Integration tests for the ways in which nodes learn of changes, on three members.
  */
 @Tag("slow")
+@Tag("extended")
 class SynchronizationIntegrationTests {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(2);

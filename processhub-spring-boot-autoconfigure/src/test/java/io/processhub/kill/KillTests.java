@@ -86,6 +86,7 @@ class KillTests {
 	}
 
 	@Test
+	@Tag("extended")
 	void processesThatSleepKeepWhatWasAnswered() throws IOException {
 		try (DatabaseServer server = DatabaseServer.mariadb("")) {
 			killAtRandom(server, Ledgers.SLEEPS, "mariadb");
@@ -97,6 +98,7 @@ class KillTests {
 	 * killed node has taken with it is found by the same check.
 	 */
 	@Test
+	@Tag("extended")
 	void onlyKilledNodesLoseWhatIsNotSaved() throws IOException {
 		try (DatabaseServer server = DatabaseServer.postgresql();
 				KillRun run = start(server, List.of("none", "auto", "cluster"), "memory")) {
@@ -109,6 +111,7 @@ class KillTests {
 	}
 
 	@Test
+	@Tag("extended")
 	void answersOutliveExceptionsAndThenTheirNode() throws IOException {
 		try (DatabaseServer server = DatabaseServer.postgresql();
 				ExceptionRun run = new ExceptionRun(server, classes, directory("exceptions"))) {

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("application")
 @Tag("slow")
+@Tag("extended")
 class StreamKillTests {
 
 	/**

@@ -177,6 +177,7 @@ class DatabaseServerTests {
 	 * isolates transactions as MariaDB 11.8 does by default.
 	 */
 	@Nested
+	@Tag("extended")
 	class MariadbWithBulkStatements extends OnServer {
 
 		@Override
@@ -200,6 +201,7 @@ class DatabaseServerTests {
 	 * With this option the driver does not say how many rows a statement has changed.
 	 */
 	@Nested
+	@Tag("extended")
 	class MysqlWithRewrittenBatches extends OnServer {
 
 		@Override
