@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,14 @@ import io.processhub.supervisor.handler.ReactiveTypes;
  */
 public final class HubTaskScanner {
 
+	private static final ClassValue<List<Method>> TASK_METHODS = new ClassValue<>() {
+
+		@Override
+		protected List<Method> computeValue(Class<?> type) {
+			return findTaskMethods(type);
+		}
+	};
+
 	private final Map<String, Map<String, ProcessType>> found = new LinkedHashMap<>();
 
 	private final ConfigurableListableBeanFactory beanFactory;
@@ -68,7 +78,11 @@ public final class HubTaskScanner {
 	 * Return the {@link HubTask} methods of a class.
 	 */
 	public static List<Method> taskMethods(@Nullable Class<?> type) {
-		if (type == null || type.getName().startsWith("org.springframework.boot.")
+		return (type != null) ? TASK_METHODS.get(type) : List.of();
+	}
+
+	private static List<Method> findTaskMethods(Class<?> type) {
+		if (type.getName().startsWith("org.springframework.boot.")
 				|| !AnnotationUtils.isCandidateClass(type, HubTask.class)) {
 			return List.of();
 		}
@@ -156,6 +170,10 @@ public final class HubTaskScanner {
 				!AnnotatedElementUtils.hasAnnotation(method, Async.class)
 						&& !AnnotatedElementUtils.hasAnnotation(bean.userClass(), Async.class),
 				"with @Async the task would count as completed before it has run; remove @Async, because a task has its own thread");
+		Assert.state(
+				!Future.class.isAssignableFrom(method.getReturnType())
+						|| CompletionStage.class.isAssignableFrom(method.getReturnType()),
+				"the hub cannot observe a plain Future; return a CompletableFuture, or wait in the method");
 		String problem = ReactiveTypes.findSuspensionProblem(method, bean.userClass());
 		Assert.state(problem == null, () -> String.valueOf(problem));
 	}

@@ -50,7 +50,7 @@ final class DurableParts {
 		MessageReader reader = new MessageReader(context, hub.supervisor, readiness, messages, results, tasks,
 				ports.memory(), store.faults());
 		MessageNotifier notifier = new MessageNotifier(context, hub.registry, hub.nodes, hub.requests, readiness,
-				hub.creation, reader, new AbsentRecipients(context, table, requests, hub.sleeping, hub.commands),
+				hub.creation, reader, new AbsentRecipients(context, messages, requests, hub.sleeping, hub.commands),
 				messages);
 		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier, specs, observer,
 				ports.propagation(), ports.scheduler(), hub.settings.callTimeout());

@@ -32,6 +32,17 @@ public interface WorkflowMessageStore extends MessageStore {
 	List<Boolean> complete(String hub, List<CompletedMessage> messages);
 
 	/**
+	 * Atomically replace a waiting message with one that has failed permanently. Has no
+	 * effect if there is no such waiting message.
+	 * @param hub the hub id
+	 * @param id the id of the message, which the dead letter keeps
+	 * @param message the recipient, the name and the body of the dead letter
+	 * @param attempts the number of failed attempts
+	 * @param error a description of the exception, with at most 4,000 characters
+	 */
+	void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error);
+
+	/**
 	 * Read the waiting messages of one process in the order of their ids.
 	 * @param hub the hub id
 	 * @param processId the process id

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.OpenRequest;
 import io.processhub.state.PendingMessage;
+import io.processhub.store.HandledMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.persistence.StoreCommits;
 
@@ -23,6 +24,13 @@ import io.processhub.supervisor.persistence.StoreCommits;
  * handled here, it stays in the store and is read again.
  */
 public final class DurableDelivery implements Envelope {
+
+	/**
+	 * Removes no message, but is committed only if the instance still owns its process. A
+	 * superseded instance does not know the requests of its successor, and must not
+	 * discard their outcomes.
+	 */
+	private static final HandledMessage OWNERSHIP_CHECK = new HandledMessage(-1, null);
 
 	private final CompletableFuture<Result> result = new CompletableFuture<>();
 
@@ -34,6 +42,8 @@ public final class DurableDelivery implements Envelope {
 	private @Nullable OpenRequest request;
 
 	private volatile boolean attemptCounts = true;
+
+	private volatile boolean unclaimed;
 
 	/**
 	 * The removal of this message from the store, which is committed together with the
@@ -130,13 +140,16 @@ public final class DurableDelivery implements Envelope {
 	 * the state also removes the message from the store.
 	 */
 	void begin(Cell cell, HandlerMethod method) {
+		DurableMessage.Correlation correlation = this.stored.correlation();
+		this.unclaimed = correlation != null && this.request == null;
+
 		this.stored.handledBy(method);
 		this.commits = cell.isRunnable() ? null : cell.persistence().storeCommits();
-		this.pending = (this.commits != null) ? this.commits.include(this.stored.removal()) : null;
+		this.pending = (this.commits != null)
+				? this.commits.include(this.unclaimed ? OWNERSHIP_CHECK : this.stored.removal()) : null;
 		if (this.commits != null && this.stored.isRequest()) {
 			this.outcome = new PendingOutcome(this.stored, this.commits);
 		}
-		DurableMessage.Correlation correlation = this.stored.correlation();
 		if (correlation != null && this.request != null) {
 			updateRequest(cell, correlation.last() ? null : this.request.withFailureReported());
 		}
@@ -201,7 +214,8 @@ public final class DurableDelivery implements Envelope {
 		else if (error != null && result != Result.COMMITTED) {
 			this.result.completeExceptionally(error);
 		}
-		else if (this.result.complete(result) && error != null) {
+		else if (this.result.complete((this.unclaimed && result != Result.UNHANDLED) ? Result.UNCLAIMED : result)
+				&& error != null) {
 			this.recipient
 				.warn("the durable message '%s' counts as handled: the state was committed before the exception"
 					.formatted(key()), error);
@@ -261,6 +275,12 @@ public final class DurableDelivery implements Envelope {
 		 * The message was handled, but has yet to be removed from the store.
 		 */
 		HANDLED,
+
+		/**
+		 * The message is the outcome of a request that the process does not have, and has
+		 * yet to be discarded.
+		 */
+		UNCLAIMED,
 
 		/**
 		 * The message was not handled, and the delivery does not count as an attempt.

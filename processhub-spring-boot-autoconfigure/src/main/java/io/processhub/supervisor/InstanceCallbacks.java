@@ -24,6 +24,7 @@ import io.processhub.state.StateAccess;
 import io.processhub.state.StateSerializer;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
 
 /**
  * Invokes the lifecycle callbacks of an instance and accesses its state. Exceptions from
@@ -65,7 +66,8 @@ final class InstanceCallbacks {
 				if (state != null && restore(handoverAware, type, instance.cell().context.codec, state)) {
 					instance.restored();
 				}
-				instance.lacksState(state == null);
+				// A task queue loses no data if it starts without its state
+				instance.lacksState(state == null && TaskType.of(type) == null);
 			}
 			instance.cell().context.stateMonitor.forgetUnreadable(instance.id());
 			if (target instanceof ProcessLifecycle lifecycle) {

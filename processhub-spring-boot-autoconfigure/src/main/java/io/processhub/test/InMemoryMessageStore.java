@@ -212,6 +212,16 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
+	public synchronized void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts,
+			String error) {
+		Entry entry = entries(hub).get(id);
+		if (entry != null && entry.status == MessageStatus.WAITING) {
+			entries(hub).put(id, new Entry(id, message));
+			fail(hub, id, attempts, error, null);
+		}
+	}
+
+	@Override
 	public synchronized Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit) {
 		List<StoredMessage> found = find(hub, MessageStatus.WAITING, processId::equals)
 			.filter((entry) -> entry.id > after)

@@ -208,6 +208,20 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	}
 
 	@Test
+	void waitingMessageIsReplacedWithADeadLetterOnce() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		add(message("a", "failure"));
+		long id = waiting("a").get(0).id();
+		Stream.of("b", "c")
+			.forEach((to) -> workflows.replaceWithDeadLetter(this.hub, id, message(to, "request"), 3, "error"));
+		assertThat(workflows.listAfter(this.hub, MessageStatus.FAILED, "", 10))
+			.extracting(MessageInfo::processId, MessageInfo::attempts, MessageInfo::error)
+			.containsExactly(tuple("b", 3, "error"));
+		workflows.repeat(this.hub, id);
+		assertThat(texts(waiting("b"))).containsExactly("request");
+	}
+
+	@Test
 	void onlyDelayedMessagesAreCancelled() {
 		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
 		add(keyed("k", "1"), message("a", "2"), message("a", "3"));

@@ -63,6 +63,14 @@ class Jobs {
 	record Pending(String name) implements Request {
 	}
 
+	@HubTask(rate = "1/m")
+	void rarely(Rare rare, TaskContext task) throws Exception {
+		this.steps.run("rare", task);
+	}
+
+	record Rare() {
+	}
+
 	record Job(String name, String tenant) implements Request {
 
 		Job(String name) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.StopOptions;
+import io.processhub.StopResult;
 import io.processhub.process.ProcessContext;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Later;
@@ -68,6 +69,20 @@ class ProjectionTests extends AbstractWorkflowTests {
 		this.hub.stop("listed-passivated", "listed-active").join().orThrow();
 		this.hub.reset("listed-reset").join();
 		advance(1);
+		assertThat(this.rows.byId).isEmpty();
+	}
+
+	@Test
+	void failingRemovalIsReportedForItsProcessAndRetried() {
+		Stream.of(ID, "listed-2").forEach((id) -> this.hub.call(id, "a").join());
+		this.steps.on("remove " + ID, throwing(new Declined()));
+		StopResult result = this.hub.stop(ID, "listed-2").join();
+		assertThat(result.stopped()).containsExactly("listed-2");
+		assertThat(result.errors()).singleElement().asString().contains(ID, "Declined");
+		assertThat(isStored(ID)).isTrue();
+		this.steps.clear();
+		IntStream.range(0, 2).forEach((i) -> advance(20));
+		assertThat(isStored(ID)).isFalse();
 		assertThat(this.rows.byId).isEmpty();
 	}
 

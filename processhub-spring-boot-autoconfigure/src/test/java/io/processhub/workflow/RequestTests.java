@@ -182,6 +182,30 @@ class RequestTests extends AbstractWorkflowTests {
 		assertThat(messages()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void failedRequestOfAStoppedRequesterIsADeadLetter(boolean startedAgain) {
+		this.steps.on("refund", throwing(new IOException("down")));
+		ask("listed-1", (context) -> {
+			context.request(new Job("refund"));
+			context.stop();
+		});
+		advance(1);
+		if (startedAgain) {
+			log("listed-1");
+		}
+		advance(45);
+		assertThat(messages()).extracting(MessageInfo::status, MessageInfo::attempts, MessageInfo::error)
+			.containsExactly(tuple(MessageStatus.FAILED, 3, "java.io.IOException: down"));
+		this.steps.on("refund", Run::key);
+		this.hub.repeatMessage(messages().get(0).id()).join();
+		assertThat(messages()).isEmpty();
+		assertThat(this.steps.runs("refund")).hasSize(4)
+			.extracting(Run::key)
+			.containsOnly(this.steps.runs("refund").get(0).key());
+		assertThat(isStored("listed-1")).isEqualTo(startedAgain);
+	}
+
 	@Test
 	void failingReplyHandlerIsRetried() {
 		this.steps.once("reply a", throwing(new IOException()));

@@ -99,6 +99,17 @@ class TaskTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void frequentMovesDoNotStarveASlowRate() {
+		List<HubNode> nodes = List.of(this.hub.localNode(), this.tester.startNode("second").operations().localNode());
+		IntStream.range(0, 3).forEach((i) -> this.hub.submit(new Jobs.Rare()));
+		for (int i = 0; i < 5; i++) {
+			advance(20);
+			this.hub.move("processhub.task:Jobs.Rare:", nodes.get(i % 2)).join();
+		}
+		assertThat(this.steps.runs("rare")).hasSize(2);
+	}
+
+	@Test
 	void idleQueueLeavesTheHub() {
 		this.hub.submit(new Job("a", "acme")).join();
 		advance(1);

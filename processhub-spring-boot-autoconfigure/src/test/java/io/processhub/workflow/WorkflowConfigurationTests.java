@@ -7,6 +7,8 @@ package io.processhub.workflow;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -68,7 +70,8 @@ class WorkflowConfigurationTests {
 	static Stream<Arguments> mistakes() {
 		return Stream.of(Arguments.of(TwoTasks.class, "give each task its own class"),
 				Arguments.of(WrongParameters.class, "optionally followed by a TaskContext"),
-				Arguments.of(Asynchronous.class, "remove @Async"), Arguments.of(NoConcurrency.class, "concurrency '0'"),
+				Arguments.of(Asynchronous.class, "remove @Async"), Arguments.of(PlainFuture.class, "plain Future"),
+				Arguments.of(NoConcurrency.class, "concurrency '0'"),
 				Arguments.of(RateWithoutUnit.class, "such as 100/s"),
 				Arguments.of(UnknownVariable.class, "available as #job"),
 				Arguments.of(WrongDelay.class, "@Redelivery of method 'run'"),
@@ -96,7 +99,7 @@ class WorkflowConfigurationTests {
 		ApplicationContextRunner released = this.runner.withBean(ProcessStore.class,
 				() -> only(ProcessStore.class, new InMemoryProcessStore()));
 		assertRefused(released.withUserConfiguration(Requester.class), "makes requests");
-		assertRefused(released.withUserConfiguration(Clerk.Listed.class), "'expireAfter'");
+		assertRefused(released.withUserConfiguration(Expiring.class), "'expireAfter'");
 		released.withUserConfiguration(Clerk.Plain.class).run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			hub.send("plain-1", new Work("a"), SendOptions.durable()).join();
@@ -147,6 +150,23 @@ class WorkflowConfigurationTests {
 		@OnReply
 		void on(Job job) {
 		}
+
+	}
+
+	static class PlainFuture {
+
+		@HubTask
+		Future<?> run(Job job) {
+			return new CompletableFuture<>();
+		}
+
+	}
+
+	@HubProcess(durable = Durability.STORE, onDemand = "*", idle = "1m", expireAfter = "1d")
+	static class Expiring {
+
+		@ProcessState
+		int count;
 
 	}
 

@@ -261,6 +261,9 @@ class WorkflowDatabaseTests {
 					full.countDown();
 					new CountDownLatch((started.incrementAndGet() <= 3) ? 1 : 0).await();
 				}
+				catch (InterruptedException ex) {
+					Thread.currentThread().interrupt();
+				}
 				finally {
 					running.decrementAndGet();
 				}

@@ -45,16 +45,19 @@ public final class AbsentRecipients {
 
 	private final MessageTable table;
 
+	private final WorkflowMessages messages;
+
 	private final StoreRequests store;
 
 	private final PassivatedProcesses passivated;
 
 	private final ProcessCommands commands;
 
-	public AbsentRecipients(HubContext context, MessageTable table, StoreRequests store, PassivatedProcesses passivated,
-			ProcessCommands commands) {
+	public AbsentRecipients(HubContext context, WorkflowMessages messages, StoreRequests store,
+			PassivatedProcesses passivated, ProcessCommands commands) {
 		this.context = context;
-		this.table = table;
+		this.messages = messages;
+		this.table = messages.table();
 		this.store = store;
 		this.passivated = passivated;
 		this.commands = commands;
@@ -115,14 +118,18 @@ public final class AbsentRecipients {
 		String hub = this.context.hubId();
 		Map<String, Head> heads = new HashMap<>();
 		this.table.workflows().read(hub, ids, 1).forEach((id, queue) -> queue.items().forEach((first) -> {
-			if (this.table.serializer().tryParse(first.body()).filter(MessageDocument::outcome).isEmpty()) {
+			MessageDocument outcome = this.table.serializer()
+				.tryParse(first.body())
+				.filter(MessageDocument::outcome)
+				.orElse(null);
+			if (outcome == null) {
 				heads.put(id, Head.MESSAGE);
 			}
 			else if (processes.contains(hub, id)) {
 				heads.put(id, Head.OUTCOME);
 			}
 			else {
-				this.table.workflows().drop(hub, first.id());
+				this.messages.discard(hub, first.id(), outcome);
 				heads.put(id, Head.DELETED);
 			}
 		}));

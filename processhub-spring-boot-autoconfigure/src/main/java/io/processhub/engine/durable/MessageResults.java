@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
-import org.springframework.core.log.LogMessage;
-
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.store.RequestKind;
 import io.processhub.engine.support.CoalescingTask;
@@ -28,7 +26,6 @@ import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubMonitor;
 import io.processhub.store.CompletedMessage;
-import io.processhub.store.EntryRefusedException;
 import io.processhub.store.MessageStore;
 import io.processhub.supervisor.DurableDelivery.Result;
 
@@ -39,8 +36,6 @@ import io.processhub.supervisor.DurableDelivery.Result;
 public final class MessageResults {
 
 	private static final Log logger = LogFactory.getLog(MessageResults.class);
-
-	private static final int MAX_ERROR_LENGTH = 4000;
 
 	private final Queue<Removal> handled = new ConcurrentLinkedQueue<>();
 
@@ -85,6 +80,10 @@ public final class MessageResults {
 	private CompletionStage<Boolean> finish(Removal removal, Result result) {
 		if (result == Result.UNHANDLED) {
 			return CompletableFuture.completedStage(false);
+		}
+		if (result == Result.UNCLAIMED) {
+			return this.table.changeWithRetries(
+					(store, hub) -> this.messages.discard(hub, removal.message().id(), removal.message().document()));
 		}
 		this.monitor.durableMessageHandled();
 		if (result == Result.COMMITTED) {
@@ -151,32 +150,24 @@ public final class MessageResults {
 		int attempts = message.attempt();
 		Duration delay = message.delayAfter(error);
 		CompletedMessage reported = (delay == null) ? message.toFailed(error) : null;
+		Instant retryAt = (delay != null) ? this.table.now().plus(delay) : null;
+		String text = ErrorText.withRoot(error);
+		this.monitor.durableMessageFailed(delay == null && reported == null);
+		// A refusal that the requester handles, such as a declined card, needs no
+		// attention
+		if (reported == null || !message.isTerminal(error)) {
+			String next = (delay != null) ? "retrying in " + delay.toMillis() + " ms"
+					: (reported != null) ? "the failure is reported to its requester" : "it is kept as failed";
+			this.warnings.warn(
+					() -> "Process '%s' of hub '%s' could not handle the durable message %d at attempt %d; %s: %s"
+						.formatted(message.processId(), this.context.hubId(), message.id(), attempts, next, text),
+					(attempts == 1 || delay == null) ? error : null);
+		}
 		if (reported != null) {
-			this.monitor.durableMessageFailed(false);
-			logger.debug(LogMessage.format("Request %d to '%s' has failed, which is reported to its requester",
-					message.id(), message.processId()), error);
 			return this.table.changeWithRetries((store, hub) -> this.messages.replace(hub, List.of(reported)));
 		}
-		Instant retryAt = (delay != null) ? this.table.now().plus(delay) : null;
-		this.monitor.durableMessageFailed(delay == null);
-		this.warnings
-			.warn(() -> "Process '%s' of hub '%s' could not handle the durable message %d at attempt %d; %s: %s"
-				.formatted(message.processId(), this.context.hubId(), message.id(), attempts,
-						(delay != null) ? "retrying in " + delay.toMillis() + " ms" : "it is kept as failed",
-						ErrorText.withRoot(error)),
-					(attempts == 1 || delay == null) ? error : null);
-		String text = ErrorText.withRoot(error).replace('\0', ' ');
-		return this.table.changeWithRetries((store, hub) -> {
-			try {
-				store.fail(hub, message.id(), attempts, text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH)),
-						retryAt);
-			}
-			catch (EntryRefusedException ex) {
-				// The error text may contain characters that the database cannot store,
-				// so fall back to the class name
-				store.fail(hub, message.id(), attempts, error.getClass().getName(), retryAt);
-			}
-		});
+		return this.table.changeWithRetries((store, hub) -> MessageTable.writeError(text, error.getClass().getName(),
+				(stored) -> store.fail(hub, message.id(), attempts, stored, retryAt)));
 	}
 
 	/**

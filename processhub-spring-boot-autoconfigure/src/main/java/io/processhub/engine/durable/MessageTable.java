@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.springframework.util.Assert;
 import io.processhub.engine.store.RequestKind;
 import io.processhub.engine.store.StoreRequests;
 import io.processhub.engine.support.HubContext;
+import io.processhub.store.EntryRefusedException;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageTransaction;
@@ -33,6 +35,8 @@ import io.processhub.value.PeerVersions;
 public final class MessageTable {
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
+
+	private static final int MAX_ERROR_LENGTH = 4000;
 
 	private final DurableMessageSerializer serializer;
 
@@ -115,6 +119,19 @@ public final class MessageTable {
 	CompletionStage<Boolean> changeWithRetries(BiConsumer<MessageStore, String> change) {
 		return change(change).exceptionallyCompose((failure) -> this.closed ? CompletableFuture.failedStage(failure)
 				: this.context.retry(BACKOFF, () -> changeWithRetries(change)));
+	}
+
+	/**
+	 * Write the description of an error. If the database cannot store its characters, the
+	 * class name is written instead.
+	 */
+	static void writeError(String text, String className, Consumer<String> write) {
+		try {
+			write.accept(text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH)).replace('\0', ' '));
+		}
+		catch (EntryRefusedException ex) {
+			write.accept(className);
+		}
 	}
 
 	boolean isClosed() {

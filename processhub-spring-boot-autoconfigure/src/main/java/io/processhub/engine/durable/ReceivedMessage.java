@@ -73,7 +73,7 @@ final class ReceivedMessage implements DurableMessage {
 		return this.messages.table().serializer();
 	}
 
-	private MessageDocument document() {
+	MessageDocument document() {
 		MessageDocument parsed = this.document;
 		if (parsed == null) {
 			parsed = serializer().parse(this.stored.body());
@@ -129,6 +129,8 @@ final class ReceivedMessage implements DurableMessage {
 		if (result != null && parameter != null) {
 			value = replied ? serializer().readReply(result, parameter, methods.classLoader()) : result.toFailure();
 		}
+		Assert.state(value != null || parameter == null || !parameter.toClass().isPrimitive(),
+				() -> "The reply is null, but the @OnReply method takes a " + parameter);
 		return new RequestOutcome(entry.handler(), header.displayName(),
 				Objects.requireNonNull(serializer().value(document(), 0, type)), value);
 	}
@@ -209,6 +211,10 @@ final class ReceivedMessage implements DurableMessage {
 		RedeliveryPolicy policy = (error instanceof UnrecordedResultException) ? RedeliveryPolicy.DEFAULT
 				: this.method.redelivery();
 		return policy.delayAfter(attempt(), error, this.messages.table().policy());
+	}
+
+	boolean isTerminal(Throwable error) {
+		return this.method.redelivery().isTerminal(error);
 	}
 
 	/**

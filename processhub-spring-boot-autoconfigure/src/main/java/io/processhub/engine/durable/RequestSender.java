@@ -115,9 +115,10 @@ public final class RequestSender {
 	private String queueOf(Object task) {
 		List<Class<?>> best = MessageTypes.mostSpecific(this.tasks.keySet(), task.getClass());
 		Assert.isTrue(best.size() == 1,
-				() -> "Hub '%s' has %s for a %s. Its tasks take %s".formatted(this.context.hubId(),
-						best.isEmpty() ? "no @HubTask method" : "several equally specific @HubTask methods",
-						task.getClass().getName(), this.tasks.keySet().stream().map(Class::getName).toList()));
+				() -> "Hub '%s' has %s for a %s. Its tasks take %s. If the method is on a @Bean, declare its class as the return type"
+					.formatted(this.context.hubId(),
+							best.isEmpty() ? "no @HubTask method" : "several equally specific @HubTask methods",
+							task.getClass().getName(), this.tasks.keySet().stream().map(Class::getName).toList()));
 		return Objects.requireNonNull(this.tasks.get(best.get(0))).queueId(task);
 	}
 

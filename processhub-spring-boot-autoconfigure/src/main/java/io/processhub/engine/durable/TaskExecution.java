@@ -37,9 +37,9 @@ import io.processhub.supervisor.handler.HandlerScope;
 import io.processhub.supervisor.handler.MessageNames;
 
 /**
- * One attempt of a task. If the method has a transaction on the database of the store,
- * that transaction also removes the task and adds its reply. The transaction is rolled
- * back if another attempt has already removed the task.
+ * Runs a single attempt of a task. If the method has a transaction on the database of the
+ * store, that transaction also removes the task and adds its reply. The transaction is
+ * rolled back if another attempt has already removed the task.
  */
 final class TaskExecution implements TransactionListener {
 
@@ -212,6 +212,8 @@ final class TaskExecution implements TransactionListener {
 
 	private void prepareReply(@Nullable Object value) {
 		Assert.state(!this.commitLost, CommitFaults.REASON);
+		// The method may have caught the interrupt and returned before its work was done
+		Assert.state(!this.interrupted, "The task was interrupted");
 		if (this.message.isRequest()) {
 			this.message.reply(value);
 		}

@@ -80,7 +80,7 @@ final class TaskQueue {
 		TaskPacer pacer = this.buffer.hasWork() ? acquire() : null;
 		if (pacer != null) {
 			while (this.buffer.size() > 0 && mayStart(pacer)) {
-				pacer.recordStart(now());
+				pacer.recordStart(this.environment.context().scheduler());
 				start(this.buffer.take());
 			}
 			read(pacer);
@@ -128,7 +128,7 @@ final class TaskQueue {
 				|| this.buffer.unfinished() - this.running.size() >= MAX_UNRECORDED) {
 			return false;
 		}
-		long delay = pacer.delay(now());
+		long delay = pacer.delay(this.environment.context().scheduler());
 		if (delay > 0) {
 			advanceAfter(Duration.ofNanos(delay));
 			return false;

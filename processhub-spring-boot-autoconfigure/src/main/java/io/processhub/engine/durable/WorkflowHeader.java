@@ -48,6 +48,15 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 		return outcome() && this.kind != Kind.TIMEOUT && this.kind != Kind.MISSING;
 	}
 
+	/**
+	 * Return the exception of the last attempt, or {@code null} if this message does not
+	 * report one.
+	 */
+	@Nullable Result exception() {
+		return (this.kind == Kind.FAILURE && this.result != null && !this.result.types().isEmpty()) ? this.result
+				: null;
+	}
+
 	String destination() {
 		return outcome() ? Objects.requireNonNull(this.requester) : this.recipient;
 	}

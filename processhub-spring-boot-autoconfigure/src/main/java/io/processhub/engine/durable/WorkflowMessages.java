@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.SendOptions;
@@ -18,6 +20,7 @@ import io.processhub.engine.store.RequestKind;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
@@ -37,6 +40,10 @@ public final class WorkflowMessages {
 
 	private static final int BATCH = 256;
 
+	private static final Log logger = LogFactory.getLog(WorkflowMessages.class);
+
+	private final RateLimitedLog warnings;
+
 	private final CoalescingTask forwarding;
 
 	private final MessageTable table;
@@ -48,6 +55,7 @@ public final class WorkflowMessages {
 	public WorkflowMessages(HubContext context, MessageTable table, Nodes nodes, Consumer<String> notifier) {
 		this.table = table;
 		this.nodes = nodes;
+		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.notifier = notifier;
 		this.forwarding = new CoalescingTask(context.background(), "Forwarding requests", this::forwardNext);
 	}
@@ -104,6 +112,26 @@ public final class WorkflowMessages {
 			case REQUEST, REPLY, FAILURE, MISSING -> create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
 			case TASK, TIMEOUT, CLOSE -> null;
 		};
+	}
+
+	/**
+	 * Remove an outcome whose requester has been stopped. A failed request becomes a dead
+	 * letter, as it does without an {@code @OnFailure} method. Blocks.
+	 */
+	void discard(String hub, long id, MessageDocument outcome) {
+		WorkflowHeader header = outcome.header();
+		WorkflowHeader.Result failure = header.exception();
+		if (failure == null) {
+			this.table.workflows().drop(hub, id);
+			return;
+		}
+		NewMessage request = create(outcome.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(),
+				header.type(), header.recipient(), header.requester(), WorkflowHeader.Expected.NOTHING, null)));
+		MessageTable.writeError(failure.toFailure().toString(), failure.types().get(0),
+				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, failure.attempts(), error));
+		this.warnings.warn(
+				() -> "The request %s to '%s' of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped: %s"
+					.formatted(request.name(), header.recipient(), hub, id, header.requester(), failure.toFailure()));
 	}
 
 	void forwardHeld() {

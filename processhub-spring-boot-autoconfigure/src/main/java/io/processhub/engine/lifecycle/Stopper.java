@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -117,17 +118,17 @@ public final class Stopper {
 		}
 		return TimeLimit.withDirectoryDeadline(this.context, this.sleeping.remove(missing), deadline)
 			.thenCompose((removed) -> {
-				List<String> left = missing.stream().filter((id) -> !removed.contains(id)).toList();
+				List<String> left = missing.stream()
+					.filter((id) -> !removed.stopped().contains(id)
+							&& removed.errors().stream().noneMatch((error) -> error.id().equals(id)))
+					.toList();
 				// Try the directory again for the processes that were not found in the
 				// store, because they may have been activated in the meantime
 				CompletionStage<StopResult> activated = left.isEmpty()
 						? CompletableFuture.completedStage(new StopResult(result.hub(), Set.of(), List.of()))
 						: stopActive(left, deadline);
-				return activated.thenApply((again) -> {
-					Set<String> stopped = new LinkedHashSet<>(removed);
-					stopped.addAll(again.stopped());
-					return replaceErrors(result, missing, new StopResult(result.hub(), stopped, again.errors()));
-				});
+				return activated
+					.thenApply((again) -> replaceErrors(replaceErrors(result, missing, removed), left, again));
 			});
 	}
 
@@ -220,10 +221,16 @@ public final class Stopper {
 			Predicate<ProcessRecord> applies, long deadline) {
 		return TimeLimit.withDirectoryDeadline(this.context, remove(ids, removal, applies), deadline)
 			.thenCompose((removed) -> {
-				CompletionStage<Void> unstored = TimeLimit.withDirectoryDeadline(this.context,
+				CompletionStage<List<ProcessError>> unstored = TimeLimit.withDirectoryDeadline(this.context,
 						this.stored.removeEnded(removed.records()), deadline);
-				return stopInstances(removed, deadline).thenCombine(unstored, (result, done) -> result);
+				return stopInstances(removed, deadline).thenCombine(unstored, Stopper::withErrors);
 			});
+	}
+
+	private static StopResult withErrors(StopResult result, List<ProcessError> errors) {
+		Set<String> stopped = new LinkedHashSet<>(result.stopped());
+		errors.forEach((error) -> stopped.remove(error.id()));
+		return new StopResult(result.hub(), stopped, Stream.concat(result.errors().stream(), errors.stream()).toList());
 	}
 
 	/**

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.StopResult;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
@@ -182,7 +183,7 @@ public final class PassivatedProcesses {
 	 * Remove those of the given processes that are passivated.
 	 * @return completes with the ids of the removed processes
 	 */
-	public CompletionStage<Set<String>> remove(Collection<String> ids) {
+	public CompletionStage<StopResult> remove(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
 		if (this.store.projected().isUsed()) {
 			return this.store.projected().removeIf(wanted, (process, passivated) -> passivated);
@@ -190,7 +191,7 @@ public final class PassivatedProcesses {
 		return this.store
 			.retryForCaller(RequestKind.CONDITIONAL_WRITE, wanted,
 					(store, some) -> store.removeAsleep(this.context.hubId(), some), List.of())
-			.thenApply(Set::copyOf);
+			.thenApply((removed) -> new StopResult(this.context.hubId(), Set.copyOf(removed), List.of()));
 	}
 
 	/**

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -104,7 +103,7 @@ public final class ProcessExpiry {
 				.removeIf(epochs.keySet(),
 						(process, passivated) -> passivated
 								&& Objects.equals(epochs.get(process.id()), process.epoch()))
-				.exceptionally((logged) -> Set.of())
+
 				.thenCompose((removed) -> (page.size() == PAGE && isResponsible(rule))
 						? scan(rule, cutoff, page.get(PAGE - 1).process().id())
 						: CompletableFuture.completedStage(null)));

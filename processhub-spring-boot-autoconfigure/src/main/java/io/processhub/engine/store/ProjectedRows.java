@@ -23,7 +23,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.ProcessUnavailableException;
+import io.processhub.ProcessError;
+import io.processhub.StopResult;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
@@ -94,7 +95,7 @@ public final class ProjectedRows {
 	/**
 	 * Remove the rows that {@link ProcessStore#remove} would turn into tombstones.
 	 */
-	CompletionStage<Set<String>> remove(List<RemoveRequest> requests) {
+	CompletionStage<StopResult> remove(List<RemoveRequest> requests) {
 		Map<String, List<RemoveRequest>> byId = requests.stream()
 			.filter((request) -> request.epoch() == 0)
 			.collect(Collectors.groupingBy(RemoveRequest::id));
@@ -107,30 +108,32 @@ public final class ProjectedRows {
 	/**
 	 * Try once to remove the processes that meet a condition. A process whose projection
 	 * fails is kept, and does not affect the others.
-	 * @return the ids of the removed processes; fails if any removal has failed
+	 * @return the removed processes, and an error for each failed projection; fails if
+	 * the store is unavailable
 	 */
-	CompletionStage<Set<String>> removeIf(Collection<String> ids, BiPredicate<StoredProcess, Boolean> condition) {
+	CompletionStage<StopResult> removeIf(Collection<String> ids, BiPredicate<StoredProcess, Boolean> condition) {
 		List<String> sorted = ids.stream().sorted().toList();
-		return sorted.isEmpty() ? CompletableFuture.completedStage(Set.of()) : CompletableFuture.supplyAsync(() -> {
+		if (sorted.isEmpty()) {
+			return CompletableFuture.completedStage(new StopResult(this.context.hubId(), Set.of(), List.of()));
+		}
+		return CompletableFuture.supplyAsync(() -> {
 			Set<String> removed = new HashSet<>();
-			List<RuntimeException> failures = new ArrayList<>();
+			List<ProcessError> failures = new ArrayList<>();
 			for (int from = 0; from < sorted.size(); from += BATCH) {
 				removeBatch(sorted.subList(from, Math.min(from + BATCH, sorted.size())), condition, removed, failures);
 			}
-			if (!failures.isEmpty()) {
-				throw failures.get(0);
-			}
-			return removed;
-		}, this.executor).whenCompleteAsync((removed, failure) -> {
-			if (failure != null) {
+			return new StopResult(this.context.hubId(), removed, failures);
+		}, this.executor).whenCompleteAsync((result, failure) -> {
+			if (failure != null || !result.errors().isEmpty()) {
 				this.warnings.warn(() -> "Hub '%s' could not remove stored processes: %s"
-					.formatted(this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
+					.formatted(this.context.hubId(), (failure != null) ? ErrorText.withRoot(FailureCode.unwrap(failure))
+							: result.errors().get(0).message()));
 			}
 		}, this.context.background());
 	}
 
 	private void removeBatch(List<String> ids, BiPredicate<StoredProcess, Boolean> condition, Set<String> removed,
-			List<RuntimeException> failures) {
+			List<ProcessError> failures) {
 		List<StoredProcess> found = new ArrayList<>();
 		Consumer<Runnable> transactions = (this.any != null) ? this.any.transactions() : Runnable::run;
 		try {
@@ -149,9 +152,9 @@ public final class ProjectedRows {
 			}
 			else {
 				String id = found.get(0).id();
-				failures.add(new ProcessUnavailableException(this.context.hubId(), id,
-						"The projection of process '%s' could not be removed: %s".formatted(id, ErrorText.withRoot(ex)),
-						ex));
+				failures.add(new ProcessError(id, null, ProcessError.Reason.UNAVAILABLE,
+						"The projection of process '%s' could not be removed: %s".formatted(id,
+								ErrorText.withRoot(ex))));
 			}
 		}
 	}

@@ -8,15 +8,18 @@ package io.processhub.engine.store;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.ProcessError;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
@@ -119,14 +122,24 @@ public final class StoreRequests {
 
 	/**
 	 * Remove processes from the store, retrying without a time limit.
-	 * @return completes when all processes have been removed, except for those that the
-	 * store refuses
+	 * @return the errors of projections, which are retried in the background; completes
+	 * when the other processes have been removed, except for those that the store refuses
 	 */
-	CompletionStage<Void> remove(List<RemoveRequest> processes) {
-		// The second step remains necessary, for the tombstones of incarnations that have
-		// no row
-		return this.projected.isUsed() ? retry(() -> this.projected.remove(processes), Long.MAX_VALUE)
-			.thenCompose((removed) -> removeRows(processes)) : removeRows(processes);
+	CompletionStage<List<ProcessError>> remove(List<RemoveRequest> processes) {
+		if (!this.projected.isUsed()) {
+			return removeRows(processes).thenApply((done) -> List.of());
+		}
+		return retry(() -> this.projected.remove(processes), Long.MAX_VALUE).thenCompose((result) -> {
+			Set<String> failed = result.errors().stream().map(ProcessError::id).collect(Collectors.toSet());
+			if (!failed.isEmpty()) {
+				this.context.pollLater(REFUSED_BACKOFF.maxDelay(),
+						() -> remove(processes.stream().filter((each) -> failed.contains(each.id())).toList()));
+			}
+			// This step remains necessary, for the tombstones of incarnations that have
+			// no row
+			return removeRows(processes.stream().filter((each) -> !failed.contains(each.id())).toList())
+				.thenApply((done) -> result.errors());
+		});
 	}
 
 	private CompletionStage<Void> removeRows(List<RemoveRequest> processes) {

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.ProcessError;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
@@ -311,7 +312,7 @@ public final class StoredProcesses {
 	 * @param processes the records of the processes, with the revisions of their removal
 	 * @return completes when the rows have been removed
 	 */
-	public CompletionStage<Void> removeEnded(Collection<ProcessRecord> processes) {
+	public CompletionStage<List<ProcessError>> removeEnded(Collection<ProcessRecord> processes) {
 		return remove(processes,
 				(record) -> new RemoveRequest(record.process(), record.incarnation(), 0, record.revision()));
 	}
@@ -350,13 +351,13 @@ public final class StoredProcesses {
 	 */
 	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes) {
 		CompletionStage<?> asleep = this.passivated.passivateAgain(processes);
-		CompletionStage<Void> removed = remove(
+		CompletionStage<?> removed = remove(
 				processes.stream().filter((record) -> this.created.remove(record.id(), record.epoch())).toList(),
 				(record) -> new RemoveRequest(record.process(), record.incarnation(), record.epoch(), 0));
 		return removed.thenCombine(asleep, (done, again) -> null);
 	}
 
-	private CompletionStage<Void> remove(Collection<ProcessRecord> processes,
+	private CompletionStage<List<ProcessError>> remove(Collection<ProcessRecord> processes,
 			Function<ProcessRecord, RemoveRequest> request) {
 		List<RemoveRequest> requests = processes.stream()
 			.filter((record) -> isStored(record.spec().type()))

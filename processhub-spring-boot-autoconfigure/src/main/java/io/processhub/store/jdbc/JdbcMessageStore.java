@@ -203,6 +203,14 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
+	public void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error) {
+		this.access.change(() -> this.jdbc.update("UPDATE " + this.table
+				+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ? WHERE ID = ?"
+				+ AND_PHASE + "= " + MessageRows.WAITING, MessageRows.FAILED, message.processId(), message.name(),
+				message.body(), attempts, error, id));
+	}
+
+	@Override
 	public Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit) {
 		return this.access.read(() -> this.queues.read(hub, List.of(processId), after, limit))
 			.getOrDefault(processId, new Slice<>(List.of(), false));

@@ -113,7 +113,7 @@ public record OutcomeHandlers(Map<Class<?>, Entry> byRequest, @Nullable ClassLoa
 	}
 
 	/**
-	 * One of the methods.
+	 * A handler for the outcomes of one type of request.
 	 *
 	 * @param handler invokes the method with a {@link RequestOutcome}
 	 * @param resultType the type of the parameter for the reply or the failure, or

@@ -82,7 +82,7 @@ class DatabaseServerTests {
 					"SELECT SUM(PG_STAT_GET_XACT_TUPLES_RETURNED(OID)) FROM PG_CLASS WHERE RELNAME LIKE 'processhub_message%'",
 					Long.class);
 			Runnable work = () -> {
-				queues.read("burst", List.of("a"), 10);
+				queues.read("burst", List.of("a"), 0, 10);
 				queues.recipients("burst", "", 10);
 				rows.remove(jdbc, List.of(new HandledMessage(0, null)));
 			};
@@ -252,7 +252,7 @@ class DatabaseServerTests {
 				long before = rowsRead.getAsLong();
 				// Until the statement has a plan for any process
 				for (int i = 0; i < 15; i++) {
-					assertThat(queues.read("backlog", List.of((i < 14) ? "busy" : "idle"), 10))
+					assertThat(queues.read("backlog", List.of((i < 14) ? "busy" : "idle"), 0, 10))
 						.hasSize((i < 14) ? 1 : 0);
 				}
 				assertThat(queues.recipients("backlog", "", 10).items()).containsExactly("busy");
