@@ -49,9 +49,9 @@ final class DashboardRoutes {
 	 */
 	static final List<String> PARTS = List.of("actions.js", "cells.js", "charts.js", "columns.js", "dashboard.css",
 			"dashboard.js", "details.js", "elements.js", "icon.svg", "listing.js", "overview.css", "overview.js",
-			"search.js", "store.js", "words.js", "hubs", "events", "process", "search", "places", "names", "move",
-			"drain", "undrain", "list-messages", "list-stored", "stored-state", "repeat-message", "drop-message",
-			"load-report", "retry-messages");
+			"requests.js", "search.js", "store.js", "words.js", "hubs", "events", "process", "search", "places",
+			"names", "move", "drain", "undrain", "list-messages", "list-stored", "stored-state", "repeat-message",
+			"drop-message", "load-report", "retry-messages", "open-requests");
 
 	static final DashboardResponse TOO_MANY_VIEWERS = DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE,
 			"Too many pages are connected, or this node is shutting down.");
@@ -150,6 +150,7 @@ final class DashboardRoutes {
 		return switch (request.path()) {
 			case "/events" -> new DashboardResponse(HttpURLConnection.HTTP_OK, "text/event-stream", "");
 			case "/load-report" -> this.store.report(this.hubs, request.hub());
+			case "/open-requests" -> this.store.requests(this.hubs, request);
 			case "/process" -> json(hub.lookup(request.parameter("id"))
 				.map((process) -> DashboardJson.write(ProcessDetails.of(hub, process))));
 			case "/search" -> DashboardResponse

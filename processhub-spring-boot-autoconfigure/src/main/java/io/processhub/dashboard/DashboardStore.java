@@ -114,6 +114,14 @@ final class DashboardStore {
 			.toCompletableFuture());
 	}
 
+	DashboardResponse requests(ProcessHubs hubs, DashboardRequest request) {
+		return await(() -> HubDiagnostics.of(hubs, request.hub())
+			.requests(request.parameter("id"))
+			.thenApply(ReportJson::ofRequests)
+			.thenApply((json) -> DashboardResponse.json(JsonWriter.standard().writeToString(json)))
+			.toCompletableFuture());
+	}
+
 	DashboardResponse retry(ProcessHubs hubs, DashboardRequest request) {
 		return await(() -> HubDiagnostics.of(hubs, request.hub())
 			.retry(Backlog.Key.toRetry(request.parameter("status"), request.parameter("message"),

@@ -17,15 +17,16 @@ import io.processhub.MessageInfo;
  * The durable messages of a hub that are due or have failed.
  *
  * @param groups the groups of similar messages, the largest first
+ * @param tasks the backlog of each task, sorted by name
  * @param complete whether all messages have been counted
  * @param failure why the store could not be read, or {@code null} if it could
  */
-public record Backlog(List<Group> groups, boolean complete, @Nullable String failure) {
+public record Backlog(List<Group> groups, List<TaskBacklog> tasks, boolean complete, @Nullable String failure) {
 
 	/**
 	 * The placeholder that is used until the store has replied for the first time.
 	 */
-	public static final Backlog UNKNOWN = new Backlog(List.of(), false, null);
+	public static final Backlog UNKNOWN = new Backlog(List.of(), List.of(), false, null);
 
 	public long count(Status status) {
 		return this.groups.stream().filter((group) -> group.key().status() == status).mapToLong(Group::count).sum();

@@ -5,6 +5,7 @@
 
 package io.processhub.diagnostics;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 import io.processhub.ProcessHubException;
@@ -28,6 +29,13 @@ public interface HubDiagnostics {
 	 * @throws IllegalStateException if the hub has no table for durable messages
 	 */
 	CompletionStage<Long> retry(Backlog.Key group);
+
+	/**
+	 * Read the open requests of a process from the store, without activating the process.
+	 * @return completes with the requests, oldest first; empty if the process is not
+	 * stored
+	 */
+	CompletionStage<List<RequestSummary>> requests(String processId);
 
 	/**
 	 * Return the diagnostics of a hub.

@@ -5,6 +5,7 @@
 
 package io.processhub.diagnostics;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +30,16 @@ public record MethodHistory(String type, String method, List<Histogram> interval
 		Histogram sum = new Histogram();
 		this.intervals.subList(Intervals.COUNT - Intervals.LAST_MINUTE, Intervals.COUNT).forEach(sum::add);
 		return sum;
+	}
+
+	/**
+	 * Return whether a message has been handled in the intervals that cover the given
+	 * time up to now.
+	 */
+	boolean hasHandledWithin(Duration time) {
+		long skipped = Math.max(0,
+				Intervals.COUNT - 1 - (time.toSeconds() + Intervals.SECONDS - 1) / Intervals.SECONDS);
+		return this.intervals.stream().skip(skipped).anyMatch((interval) -> interval.handled() > 0);
 	}
 
 	MethodHistory plus(MethodHistory other) {

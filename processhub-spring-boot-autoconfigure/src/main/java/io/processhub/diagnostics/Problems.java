@@ -13,9 +13,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.MessageStatus;
 import io.processhub.diagnostics.Histogram.Failure;
 
 /**
@@ -50,10 +52,21 @@ final class Problems {
 	 * Return the problems, critical ones first. All findings about the same
 	 * {@link Subject} are combined into one problem.
 	 */
-	static List<Problem> of(HubReport report, List<HubReport.Method> methods) {
+	static List<Problem> of(HubReport report, List<HubReport.Method> methods, List<TaskReport> tasks) {
 		Problems problems = new Problems();
 		problems.checkHub(report);
-		methods.forEach((method) -> problems.checkMethod(method.history()));
+		// An exception of a task that is neither retried nor left as a dead letter is
+		// an outcome that the requester handles, such as a declined card
+		Set<String> settled = tasks.stream()
+			.map(TaskReport::backlog)
+			.filter((task) -> task.retrying() + task.dead() == 0)
+			.map(TaskBacklog::type)
+			.collect(Collectors.toSet());
+		methods.stream()
+			.map(HubReport.Method::history)
+			.filter((history) -> !settled.contains(history.type()))
+			.forEach(problems::checkMethod);
+		tasks.forEach(problems::checkTask);
 		report.forEachReport(problems::checkProcesses);
 		problems.observed.forEach(problems::describe);
 		report.forEachReport(problems::checkNode);
@@ -102,6 +115,26 @@ final class Problems {
 		if (errors >= Math.max(MIN_ERRORS, many)) {
 			add(subject, 2 * errors >= minute.handled(), "%,d of %,d handlers threw an exception in the last minute.",
 					errors, minute.handled());
+		}
+	}
+
+	private void checkTask(TaskReport report) {
+		TaskBacklog task = report.backlog();
+		TaskBacklog.Progress progress = task.progress();
+		if (progress == null || !report.stalled()) {
+			return;
+		}
+		Subject subject = new Subject(task.type(), task.name(), null);
+		long seconds = progress.threshold().toSeconds();
+		if (report.halted()) {
+			add(subject, false, "%,d%s tasks are due, but no attempt has ended for at least %,d s.", task.waiting(),
+					task.capped().contains(MessageStatus.WAITING) ? "+" : "", seconds);
+		}
+		else {
+			List<String> queues = progress.stalledQueues();
+			add(subject, false, "The queue '%s' %s not advanced for at least %,d s.", queues.get(0),
+					(queues.size() == 1) ? "has" : "and " + count(queues.size() - 1, "other", "others") + " have",
+					seconds);
 		}
 	}
 

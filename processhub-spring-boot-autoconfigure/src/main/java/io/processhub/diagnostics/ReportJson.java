@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,17 +34,42 @@ public final class ReportJson {
 
 	public static Map<String, Object> of(HubReport report) {
 		List<HubReport.Method> methods = report.methods();
+		List<TaskReport> tasks = TaskReport.allOf(report, methods);
 		List<Map<String, Object>> handlers = new ArrayList<>();
 		List<Map<String, Object>> mailboxes = new ArrayList<>();
 		report.forEachReport((node, each) -> {
 			each.processes().handlers().forEach((handler) -> handlers.add(handler(node, handler)));
 			each.processes().mailboxes().forEach((mailbox) -> mailboxes.add(mailbox(node, mailbox)));
 		});
-		return object("problems", Problems.of(report, methods).stream().map(ReportJson::problem).toList(),
+		return object("problems", Problems.of(report, methods, tasks).stream().map(ReportJson::problem).toList(),
 				"intervalSeconds", Intervals.SECONDS, "methods", methods.stream().map(ReportJson::method).toList(),
 				"handlers", largest(handlers, "millis"), "mailboxes", largest(mailboxes, "depth"), "nodes",
 				report.nodes().stream().map(ReportJson::node).toList(), "messages",
-				(report.backlog() != null) ? backlog(report.backlog()) : null);
+				(report.backlog() != null) ? backlog(report.backlog()) : null, "tasks",
+				tasks.stream().map(ReportJson::task).toList());
+	}
+
+	public static Map<String, Object> ofRequests(List<RequestSummary> requests) {
+		return object("requests", requests.stream().map(ReportJson::request).toList());
+	}
+
+	private static Map<String, Object> request(RequestSummary request) {
+		return object("id", request.id(), "name", request.name(), "recipient", request.recipient(), "sentAt",
+				request.sentAt().toString(), "ageMillis", request.age().toMillis(), "timeoutReported",
+				request.timeoutReported());
+	}
+
+	private static Map<String, Object> task(TaskReport report) {
+		TaskBacklog task = report.backlog();
+		List<String> capped = task.capped().stream().flatMap((status) -> switch (status) {
+			case WAITING, STUCK -> Stream.of("waiting");
+			case DELAYED -> Stream.of("delayed", "retrying");
+			case FAILED -> Stream.of("dead");
+		}).sorted().toList();
+		return object("name", task.name(), "type", task.type(), "waiting", task.waiting(), "delayed", task.delayed(),
+				"retrying", task.retrying(), "dead", task.dead(), "capped", capped, "oldestAgeMillis",
+				(task.oldestAge() != null) ? task.oldestAge().toMillis() : null, "attemptsPerSecond",
+				Math.round(100 * report.rate()) / 100.0, "stalled", report.stalled());
 	}
 
 	private static List<Map<String, Object>> largest(List<Map<String, Object>> objects, String name) {

@@ -19,6 +19,7 @@ import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.HubReport;
 import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.diagnostics.NodeReport;
+import io.processhub.diagnostics.RequestSummary;
 import io.processhub.engine.durable.MessageGroups;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
@@ -115,6 +116,11 @@ final class ReportCollector implements HubDiagnostics {
 			throw this.hub.context.noQuorumException(null);
 		}
 		return this.hub.messages().groups().retry(group);
+	}
+
+	@Override
+	public CompletionStage<List<RequestSummary>> requests(String processId) {
+		return this.hub.catalog.requests(processId);
 	}
 
 }

@@ -95,6 +95,7 @@ public class ProcessHubEndpointWebExtension {
 			case "nodes" -> new WebEndpointResponse<>(new NodesDescriptor(NodeDescriptor.allOf(operations)));
 			case "state-problems" -> new WebEndpointResponse<>(StateProblemsDescriptor.of(operations));
 			case "diagnostics" -> this.store.diagnostics(this.hubs, hub);
+			case "requests" -> this.store.requests(this.hubs, hub, (id != null) ? id : "");
 			case "processes" -> new WebEndpointResponse<>((id != null) ? process(operations, id)
 					: ProcessPage.of(operations, new ProcessFilter(prefix, tag, type, node, state),
 							(page != null) ? page : 0, ProcessPage.sizeOf(size)));
@@ -112,6 +113,9 @@ public class ProcessHubEndpointWebExtension {
 			@Nullable String id) {
 		if (path.length > 1 && path[1].equals("stored")) {
 			return on(path[0], (hub) -> this.store.state(hub, processId(path, id)));
+		}
+		if (path.length > 1 && path[1].equals("requests")) {
+			return on(path[0], (hub) -> this.store.requests(this.hubs, path[0], processId(path, id)));
 		}
 		return onProcess(path, id, (hub, processId) -> new WebEndpointResponse<>(process(hub, processId)));
 	}
@@ -177,7 +181,7 @@ public class ProcessHubEndpointWebExtension {
 		String part = (path.length > 1) ? path[1] : "";
 		return on((path.length > 0) ? path[0] : "", (hub) -> switch (part) {
 			case "processes" -> request.execute(hub, processId(path, id));
-			case "messages", "stored" -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
+			case "messages", "requests", "stored" -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
 					"There is no such operation on '%s'. Use 'repeat-message', 'drop-message' or 'processes/<id>'"
 						.formatted(part));
 			default -> noSuchPart(part);
@@ -198,7 +202,7 @@ public class ProcessHubEndpointWebExtension {
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
 		return EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'diagnostics' and 'state-problems', but no '%s'"
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'requests', 'diagnostics' and 'state-problems', but no '%s'"
 					.formatted(part));
 	}
 

@@ -82,6 +82,7 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			.valueOf(context.getArguments().get(all.containsKey("part") ? "part" : "action"))) {
 			case HubCommands.RETRY_MESSAGES -> RETRY_PARAMETERS;
 			case "diagnostics" -> Set.of();
+			case "requests" -> Set.of("id");
 			case "messages" -> MESSAGE_PARAMETERS;
 			case "stored" -> STORED_PARAMETERS;
 			default -> all.containsKey("part") ? PROCESS_PARAMETERS : ACTION_PARAMETERS;

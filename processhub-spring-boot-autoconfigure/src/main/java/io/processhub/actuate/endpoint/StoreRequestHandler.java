@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.util.Assert;
 import org.springframework.util.MimeTypeUtils;
 
 import io.processhub.MessageInfo;
@@ -90,6 +91,12 @@ final class StoreRequestHandler {
 	WebEndpointResponse<Object> diagnostics(ProcessHubs hubs, String hub) {
 		return await(() -> HubDiagnostics.of(hubs, hub).report().toCompletableFuture(),
 				(report) -> new WebEndpointResponse<>(OperationResponseBody.of(ReportJson.of(report))));
+	}
+
+	WebEndpointResponse<Object> requests(ProcessHubs hubs, String hub, String id) {
+		Assert.hasLength(id, "Name the process whose open requests to list: 'requests/<id>'");
+		return await(() -> HubDiagnostics.of(hubs, hub).requests(id).toCompletableFuture(),
+				(requests) -> new WebEndpointResponse<>(OperationResponseBody.of(ReportJson.ofRequests(requests))));
 	}
 
 	WebEndpointResponse<Object> retry(ProcessHubs hubs, String hub, @Nullable String status, @Nullable String message,

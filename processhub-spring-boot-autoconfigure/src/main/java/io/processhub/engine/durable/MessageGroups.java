@@ -7,14 +7,11 @@ package io.processhub.engine.durable;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,19 +24,14 @@ import io.processhub.logging.ErrorText;
 import io.processhub.store.MessageStore;
 
 /**
- * Groups the unhandled durable messages of a hub by status and error. Counts up to 20,000
- * messages for each status in the table, and retries a group of dead letters or delayed
- * messages on request. Messages are read in pages, so that no SQL statement takes long
- * even on a large table.
+ * Groups the unhandled durable messages of a hub by status and error. Counts them with a
+ * {@link BacklogCounter}, and retries a group of dead letters or delayed messages on
+ * request. Messages are read in pages, so that no SQL statement takes long even on a
+ * large table.
  */
 public final class MessageGroups {
 
 	private static final int PAGE = 1000;
-
-	/**
-	 * The maximum number of pages that are counted for each status.
-	 */
-	private static final int MAX_PAGES = 20;
 
 	/**
 	 * The page size when a group is retried. It is smaller than {@link #PAGE} because
@@ -61,6 +53,8 @@ public final class MessageGroups {
 	private @Nullable CompletableFuture<Backlog> counting;
 
 	private long countedAt;
+
+	private volatile @Nullable BacklogCounter lastCounter;
 
 	public MessageGroups(HubContext context, MessageTable table, MessageNotifier notifier) {
 		this.context = context;
@@ -93,28 +87,21 @@ public final class MessageGroups {
 	}
 
 	private CompletionStage<Backlog> count() {
-		Map<Backlog.Key, Backlog.Group> groups = new HashMap<>();
+		BacklogCounter counter = new BacklogCounter(this.context.types().values(), this.notifier::isStuck);
 		CompletionStage<Boolean> complete = CompletableFuture.completedStage(true);
 		for (MessageStatus status : STORED) {
-			complete = complete.thenCompose((before) -> scan(status, null, PAGE, MAX_PAGES, (store, message) -> {
-				Backlog.Key key = keyOf(message);
-				if (key != null) {
-					groups.merge(key, new Backlog.Group(key, 1, message), Backlog.Group::plus);
-				}
-			}).thenApply((all) -> before && all));
+			complete = complete.thenCompose(
+					(before) -> scan(status, ScanPosition.START, PAGE, (store, message) -> counter.add(message))
+						.thenApply((all) -> before && all));
 		}
-		return complete.handle((all, failure) -> (failure != null)
-				? new Backlog(List.of(), false, ErrorText.message(FailureCode.unwrap(failure)))
-				: new Backlog(groups.values()
-					.stream()
-					.sorted(Comparator.comparingLong((Backlog.Group group) -> -group.count())
-						.thenComparingLong((group) -> group.oldest().id()))
-					.toList(), all, null));
-	}
-
-	private Backlog.@Nullable Key keyOf(MessageInfo message) {
-		return (message.status() == MessageStatus.WAITING && this.notifier.isStuck(message.processId()))
-				? new Backlog.Key(Backlog.Status.STUCK, message.name(), "") : Backlog.Key.of(message);
+		return complete.handle((all, failure) -> {
+			if (failure != null) {
+				return new Backlog(List.of(), List.of(), false, ErrorText.message(FailureCode.unwrap(failure)));
+			}
+			Backlog backlog = counter.finish(all, this.lastCounter, this.context.scheduler());
+			this.lastCounter = counter;
+			return backlog;
+		});
 	}
 
 	/**
@@ -124,11 +111,12 @@ public final class MessageGroups {
 	public CompletionStage<Long> retry(Backlog.Key group) {
 		AtomicLong retried = new AtomicLong();
 		MessageStatus status = (group.status() == Backlog.Status.DEAD) ? MessageStatus.FAILED : MessageStatus.DELAYED;
-		return scan(status, null, RETRY_PAGE, Integer.MAX_VALUE, (store, message) -> {
+		return scan(status, ScanPosition.START, RETRY_PAGE, (store, message) -> {
 			if (group.equals(Backlog.Key.of(message)) && store.repeat(this.context.hubId(), message.id()).isPresent()) {
 				retried.incrementAndGet();
 				this.notifier.notifyRecipients(message.processId());
 			}
+			return ScanPosition.after(message);
 		}).whenComplete((all, failure) -> forget()).thenApply((all) -> retried.get());
 	}
 
@@ -137,27 +125,66 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Apply an action to the messages that have the given status, one page at a time. The
-	 * action runs on the threads that access the store.
-	 * @param after the last message of the previous page
-	 * @return whether all messages have been visited
+	 * Visit the messages that have the given status, one page at a time. The visitor runs
+	 * on the threads that access the store.
+	 * @return {@code false} if the scan was aborted because the table has been closed
 	 */
-	private CompletionStage<Boolean> scan(MessageStatus status, @Nullable MessageInfo after, int size, int pages,
-			BiConsumer<MessageStore, MessageInfo> action) {
-		if (pages == 0 || this.table.isClosed()) {
+	private CompletionStage<Boolean> scan(MessageStatus status, ScanPosition from, int size, Visitor visitor) {
+		if (this.table.isClosed()) {
 			return CompletableFuture.completedStage(false);
 		}
-		return this.table.queryForCaller((store, hub) -> {
-			List<MessageInfo> page = new ArrayList<>(
-					(after != null) ? store.listOf(hub, status, after.processId(), after.id(), size) : List.of());
-			if (page.size() < size) {
-				page.addAll(store.listAfter(hub, status, (after != null) ? after.processId() : "", size - page.size()));
+		return this.table.queryForCaller((store, hub) -> visitPage(store, status, from, size, visitor))
+			.thenComposeAsync((next) -> next.isPresent() ? scan(status, next.get(), size, visitor)
+					: CompletableFuture.completedStage(true), this.context.background());
+	}
+
+	private Optional<ScanPosition> visitPage(MessageStore store, MessageStatus status, ScanPosition from, int size,
+			Visitor visitor) {
+		String hub = this.context.hubId();
+		List<MessageInfo> page = new ArrayList<>((from.messageId() != null)
+				? store.listOf(hub, status, from.processId(), from.messageId(), size) : List.of());
+		if (page.size() < size) {
+			page.addAll(store.listAfter(hub, status, from.processId(), size - page.size()));
+		}
+		for (MessageInfo message : page) {
+			ScanPosition next = visitor.visit(store, message);
+			if (!ScanPosition.after(message).equals(next)) {
+				return Optional.ofNullable(next);
 			}
-			page.forEach((message) -> action.accept(store, message));
-			return page;
-		})
-			.thenComposeAsync((page) -> (page.size() < size) ? CompletableFuture.completedStage(true)
-					: scan(status, page.get(size - 1), size, pages - 1, action), this.context.background());
+		}
+		return (page.size() < size) ? Optional.empty() : Optional.of(ScanPosition.after(page.get(size - 1)));
+	}
+
+	/**
+	 * The position after a message, or after all messages of a process.
+	 *
+	 * @param processId the id of the process
+	 * @param messageId the id of the message, or {@code null} for all messages
+	 */
+	record ScanPosition(String processId, @Nullable Long messageId) {
+
+		static final ScanPosition START = afterProcess("");
+
+		static ScanPosition after(MessageInfo message) {
+			return new ScanPosition(message.processId(), message.id());
+		}
+
+		static ScanPosition afterProcess(String processId) {
+			return new ScanPosition(processId, null);
+		}
+
+	}
+
+	@FunctionalInterface
+	private interface Visitor {
+
+		/**
+		 * Visit a message.
+		 * @return the position at which the scan continues, or {@code null} to end the
+		 * scan
+		 */
+		@Nullable ScanPosition visit(MessageStore store, MessageInfo message);
+
 	}
 
 }

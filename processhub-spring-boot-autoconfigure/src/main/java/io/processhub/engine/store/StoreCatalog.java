@@ -6,8 +6,10 @@
 package io.processhub.engine.store;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.diagnostics.RequestSummary;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
 import io.processhub.state.OpenRequest;
+import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
@@ -99,6 +103,29 @@ public final class StoreCatalog {
 				? this.store.forCaller((store) -> Optional.ofNullable(store.state(this.context.hubId(), id).state())
 					.map((json) -> new String(json, StandardCharsets.UTF_8).strip()))
 				: CompletableFuture.completedStage(Optional.empty());
+	}
+
+	/**
+	 * Return the committed open requests of a process, oldest first.
+	 */
+	public CompletionStage<List<RequestSummary>> requests(String id) {
+		if (!this.store.isUsed() || id.indexOf(0) >= 0) {
+			return CompletableFuture.completedStage(List.of());
+		}
+		return this.store.forCaller((store) -> {
+			Reminders reminders = SnapshotFormat.fromColumns(store.state(this.context.hubId(), id)).reminders();
+			return OpenRequest.all(reminders)
+				.stream()
+				.sorted(Comparator.comparing(OpenRequest::sentAt))
+				.map(this::summarize)
+				.toList();
+		});
+	}
+
+	private RequestSummary summarize(OpenRequest request) {
+		long age = Math.max(0, this.context.scheduler().currentTimeMillis() - request.sentAt().toEpochMilli());
+		return new RequestSummary(request.id(), request.name(), request.recipient(), request.sentAt(),
+				Duration.ofMillis(age), request.failureReported());
 	}
 
 }

@@ -2,6 +2,7 @@
 
 import { moveChoice } from "./actions.js";
 import { ask, byId, element } from "./elements.js";
+import { OpenRequests } from "./requests.js";
 import { ago, count, describe, time } from "./words.js";
 
 const panel = byId("details");
@@ -15,6 +16,7 @@ export class Details {
 	#opener = null;
 	#process = null;
 	#shown = "";
+	#requests = new OpenRequests();
 
 	#onOpen;
 	#onShow;
@@ -41,6 +43,7 @@ export class Details {
 			this.#opener = document.activeElement;
 		}
 		this.#process = id;
+		this.#requests.watch(hub, id);
 		this.#onOpen();
 		await this.refresh(hub);
 		panel.focus();
@@ -72,6 +75,7 @@ export class Details {
 		if (!panel.hidden) {
 			panel.hidden = true;
 			this.#process = null;
+			this.#requests.stop();
 			this.#onOpen();
 			this.#onShow(null);
 			this.#opener?.focus();
@@ -82,7 +86,7 @@ export class Details {
 		const close = element("button", { type: "button", className: "close", "aria-label": "Close", onclick: () => this.close() }, "✕");
 		const title = element("h2", { id: "details-title" }, id);
 		if (!process) {
-			return [close, title, element("p", {}, "There is no such process any more, or this node does not answer.")];
+			return [close, title, element("p", {}, "There is no such process any more, it is passivated, or this node does not answer."), this.#requests.section];
 		}
 		const [first] = process.instances;
 		const [latest] = process.history;
@@ -100,6 +104,7 @@ export class Details {
 				["Saved state", process.saved && this.#saved(process.saved)],
 				...Object.entries(process.metadata).map(([key, value]) => [key, value, "metadata"]),
 			]),
+			this.#requests.section,
 			element("h3", {}, process.instances.length === 1 ? "Instance" : "Instances"),
 			this.#instances(process.instances),
 			targets.length > 0 ? moveChoice(() => hub, id, targets) : null,

@@ -3,10 +3,11 @@
 import { act } from "./actions.js";
 import { bars } from "./charts.js";
 import { byId, element, read } from "./elements.js";
-import { ago, count } from "./words.js";
+import { ago, count, period } from "./words.js";
 
 const REFRESH_MILLIS = 2000;
 const SHOWN_METHODS = 10;
+const TASK_PREFIX = "processhub.task:";
 const LIBRARY_FRAME = /^(java|javax|jakarta|jdk|sun|com\.sun|kotlin|reactor|org\.(springframework|apache|hibernate)|io\.(netty|micrometer|processhub\.(client|engine|supervisor|work)))\./;
 const NODE_STATUS = { up: "up", unresponsive: "does not respond", suspected: "suspected", unknown: "no figures during the upgrade" };
 const digits = new Intl.NumberFormat("en", { maximumSignificantDigits: 2 });
@@ -18,7 +19,8 @@ const keyOf = ({ type, method }) => `${type} ${method}`;
 const quiet = (text) => element("span", { className: "quiet" }, text);
 const heading = (title, note) => element("h2", {}, title, note ? element("small", {}, note) : null);
 const breakable = (name) => name.split(/(?<=\.)/).flatMap((part) => [part, element("wbr", {})]);
-const subject = ({ type, method }) => [element("strong", {}, type), method ? [" ", element("code", {}, breakable(method))] : []].flat();
+const subject = ({ type, method }) => [element("strong", {}, method && type === TASK_PREFIX + method ? "task" : type), method ? [" ", element("code", {}, breakable(method))] : []].flat();
+const figure = (text, chart) => element("span", { className: "figure" }, element("span", {}, text), chart);
 const gauge = (value, max, text) => [element("meter", { max, high: 0.8 * max, low: 0.4 * max, optimum: 0, value }), text];
 
 function table(headings, rows) {
@@ -67,7 +69,7 @@ export class Overview {
 		}
 	}
 
-	#render({ problems, methods, handlers, mailboxes, nodes, messages, intervalSeconds }) {
+	#render({ problems, methods, handlers, mailboxes, nodes, messages, tasks = [], intervalSeconds }) {
 		const severities = new Map(problems.filter(({ method }) => method).map((problem) => [keyOf(problem), problem.severity]));
 		const replied = nodes.filter(({ status }) => status === "up").length;
 		const rate = methods.reduce((sum, { callsPerSecond }) => sum + callsPerSecond, 0);
@@ -76,6 +78,7 @@ export class Overview {
 				problems.length > 0 ? `${problems.length} ${problems.length === 1 ? "problem" : "problems"}` : `No problems on ${scope}, at ${amount(rate)} messages per second`,
 				problems);
 		fill("methods", methods.length > 0 && this.#methods(methods, severities, intervalSeconds));
+		fill("tasks", tasks.length > 0 && taskBacklogs(tasks, methods, intervalSeconds));
 		fill("handlers", handlers.length > 0 && this.#handlers(handlers, severities));
 		fill("mailboxes", mailboxes.length > 0 && this.#mailboxes(mailboxes));
 		fill("load", load(nodes));
@@ -97,7 +100,6 @@ export class Overview {
 	#methods(methods, severities, seconds) {
 		const rank = (method) => ({ critical: 2, warning: 1 })[severities.get(keyOf(method))] ?? 0;
 		const sorted = methods.toSorted((one, other) => rank(other) - rank(one) || other.callsPerSecond - one.callsPerSecond);
-		const figure = (text, chart) => element("span", { className: "figure" }, element("span", {}, text), chart);
 		const row = (method) => {
 			const latency = (name) => figure(method.handled > 0 ? duration(method[name]) : "–", bars(method.history[name], "time", duration));
 			const failures = (name) => figure(method[name] > 0 ? element("b", { className: "error" }, count(method[name])) : quiet("0"),
@@ -161,6 +163,19 @@ export class Overview {
 		return element("button", { type: "button", className: "action", "data-key": `${status} ${message} ${exception}`, onclick }, `Retry ${count(size)}`);
 	}
 
+}
+
+function taskBacklogs(tasks, methods, seconds) {
+	const row = (task) => {
+		const size = (status) => task.capped.includes(status) ? `${count(task[status])}+` : (task[status] > 0 ? count(task[status]) : quiet("0"));
+		const handled = methods.find(({ type }) => type === task.type)?.history.handled;
+		return { className: task.dead > 0 ? "critical" : (task.stalled ? "warning" : ""), cells: [
+			[element("strong", {}, task.name), task.stalled ? " (stalled)" : null],
+			...["waiting", "delayed", "retrying", "dead"].map(size), task.waiting > 0 ? period(task.oldestAgeMillis) : "–",
+			figure(amount(task.attemptsPerSecond), handled ? bars(handled, "rate", (most) => `${amount(most / seconds)} per second`) : null)] };
+	};
+	return [heading("Tasks", "Counted every ten seconds. Waiting tasks include the running ones"),
+		table(["Task", "Waiting", "Delayed", "Retrying", "Dead", "Oldest waiting", "Attempts per second"], tasks.map(row))];
 }
 
 function load(nodes) {

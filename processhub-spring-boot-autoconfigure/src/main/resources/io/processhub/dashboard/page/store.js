@@ -3,6 +3,7 @@
 import { act } from "./actions.js";
 import { byId, element, read } from "./elements.js";
 import { Listing } from "./listing.js";
+import { readRequests } from "./requests.js";
 import { count, time } from "./words.js";
 
 const SHOWN_CHARACTERS = 200_000;
@@ -17,6 +18,7 @@ export function storedProcesses(hub, showStates) {
 		"Status": ({ asleep }) => asleep ? "asleep" : "awake",
 		"Next reminder": ({ nextReminder }) => moment(nextReminder),
 		"Last change": ({ changedAt }) => moment(changedAt),
+		"Open requests": ({ id }, hub) => button("List", `List the open requests of ${id}`, () => showRequests(hub, id)),
 		"State": showStates && (({ id }, hub) => button("Show", `Show the state of ${id}`, () => showState(hub, id))),
 	});
 }
@@ -47,12 +49,22 @@ function moment(millis) {
 	return exact && element("time", { dateTime: exact, title: exact }, time(millis));
 }
 
-async function showState(hub, id) {
+function showDialog(title, content) {
 	const dialog = byId("state");
-	const content = element("pre", { tabIndex: 0 }, "Loading…");
 	dialog.replaceChildren(element("button", { type: "button", className: "close", "aria-label": "Close", onclick: () => dialog.close() }, "✕"),
-			element("h2", { id: "state-title" }, `Last saved state of ${id}`), content);
+			element("h2", { id: "state-title" }, title), content);
 	dialog.showModal();
+}
+
+async function showRequests(hub, id) {
+	const content = element("div", {}, "Loading…");
+	showDialog(`Open requests of ${id}`, content);
+	content.replaceChildren(await readRequests(hub, id) ?? "The process has no open requests.");
+}
+
+async function showState(hub, id) {
+	const content = element("pre", { tabIndex: 0 }, "Loading…");
+	showDialog(`Last saved state of ${id}`, content);
 	content.textContent = await read("stored-state", { hub, id }).then(indent, ({ message }) => message);
 }
 

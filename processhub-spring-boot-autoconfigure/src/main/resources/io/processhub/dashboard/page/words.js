@@ -19,6 +19,11 @@ export function processes(value) {
 	return value === 1 ? "1 process" : `${count(value)} processes`;
 }
 
+export function period(millis) {
+	const [size, unit] = [[86_400_000, "d"], [3_600_000, "h"], [60_000, "min"]].find(([each]) => millis >= 2 * each) ?? [1000, "s"];
+	return `${count(Math.floor(millis / size))} ${unit}`;
+}
+
 export function ago(then) {
 	const seconds = Math.max(0, Math.round(age(then) / 1000));
 	if (seconds < 60) {

@@ -190,7 +190,7 @@ abstract class EndpointWebContract {
 			.isEqualTo("There is no hub 'none' in this application. Its hubs are [orders, guarded]");
 		assertThat(reason(get("/processhub/none/nodes", 404))).startsWith("There is no hub 'none'");
 		assertThat(reason(get("/processhub/orders/nothing", 404))).isEqualTo(
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'diagnostics' and 'state-problems', but no 'nothing'");
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'requests', 'diagnostics' and 'state-problems', but no 'nothing'");
 		assertThat(reason(get(PROCESSES + "/nobody", 404))).isEqualTo("There is no process 'nobody' in hub 'orders'");
 		assertThat(reason(exchange("DELETE", PROCESSES + "/nobody", null, 404))).contains("'nobody'");
 		assertThat(reason(exchange("POST", "/processhub/orders/nothing", null, 404))).contains("'rebalance'");
@@ -413,6 +413,15 @@ abstract class EndpointWebContract {
 		assertThat(List.of("/wallet-a/1", "?id=wallet-a/1", "/?id=wallet-a/1"))
 			.allSatisfy((rest) -> assertThat(get(stored + rest, 200)).isEqualTo("{\"balance\":1}"));
 		assertThat(this.hub.contains("wallet-a/1")).isFalse();
+	}
+
+	@Test
+	void openRequestsNeedAProcessId() {
+		String requests = "/processhub/orders/requests";
+		assertThat(List.of("/wallet-a/1", "?id=wallet-a/1", "/?id=wallet-a/1"))
+			.allSatisfy((id) -> assertThat(get(requests + id, 200)).isEqualTo("{\"requests\":[]}"));
+		assertThat(reason(get(requests, 400))).contains("requests/<id>");
+		assertThat(reason(get(requests + "?process=a", 400))).contains("Use 'id'");
 	}
 
 	@ParameterizedTest

@@ -1,0 +1,25 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.diagnostics;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * An open request of a process, without its content.
+ *
+ * @param id the id of the request
+ * @param name the class name of the request, without the package
+ * @param recipient the id of the receiving process or task queue
+ * @param sentAt when the request was made
+ * @param age the time since the request was made
+ * @param timeoutReported whether the requester has handled a failure with an unknown
+ * outcome
+ */
+public record RequestSummary(String id, String name, String recipient, Instant sentAt, Duration age,
+		boolean timeoutReported) {
+
+}

@@ -1,0 +1,114 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.workflow;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import com.jayway.jsonpath.JsonPath;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+
+import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.HubDiagnostics;
+import io.processhub.diagnostics.ReportJson;
+import io.processhub.workflow.Clerk.Declined;
+import io.processhub.workflow.Clerk.Work;
+import io.processhub.workflow.Jobs.Job;
+import io.processhub.workflow.Jobs.Paced;
+
+import static io.processhub.workflow.Steps.throwing;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * Tests for the open requests and the task backlogs in the {@link HubDiagnostics}.
+ */
+class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
+
+	@Autowired
+	private ProcessHubs hubs;
+
+	@Test
+	void openRequestsAreListedWithoutActivatingTheProcess() {
+		ask(REQUESTER, (context) -> context.request("absent", new Work("a"), Duration.ofSeconds(5)));
+		advance(2);
+		this.steps.once("b", throwing(new IOException()));
+		request("task", "b");
+		assertThat(requests(REQUESTER)).extracting("recipient", "ageMillis", "timeoutReported")
+			.containsExactly(tuple("absent", 2000L, false), tuple("processhub.task:Jobs.Job:", 0L, false));
+		advance(198);
+		assertThat(requests(REQUESTER)).extracting("recipient", "ageMillis", "timeoutReported")
+			.containsExactly(tuple("absent", 200_000L, true));
+		assertThat(this.hub.contains(REQUESTER)).isFalse();
+		assertThat(requests("stored-unknown")).isEmpty();
+	}
+
+	@Test
+	void tasksAreCountedByStatus() {
+		this.steps.on("failing", throwing(new IOException()));
+		this.steps.on("declined", throwing(new Declined()));
+		submit(3, new Job("failing", "acme"));
+		submit(2, new Job("declined"));
+		this.hub.submit(new Job("later"), DURABLE.after(Duration.ofHours(1)));
+		assertThat(task("Jobs.Job"))
+			.contains(entry("waiting", 0L), entry("delayed", 1L), entry("retrying", 3L), entry("dead", 2L),
+					entry("capped", List.of()))
+			.doesNotContainKey("oldestAgeMillis");
+		assertThat(task("Jobs.Booking")).containsEntry("waiting", 0L);
+		assertThat(problems()).anyMatch((text) -> text.startsWith("5 of 5 "));
+	}
+
+	@Test
+	void backlogThatAdvancesIsNotAProblem() {
+		submit(200, new Paced("a"));
+		assertThat(problems()).isEmpty();
+		advance(80);
+		assertThat(problems()).isEmpty();
+		assertThat(task("Jobs.Paced")).contains(entry("oldestAgeMillis", 80_000L), entry("stalled", false));
+		assertThat((Double) task("Jobs.Paced").get("attemptsPerSecond")).isBetween(1.9, 2.1);
+	}
+
+	@Test
+	void declinedRequestsAreNotAProblem() {
+		this.steps.on("a", throwing(new Declined()));
+		IntStream.range(0, 10).forEach((i) -> request("task", "a"));
+		assertThat(problems()).isEmpty();
+	}
+
+	private void submit(int count, Object task) {
+		IntStream.range(0, count).forEach((i) -> this.hub.submit(task));
+		this.tester.awaitQuiet();
+	}
+
+	private List<Map<String, Object>> requests(String id) {
+		return JsonPath.read(ReportJson.ofRequests(diagnostics().requests(id).toCompletableFuture().join()),
+				"$.requests");
+	}
+
+	private Map<String, Object> task(String name) {
+		return this.<List<Map<String, Object>>>read("$.tasks[?(@.name == '" + name + "')]").get(0);
+	}
+
+	private List<String> problems() {
+		return read("$.problems[*].text");
+	}
+
+	private <T> T read(String path) {
+		return JsonPath.read(ReportJson.of(diagnostics().report().toCompletableFuture().join()), path);
+	}
+
+	private HubDiagnostics diagnostics() {
+		this.tester.awaitQuiet();
+		return HubDiagnostics.of(this.hubs, this.hub.hubId());
+	}
+
+}
