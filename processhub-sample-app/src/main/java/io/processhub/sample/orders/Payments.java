@@ -1,0 +1,48 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.sample.orders;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.springframework.context.annotation.Profile;
+import org.springframework.stereotype.Component;
+
+import io.processhub.annotation.HubTask;
+import io.processhub.annotation.Redelivery;
+import io.processhub.process.TaskContext;
+import io.processhub.sample.orders.PaymentProvider.CardDeclinedException;
+
+/**
+ * The tasks that call the payment provider. Their limits apply to the whole cluster.
+ */
+@Component
+@Profile("orders")
+class Payments {
+
+	private final PaymentProvider provider;
+
+	Payments(PaymentProvider provider) {
+		this.provider = provider;
+	}
+
+	@HubTask(name = "charge", concurrency = "8")
+	@Redelivery(maxAttempts = 5, initialDelay = "1s", noRetryFor = CardDeclinedException.class)
+	CompletableFuture<Void> charge(Charge charge, TaskContext task) {
+		return this.provider.charge(charge.order(), charge.card(), task.idempotencyKey(), task.attempt());
+	}
+
+	@HubTask(name = "refund", rate = "5/s")
+	CompletableFuture<Void> refund(Refund refund) {
+		return this.provider.refund(refund.order());
+	}
+
+	record Charge(String order, Card card) {
+	}
+
+	record Refund(String order) {
+	}
+
+}
