@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,17 +54,7 @@ final class Problems {
 	static List<Problem> of(HubReport report, List<HubReport.Method> methods, List<TaskReport> tasks) {
 		Problems problems = new Problems();
 		problems.checkHub(report);
-		// An exception of a task that is neither retried nor left as a dead letter is
-		// an outcome that the requester handles, such as a declined card
-		Set<String> settled = tasks.stream()
-			.map(TaskReport::backlog)
-			.filter((task) -> task.retrying() + task.dead() == 0)
-			.map(TaskBacklog::type)
-			.collect(Collectors.toSet());
-		methods.stream()
-			.map(HubReport.Method::history)
-			.filter((history) -> !settled.contains(history.type()))
-			.forEach(problems::checkMethod);
+		methods.forEach((method) -> problems.checkMethod(method.history()));
 		tasks.forEach(problems::checkTask);
 		report.forEachReport(problems::checkProcesses);
 		problems.observed.forEach(problems::describe);

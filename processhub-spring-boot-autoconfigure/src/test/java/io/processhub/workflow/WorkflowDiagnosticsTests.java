@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.Backlog;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.workflow.Clerk.Declined;
@@ -56,15 +57,25 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 	void tasksAreCountedByStatus() {
 		this.steps.on("failing", throwing(new IOException()));
 		this.steps.on("declined", throwing(new Declined()));
-		submit(3, new Job("failing", "acme"));
+		submit(5, new Job("failing", "acme"));
 		submit(2, new Job("declined"));
 		this.hub.submit(new Job("later"), DURABLE.after(Duration.ofHours(1)));
 		assertThat(task("Jobs.Job"))
-			.contains(entry("waiting", 0L), entry("delayed", 1L), entry("retrying", 3L), entry("dead", 2L),
+			.contains(entry("waiting", 0L), entry("delayed", 1L), entry("retrying", 5L), entry("dead", 2L),
 					entry("capped", List.of()))
 			.doesNotContainKey("oldestAgeMillis");
 		assertThat(task("Jobs.Booking")).containsEntry("waiting", 0L);
-		assertThat(problems()).anyMatch((text) -> text.startsWith("5 of 5 "));
+		assertThat(problems()).anyMatch((text) -> text.startsWith("5 of 7 "));
+	}
+
+	@Test
+	void deadTasksAreRetriedAcrossPages() {
+		this.steps.on("a", throwing(new Declined()));
+		submit(101, new Job("a"));
+		this.steps.clear();
+		Backlog.Key group = new Backlog.Key(Backlog.Status.DEAD, "Jobs.Job", Declined.class.getName());
+		assertThat(diagnostics().retry(group).toCompletableFuture().join()).isEqualTo(101);
+		assertThat(messages()).isEmpty();
 	}
 
 	@Test

@@ -13,8 +13,9 @@ export async function readRequests(hub, id) {
 	}
 	const row = (kind, cells) => element("tr", {}, cells.map((cell) => element(kind, {}, cell)));
 	return requests.length === 0 ? null : element("table", { className: "open-requests" },
-			element("thead", {}, row("th", ["Request", "Recipient", "Age"])),
-			element("tbody", {}, requests.map(({ name, recipient, ageMillis, timeoutReported }) => row("td", [name, recipient,
+			element("thead", {}, row("th", ["Request and recipient", "Age"])),
+			element("tbody", {}, requests.map(({ name, recipient, ageMillis, timeoutReported }) => row("td", [
+				[name, element("p", { className: "quiet" }, recipient)],
 				[period(ageMillis), timeoutReported ? element("p", { className: "error" }, "timed out") : null]]))));
 }
 
