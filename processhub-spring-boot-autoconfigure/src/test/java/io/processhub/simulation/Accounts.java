@@ -18,7 +18,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageInfo;
-import io.processhub.MessageStatus;
 import io.processhub.RestartPolicy;
 import io.processhub.SendOptions;
 import io.processhub.annotation.Durability;
@@ -114,6 +113,9 @@ final class Accounts {
 	}
 
 	@Nullable Violation problem() {
+		if (!this.cluster.plan().hasAccounts()) {
+			return null;
+		}
 		Set<Integer> exempt = new HashSet<>();
 		this.handledBy.forEach((account, payments) -> {
 			if (this.cluster.store().hasLostCommits(account)) {
@@ -133,11 +135,9 @@ final class Accounts {
 				}
 			}
 		}
-		for (MessageStatus status : List.of(MessageStatus.WAITING, MessageStatus.DELAYED, MessageStatus.FAILED)) {
-			List<MessageInfo> left = this.cluster.store().reliableMessages().listAfter("sim", status, "", 3);
-			if (!left.isEmpty()) {
-				return new Violation("D7", "messages are left: " + left);
-			}
+		List<MessageInfo> left = this.cluster.store().someMessages();
+		if (!left.isEmpty()) {
+			return new Violation("D7", "messages are left: " + left);
 		}
 		hops.keySet().removeAll(exempt);
 		hops.values().removeIf((numbers) -> numbers.size() == HOPS && Set.copyOf(numbers).size() == HOPS);

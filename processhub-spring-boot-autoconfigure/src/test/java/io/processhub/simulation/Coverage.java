@@ -81,7 +81,13 @@ final class Coverage {
 		APPLIED_ONCE("D4", "answered changes"),
 
 		/** A reply reflects all replies that preceded its call. */
-		FRESH("D8", "answered calls");
+		FRESH("D8", "answered calls"),
+
+		/** A request has the outcomes that its recipient has caused. */
+		OUTCOMES("D11", "requests"),
+
+		/** A task is compared with all running and recent tasks of its queue. */
+		LIMITS("D12", "task starts");
 
 		private final String invariants;
 

@@ -102,6 +102,7 @@ class DeterminismTests {
 
 		});
 		plans.put("CLUSTER", QuorumPlan.majority(Durability.CLUSTER, 5));
+		plans.put("workflows", new WorkflowsPlan());
 		return plans;
 	}
 

@@ -5,6 +5,7 @@
 
 package io.processhub.simulation;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ import io.processhub.directory.SlotReply;
 import io.processhub.directory.SlotReply.Outcome;
 import io.processhub.directory.Slots;
 import io.processhub.process.ProcessStart;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateSave;
@@ -36,6 +38,8 @@ import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 import io.processhub.strategy.partition.StaticQuorum;
 import io.processhub.supervisor.SavedStates;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.MessageHandlers;
 
@@ -401,6 +405,71 @@ enum PlantedBug {
 						}
 					}
 					return results;
+				}
+
+			};
+		}
+	},
+
+	/**
+	 * A request is removed and its outcome is added in two commits, of which the second
+	 * can fail.
+	 */
+	COMPLETE_IN_TWO_COMMITS("D11") {
+		@Override
+		SimulationPlan plan() {
+			return new WorkflowsPlan() {
+
+				@Override
+				SimulatedStore store(SimulatedWorld world) {
+					return new SimulatedStore(world) {
+
+						@Override
+						List<Boolean> complete(List<CompletedMessage> messages) {
+							return super.complete(world.random(Concern.PLANTED_BUG).chance(0.03) ? messages.stream()
+								.map((each) -> new CompletedMessage(each.message(), null, each.processId(),
+										each.epoch()))
+								.toList() : messages);
+						}
+
+					};
+				}
+
+			};
+		}
+	},
+
+	/**
+	 * A queue moves without waiting for its running tasks, and without interrupting them.
+	 */
+	ABANDON_RUNNING_TASKS("D12") {
+		@Override
+		SimulationPlan plan() {
+			return new WorkflowsPlan() {
+
+				@Override
+				ProcessType queueType(TaskType task) {
+					return new TaskType(task.name(), task.argumentType(), task.method(),
+							(argument, context) -> ((CompletableFuture<?>) task.invoker().invoke(argument, context))
+								.copy(),
+							task.concurrency(), task.interval(), task.key())
+						.queueType(Duration.ofMillis(1));
+				}
+
+			};
+		}
+	},
+
+	/** A queue starts its tasks at twice their rate. */
+	DOUBLE_THE_RATE("D12") {
+		@Override
+		SimulationPlan plan() {
+			return new WorkflowsPlan() {
+
+				@Override
+				ProcessType queueType(TaskType task) {
+					return super.queueType(new TaskType(task.name(), task.argumentType(), task.method(), task.invoker(),
+							task.concurrency(), task.interval().dividedBy(2), task.key()));
 				}
 
 			};

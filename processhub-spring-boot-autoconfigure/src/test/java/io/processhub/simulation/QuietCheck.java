@@ -21,6 +21,7 @@ import io.processhub.ProcessInfo;
 import io.processhub.ProcessInstance;
 import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
+import io.processhub.supervisor.definition.TaskType;
 
 /**
  * What must hold when nothing has happened for a while.
@@ -59,6 +60,7 @@ final class QuietCheck {
 		Map<String, ProcessRecord> directory = this.cluster.directory();
 		Violation problem = lost(directory.values().stream().map(ProcessRecord::process).collect(Collectors.toSet()));
 		problem = (problem != null) ? problem : this.workload.rooms().problem(directory);
+		problem = (problem != null) ? problem : this.cluster.workflows().outcomes().problem();
 		problem = (problem != null) ? problem : this.cluster.accounts().problem();
 		problem = (problem != null) ? problem : running(directory);
 		problem = (problem != null) ? problem : replicas(directory);
@@ -76,6 +78,7 @@ final class QuietCheck {
 		}
 		Set<String> risen = new TreeSet<>(present);
 		risen.removeIf(Rooms::isOwn);
+		risen.removeIf(Workflows::isOwn);
 		risen.removeIf((id) -> id.startsWith(Accounts.TYPE));
 		risen.removeAll(this.workload.acknowledged());
 		risen.removeAll(this.workload.unclear());
@@ -100,6 +103,9 @@ final class QuietCheck {
 			wanted.computeIfAbsent(record.process(), (id) -> new TreeMap<>())
 				.put(allowed ? node : node + ", which it may not", record.epoch());
 		});
+		// The ledger does not see the instances of queues, which are built in
+		wanted.entrySet()
+			.removeIf((each) -> each.getKey().startsWith(TaskType.PREFIX) && !each.getValue().containsKey("nowhere"));
 		Map<String, Map<String, Long>> running = this.cluster.ledger().running();
 		return running.equals(wanted) ? null : new Violation("I3", "runs / should run: " + difference(running, wanted));
 	}

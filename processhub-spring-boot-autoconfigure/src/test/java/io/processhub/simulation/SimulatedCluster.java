@@ -65,6 +65,8 @@ final class SimulatedCluster {
 
 	private final Ledger ledger;
 
+	private final Workflows workflows;
+
 	private final Map<Integer, SimulatedMember> members = new LinkedHashMap<>();
 
 	private final Map<String, SimulatedMember> byUuid = new LinkedHashMap<>();
@@ -114,6 +116,7 @@ final class SimulatedCluster {
 		this.board = new SimulatedBoard(this);
 		this.store = plan.store(world);
 		this.ledger = new Ledger(this);
+		this.workflows = new Workflows(this);
 		world.at(MERGE_INTERVAL_NANOS, this::mergeNowAndThen);
 	}
 
@@ -146,6 +149,10 @@ final class SimulatedCluster {
 
 	Accounts accounts() {
 		return this.accounts;
+	}
+
+	Workflows workflows() {
+		return this.workflows;
 	}
 
 	SimulatedStore store() {

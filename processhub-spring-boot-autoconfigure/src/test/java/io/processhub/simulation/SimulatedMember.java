@@ -44,6 +44,7 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.supervisor.CommitFaults;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -164,7 +165,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 				Thread::new, engineRandom, LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE,
 				executor,
 				new HubEngineStore(cluster.store(), (task) -> later(this.random.nanosBetween(500, 20_000), task),
-						cluster.plan().hasAccounts() ? Accounts.POLICY : null),
+						(cluster.plan().hasAccounts() || cluster.plan().hasWorkflows()) ? Accounts.POLICY : null,
+						cluster.workflows().limits().observe(executor), CommitFaults.NONE),
 				this.memory);
 		this.engine = cluster.plan().engine(this, ports);
 		this.template = new ProcessHubTemplate(this.engine);

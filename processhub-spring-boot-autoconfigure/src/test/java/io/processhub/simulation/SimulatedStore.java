@@ -7,6 +7,7 @@ package io.processhub.simulation;
 
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,18 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.springframework.util.ReflectionUtils;
 
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.MessageStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredProcess;
+import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 import io.processhub.store.UncertainCommitException;
+import io.processhub.store.WorkflowMessageStore;
 import io.processhub.test.InMemoryProcessStore;
 
 /**
@@ -51,6 +58,8 @@ class SimulatedStore extends InMemoryProcessStore {
 	private final Map<String, Long> committedUnder = new HashMap<>();
 
 	private final Set<String> overwritten = new HashSet<>();
+
+	private final Map<String, List<StoredState>> removedStates = new HashMap<>();
 
 	SimulatedStore(SimulatedWorld world) {
 		this.world = world;
@@ -124,7 +133,13 @@ class SimulatedStore extends InMemoryProcessStore {
 	@Override
 	public void remove(String hub, List<RemoveRequest> requests) {
 		maybe(() -> {
-			super.remove(hub, requests);
+			for (RemoveRequest request : requests) {
+				StoredState last = state(hub, request.id());
+				super.remove(hub, List.of(request));
+				if (state(hub, request.id()) != last) {
+					this.removedStates.computeIfAbsent(request.id(), (id) -> new ArrayList<>()).add(last);
+				}
+			}
 			return true;
 		});
 	}
@@ -132,21 +147,37 @@ class SimulatedStore extends InMemoryProcessStore {
 	/**
 	 * Return the messages, without failures.
 	 */
-	MessageStore reliableMessages() {
-		return super.messages();
+	WorkflowMessageStore reliableMessages() {
+		return (WorkflowMessageStore) super.messages();
+	}
+
+	/**
+	 * Return the first few messages of each status.
+	 */
+	List<MessageInfo> someMessages() {
+		return Stream.of(MessageStatus.WAITING, MessageStatus.DELAYED, MessageStatus.FAILED)
+			.flatMap((status) -> reliableMessages().listAfter(HUB, status, "", 3).stream())
+			.toList();
+	}
+
+	/**
+	 * Return the last state of each removed process with the given id.
+	 */
+	List<StoredState> removedStates(String id) {
+		return this.removedStates.getOrDefault(id, List.of());
 	}
 
 	@Override
 	public MessageStore messages() {
-		return (MessageStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { MessageStore.class },
-				(proxy, method, arguments) -> {
+		return (MessageStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { WorkflowMessageStore.class }, (proxy, method, arguments) -> {
 					Supplier<Object> request = () -> ReflectionUtils.invokeMethod(method, reliableMessages(),
 							arguments);
 					return switch (method.getName()) {
 						case "transaction" -> null;
 						case "add" -> addMaybe(request);
-						case "save" ->
-							saveMaybe(((List<?>) arguments[1]).stream().map(StateCommit.class::cast).toList());
+						case "save" -> maybeLate(() -> commit(listOf(StateCommit.class, arguments[1])));
+						case "complete" -> maybeLate(() -> complete(listOf(CompletedMessage.class, arguments[1])));
 						default -> maybe(request);
 					};
 				});
@@ -162,12 +193,20 @@ class SimulatedStore extends InMemoryProcessStore {
 		}
 	}
 
-	private List<Boolean> saveMaybe(List<StateCommit> commits) {
+	private static <T> List<T> listOf(Class<T> type, Object list) {
+		return ((List<?>) list).stream().map(type::cast).toList();
+	}
+
+	private List<Boolean> maybeLate(Supplier<List<Boolean>> commit) {
 		if (this.random.chance(FAILURES)) {
-			this.world.at(this.random.between(0, 8_000_000), () -> commit(commits));
+			this.world.at(this.random.between(0, 8_000_000), commit::get);
 			throw new IllegalStateException("The commit is still on its way");
 		}
-		return maybe(() -> commit(commits));
+		return maybe(commit);
+	}
+
+	List<Boolean> complete(List<CompletedMessage> messages) {
+		return reliableMessages().complete(HUB, messages);
 	}
 
 	List<Boolean> commit(List<StateCommit> commits) {

@@ -29,6 +29,7 @@ import io.processhub.strategy.synchronization.PubSub;
 import io.processhub.supervisor.SupervisorSettings;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.MessageHandlers;
 
 /**
@@ -64,6 +65,12 @@ class SimulationPlan {
 	 */
 	final boolean hasQuorum() {
 		return !(strategies().partitionTolerance() instanceof Divergence);
+	}
+
+	/**
+	 * Check I6 for a member that begins to handle a message or a task.
+	 */
+	void checkQuorum(SimulatedMember member, String id) {
 	}
 
 	/**
@@ -205,6 +212,20 @@ class SimulationPlan {
 	}
 
 	/**
+	 * Return whether there are {@link Workflows}, too.
+	 */
+	boolean hasWorkflows() {
+		return false;
+	}
+
+	/**
+	 * Return the type of the queues of a task. Slow tasks outlast its shutdown timeout.
+	 */
+	ProcessType queueType(TaskType task) {
+		return task.queueType(Duration.ofSeconds(3));
+	}
+
+	/**
 	 * Return whether there are processes that start when they are called, sleep when they
 	 * are idle and remind themselves, sets that are declared, and moves by hand.
 	 */
@@ -213,11 +234,18 @@ class SimulationPlan {
 	}
 
 	/**
-	 * Return whether the store is away at times. What was answered meanwhile is on other
-	 * members only.
+	 * Return whether the store is away at times.
 	 */
 	boolean hasOutages() {
 		return false;
+	}
+
+	/**
+	 * Return whether processes continue during an outage, with their state on other
+	 * members only.
+	 */
+	boolean copiesDuringOutages() {
+		return hasOutages();
 	}
 
 	/**
@@ -257,6 +285,9 @@ class SimulationPlan {
 		if (hasAccounts()) {
 			types.put(Accounts.TYPE, member.cluster().accounts().type(member));
 		}
+		if (hasWorkflows()) {
+			member.cluster().workflows().types(member).forEach((each) -> types.put(each.name(), each));
+		}
 		return new HubEngine(settings(member.name()), strategies(), ports, types);
 	}
 
@@ -275,11 +306,11 @@ class SimulationPlan {
 
 	private HubEngineSettings settings(String name) {
 		HubEngineSettings defaults = EngineDefaults.settings("sim");
-		return new HubEngineSettings("sim", name, defaults.discoveryInterval(), defaults.purgeInterval(),
-				defaults.callTimeout(), defaults.migrationBaseTimeout(), defaults.deadlockRecoveryTimeout(),
-				defaults.maxConcurrentMigrations(), supervisor(), List.of(), Map.of(),
-				new HubEngineDurability(Duration.ofSeconds(1), 1, Duration.ofSeconds(30), hasOutages(), 512, 2,
-						Duration.ofDays(7)),
+		return new HubEngineSettings(
+				"sim", name, defaults.discoveryInterval(), defaults.purgeInterval(), defaults.callTimeout(),
+				defaults.migrationBaseTimeout(), defaults.deadlockRecoveryTimeout(), defaults.maxConcurrentMigrations(),
+				supervisor(), List.of(), Map.of(), new HubEngineDurability(Duration.ofSeconds(1), 1,
+						Duration.ofSeconds(30), copiesDuringOutages(), 512, 2, Duration.ofDays(7)),
 				defaults.placement());
 	}
 

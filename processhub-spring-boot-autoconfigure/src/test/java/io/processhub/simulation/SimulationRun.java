@@ -77,14 +77,16 @@ final class SimulationRun {
 		if (this.cluster.plan().hasAccounts()) {
 			this.cluster.accounts().payUntil(begin + 60_000);
 		}
+		if (this.cluster.plan().hasWorkflows()) {
+			this.cluster.workflows().runUntil(begin + 60_000);
+		}
 		int restart = this.cluster.plan().isStored() ? this.course.actions().size() * 2 / 3 : -1;
 		for (Action action : this.course.actions()) {
 			advance(begin + action.millis());
 			if (restart-- == 0) {
 				restartAll();
 			}
-			this.cluster.members().forEach(SimulatedMember::partitionedMillis);
-			this.cluster.members().forEach((member) -> member.hearsTooFew(StrategiesPlan.SILENCE_MILLIS));
+			sampleQuorums();
 			if (action.kind().isFault()) {
 				this.faults.inject(action);
 			}
@@ -99,7 +101,16 @@ final class SimulationRun {
 	private void observe() {
 		this.cluster.observe();
 		this.faults.observe();
+		if (this.cluster.plan().hasWorkflows()) {
+			// These courses have too few actions at which to sample
+			sampleQuorums();
+		}
 		this.world.at(OBSERVATION_INTERVAL, this::observe);
+	}
+
+	private void sampleQuorums() {
+		this.cluster.members().forEach(SimulatedMember::partitionedMillis);
+		this.cluster.members().forEach((member) -> member.hearsTooFew(StrategiesPlan.SILENCE_MILLIS));
 	}
 
 	/**
@@ -145,6 +156,10 @@ final class SimulationRun {
 			this.workload.rooms().declareForGood();
 			end += 20_000;
 		}
+		if (this.cluster.plan().hasWorkflows()) {
+			// The limits of a queue slow down the work on its backlog
+			end += 60_000;
+		}
 		while (this.world.millis() < end && !this.quietCheck.isSettled()) {
 			this.cluster.quorum().resetIfNeeded();
 			advance(this.world.millis() + 500);
@@ -156,6 +171,7 @@ final class SimulationRun {
 		this.world.runUntil(this.quietCheck::isSettled, Duration.ofSeconds(1));
 		throwViolation();
 		this.quietCheck.check();
+		this.cluster.workflows().outcomes().check();
 		this.workload.readAll();
 		throwViolation();
 	}
@@ -172,6 +188,7 @@ final class SimulationRun {
 		this.cluster.note("crash of all");
 		this.cluster.members().stream().filter(SimulatedMember::isAlive).forEach(this.cluster::crash);
 		this.cluster.ledger().answered().allNodesLost();
+		this.cluster.workflows().limits().allNodesLost();
 		this.world.run(Duration.ofSeconds(1));
 		this.faults.startAgain();
 		this.world.run(Duration.ofSeconds(3));

@@ -54,6 +54,9 @@ import io.processhub.annotation.Durability;
  * <li>D8: A reply has every message that a caller had seen before the call was sent, even
  * if the call changes nothing</li>
  * <li>D9: Under a quorum, D1 and D3 hold for {@code CLUSTER} in any partition</li>
+ * <li>D11: A committed request has exactly the outcomes that its recipient and its
+ * timeout have caused. They reach only the process that has made it</li>
+ * <li>D12: A task queue keeps to its concurrency and its rate</li>
  * </ul>
  * <p>
  * {@code docs/verification.md} lists the limits of the product that the checks allow for,

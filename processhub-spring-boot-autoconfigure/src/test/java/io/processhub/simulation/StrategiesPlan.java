@@ -89,7 +89,7 @@ class StrategiesPlan extends SimulationPlan {
 	@Override
 	MessageHandlers handlers(SimulatedMember member) {
 		return MessageHandlers.forAll((instance, message, context) -> {
-			check(member, context.id());
+			checkQuorum(member, context.id());
 			return ((SimulatedTwin) instance).handle((Long) message);
 		});
 	}
@@ -101,7 +101,8 @@ class StrategiesPlan extends SimulationPlan {
 		return this.majority;
 	}
 
-	private void check(SimulatedMember member, String id) {
+	@Override
+	void checkQuorum(SimulatedMember member, String id) {
 		boolean minority = needsMajority(member)
 				&& (member.minorityMillis() > MINORITY_MILLIS || member.hearsTooFew(SILENCE_MILLIS));
 		if (minority || member.partitionedMillis() > GRACE_MILLIS) {

@@ -1,0 +1,239 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.simulation;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.state.OpenRequest;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.store.StoredState;
+
+/**
+ * Checks D11 by comparing the committed state of requesters and responders with the runs
+ * of handlers and tasks.
+ */
+final class OutcomeCheck {
+
+	private static final String HUB = "sim";
+
+	private static final long CLOCK_DIFFERENCE_MILLIS = 1000;
+
+	private static final long MISSING_REPLY_MILLIS = 60_000;
+
+	private final Map<Step, List<StepExecution>> executions = new LinkedHashMap<>();
+
+	private final Map<Object, String> keys = new HashMap<>();
+
+	private final Map<String, Object> keyOwners = new HashMap<>();
+
+	private final List<Object> submitted = new ArrayList<>();
+
+	private final Set<Step> deadLetters = new HashSet<>();
+
+	private final SimulatedCluster cluster;
+
+	OutcomeCheck(SimulatedCluster cluster) {
+		this.cluster = cluster;
+	}
+
+	void submitted(Object task) {
+		this.submitted.add(task);
+	}
+
+	void started(Object work, String key) {
+		String first = this.keys.computeIfAbsent(work, (ignored) -> key);
+		Object owner = this.keyOwners.computeIfAbsent(key, (ignored) -> work);
+		if (!first.equals(key) || !owner.equals(work)) {
+			this.cluster.ledger()
+				.violated("D11",
+						"%s first had the key %s, and now has the key %s of %s".formatted(work, first, key, owner));
+		}
+	}
+
+	void executing(Step step, StepExecution execution) {
+		this.executions.computeIfAbsent(step, (key) -> new ArrayList<>()).add(execution);
+	}
+
+	/**
+	 * Return a violation as long as the store has messages to deliver.
+	 */
+	@Nullable Violation problem() {
+		if (!this.cluster.plan().hasWorkflows()) {
+			return null;
+		}
+		List<MessageInfo> left = this.cluster.store()
+			.someMessages()
+			.stream()
+			.filter((each) -> each.status() != MessageStatus.FAILED)
+			.toList();
+		return left.isEmpty() ? null : new Violation("D11", "messages are left: " + left);
+	}
+
+	/**
+	 * Check all requests and tasks, when only dead letters are left.
+	 */
+	void check() {
+		SimulatedStore store = this.cluster.store();
+		store.reliableMessages()
+			.listAfter(HUB, MessageStatus.FAILED, "", Integer.MAX_VALUE)
+			.forEach(this::addDeadLetter);
+		Set<Integer> applied = new HashSet<>();
+		for (int i = 0; i < Workflows.RESPONDERS; i++) {
+			Arrays.stream(read(store.state(HUB, Responder.TYPE + "-" + i), int[].class, new int[0]))
+				.forEach(applied::add);
+		}
+		Set<Step> uncommitted = new LinkedHashSet<>(this.executions.keySet());
+		for (int i = 0; i < Workflows.REQUESTERS; i++) {
+			String id = Requester.TYPE + "-" + i;
+			checkRequester(store.state(HUB, id), true, applied).forEach(uncommitted::remove);
+			store.removedStates(id)
+				.forEach((state) -> checkRequester(state, false, applied).forEach(uncommitted::remove));
+		}
+		uncommitted.forEach(
+				(step) -> require(isExempt(step), () -> step + " was handled, but is in no state of its requester"));
+		this.submitted.forEach((task) -> require(this.keys.containsKey(task), () -> task + " has never run"));
+	}
+
+	private void addDeadLetter(MessageInfo message) {
+		String body = new String(this.cluster.store().reliableMessages().find(HUB, message.id()).orElseThrow().body(),
+				StandardCharsets.UTF_8);
+		Step step = this.executions.keySet()
+			.stream()
+			.filter((each) -> body.contains(this.keys.get(each)) && message.processId().endsWith(each.recipient()))
+			.findFirst()
+			.orElseThrow(() -> new Violation("D11", "a dead letter that is no handled request: " + message));
+		require(this.deadLetters.add(step), () -> "two dead letters for " + step);
+	}
+
+	private List<Step> checkRequester(StoredState state, boolean living, Set<Integer> applied) {
+		Requester.Journal journal = read(state, Requester.Journal.class, new Requester.Journal(List.of(), List.of()));
+		int mayBeOpen = 0;
+		for (Step step : journal.steps()) {
+			List<StepExecution> runs = this.executions.getOrDefault(step, List.of());
+			History history = new History(step, runs,
+					runs.stream().filter((run) -> applied.contains(run.number())).toList(),
+					journal.deliveries().stream().filter((each) -> each.step() == step.number()).toList());
+			this.cluster.ledger().coverage().count(Coverage.Check.OUTCOMES, !isExempt(step));
+			if (!isExempt(step)) {
+				history.check(living);
+				history.checkDeadLetter(living, this.deadLetters.contains(step));
+			}
+			if (isExempt(step) || history.mayLackReply()) {
+				mayBeOpen++;
+			}
+		}
+		List<OpenRequest> open = OpenRequest.all(SnapshotFormat.fromColumns(state).reminders());
+		require(!living || open.size() <= mayBeOpen, () -> "requests are still open: " + open);
+		return journal.steps();
+	}
+
+	private boolean isExempt(Step step) {
+		return this.cluster.store().hasLostCommits(step.requester())
+				|| this.cluster.store().hasLostCommits(step.recipient());
+	}
+
+	private static <T> T read(StoredState stored, Class<T> type, T empty) {
+		byte[] state = stored.state();
+		return (state != null) ? type.cast(Accounts.POLICY.codec().read(state, type)) : empty;
+	}
+
+	private static void require(boolean condition, Supplier<String> problem) {
+		if (!condition) {
+			throw new Violation("D11", problem.get());
+		}
+	}
+
+	/**
+	 * The history of a committed request.
+	 *
+	 * @param applied the runs that are in the state of a responder
+	 * @param deliveries the outcomes that are in the state of the requester
+	 */
+	private record History(Step step, List<StepExecution> runs, List<StepExecution> applied,
+			List<Requester.Delivery> deliveries) {
+
+		/**
+		 * Check the outcomes. A stopped requester may have only the first of them, or
+		 * none.
+		 */
+		void check(boolean living) {
+			require(this.applied.size() <= 1, () -> "applied twice: " + this);
+			List<String> actual = outcomes();
+			List<List<String>> allowed = allowedOutcomes();
+			require(allowed.stream()
+				.anyMatch((each) -> living ? each.equals(actual) : Collections.indexOfSubList(each, actual) == 0),
+					() -> "expected one of %s: %s".formatted(allowed, this));
+			long due = this.step.madeAt() + ((this.step.timeout() > 0) ? this.step.timeout() : MISSING_REPLY_MILLIS);
+			this.deliveries.stream()
+				.filter((each) -> each.outcome().equals(Requester.Delivery.UNKNOWN))
+				.forEach((each) -> require(each.millis() >= due - CLOCK_DIFFERENCE_MILLIS,
+						() -> "timed out early: " + this));
+		}
+
+		/**
+		 * Check that a request is a dead letter if and only if its failure has found no
+		 * requester.
+		 */
+		void checkDeadLetter(boolean living, boolean deadLetter) {
+			boolean possible = !living && this.applied.isEmpty()
+					&& outcomes().stream().allMatch(Requester.Delivery.UNKNOWN::equals)
+					&& this.runs.stream().anyMatch((run) -> run.outcome() != null && !run.hasReplied());
+			boolean required = possible && this.deliveries.isEmpty()
+					&& !(this.step.targetsTask() && this.runs.stream().anyMatch(StepExecution::hasReplied));
+			require(deadLetter ? possible : !required,
+					() -> (deadLetter ? "unexpected" : "missing") + " dead letter: " + this);
+		}
+
+		private List<List<String>> allowedOutcomes() {
+			List<List<String>> allowed = new ArrayList<>();
+			String unknown = Requester.Delivery.UNKNOWN;
+			if (hasCheckpoint()) {
+				allowed.add(List.of(unknown));
+			}
+			for (StepExecution run : this.applied.isEmpty() ? this.runs : this.applied) {
+				String outcome = run.outcome();
+				if (outcome != null && (this.step.targetsTask() || run.hasReplied() == this.applied.contains(run))) {
+					if (!run.isOverdue()) {
+						allowed.add(List.of(outcome));
+					}
+					if (this.step.timeout() > 0) {
+						allowed.add(run.hasReplied() ? List.of(unknown, outcome) : List.of(unknown));
+					}
+				}
+			}
+			return allowed;
+		}
+
+		boolean mayLackReply() {
+			return hasCheckpoint() && outcomes().equals(List.of(Requester.Delivery.UNKNOWN));
+		}
+
+		private boolean hasCheckpoint() {
+			return this.applied.stream().anyMatch(StepExecution::isCheckpointed);
+		}
+
+		private List<String> outcomes() {
+			return this.deliveries.stream().map(Requester.Delivery::outcome).toList();
+		}
+
+	}
+
+}

@@ -1,0 +1,56 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.simulation;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Simulates {@linkplain Workflows requests and tasks}. {@link SimulationTests} lists the
+ * invariants.
+ */
+@Tag("simulation")
+@Tag("slow")
+class WorkflowSimulationTests {
+
+	private static final int SEEDS = 2;
+
+	@BeforeAll
+	static void keepQuiet() {
+		SimulationTests.keepQuiet();
+	}
+
+	@AfterAll
+	static void speakAgain() {
+		SimulationTests.speakAgain();
+	}
+
+	@Test
+	void invariantsHoldWithoutAQuorum() {
+		assertInvariants("workflows", new WorkflowsPlan());
+	}
+
+	@Test
+	void invariantsHoldWithOutageCopies() {
+		assertInvariants("workflows with outage copies", WorkflowsPlan.withOutageCopies());
+	}
+
+	@Test
+	void invariantsHoldWithAQuorum() {
+		assertInvariants("workflows with a quorum", WorkflowsPlan.withQuorum());
+	}
+
+	private static void assertInvariants(String name, SimulationPlan plan) {
+		Coverage coverage = SimulationCheck.assertInvariants(name, plan, SEEDS);
+		assertThat(coverage.percent(Coverage.Check.OUTCOMES)).isGreaterThan(75);
+		assertThat(coverage.percent(Coverage.Check.LIMITS)).isGreaterThan(50);
+	}
+
+}
