@@ -101,7 +101,9 @@ final class TaskLimitCheck {
 		if (earlier.member().side() != later.member().side() && (earlier.divided() || later.divided())) {
 			return false;
 		}
-		long since = earlier.millis() - MERGE_MILLIS;
+		// Another fault can hold up a merge
+		long since = Math.min(earlier.millis() - MERGE_MILLIS,
+				this.cluster.isMerging() ? this.cluster.lastWhole() : Long.MAX_VALUE);
 		return earlier.member().lastSeparation() < since && later.member().lastSeparation() < since;
 	}
 
