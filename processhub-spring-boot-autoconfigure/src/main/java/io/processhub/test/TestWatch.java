@@ -7,6 +7,7 @@ package io.processhub.test;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -15,6 +16,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.HubEngine;
+import io.processhub.work.ReplyFuture;
 import io.processhub.work.WorkerFuture;
 
 /**
@@ -78,16 +80,26 @@ final class TestWatch {
 		boolean before = false;
 		while (this.watch == Thread.currentThread()) {
 			pause();
+			Object awaited = LockSupport.getBlocker(test);
 			boolean waiting = isWaiting(test) || isWaitingForStream(test);
 			if (!waiting || !before) {
 				busyUntil = System.nanoTime() + this.hangTimeoutNanos;
 			}
 			else if (!this.time.isAutoAdvancing()
-					&& (this.work.isStuck(this::isWaiting) || busyUntil - System.nanoTime() <= 0)) {
+					&& (this.work.isStuck(this::isWaiting) || busyUntil - System.nanoTime() <= 0)
+					&& isStillBlocked(awaited)) {
 				advanceTime();
 			}
 			before = waiting;
 		}
+	}
+
+	/**
+	 * Return whether the test still waits for the same reply. The hubs may have become
+	 * idle only because they have just sent that reply.
+	 */
+	private static boolean isStillBlocked(@Nullable Object awaited) {
+		return !(awaited instanceof ReplyFuture<?> reply && reply.hasReply());
 	}
 
 	private static void pause() {
@@ -114,7 +126,7 @@ final class TestWatch {
 	 */
 	private boolean isWaiting(Thread thread) {
 		String blocker = blocker(thread);
-		return blocker != null && (blocker.startsWith(WorkerFuture.class.getPackageName())
+		return blocker != null && (blocker.startsWith(WorkerFuture.class.getPackageName() + ".")
 				|| (REACTIVE_PACKAGES.stream().anyMatch(blocker::startsWith) && anyEngine(HubEngine::hasPendingCalls)));
 	}
 
