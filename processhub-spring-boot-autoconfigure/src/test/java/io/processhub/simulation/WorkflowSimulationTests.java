@@ -47,6 +47,16 @@ class WorkflowSimulationTests {
 		assertInvariants("workflows with a quorum", WorkflowsPlan.withQuorum());
 	}
 
+	/**
+	 * In this course, a new process commits a request, and is no longer up when its start
+	 * times out.
+	 */
+	@Test
+	void startThatTimesOutKeepsTheStateThatWasSavedMeanwhile() {
+		SimulationPlan plan = new WorkflowsPlan();
+		assertThat(SimulationRun.of(plan.course(1798446546), plan).failure()).isNull();
+	}
+
 	private static void assertInvariants(String name, SimulationPlan plan) {
 		Coverage coverage = SimulationCheck.assertInvariants(name, plan, SEEDS);
 		assertThat(coverage.percent(Coverage.Check.OUTCOMES)).isGreaterThan(75);

@@ -19,8 +19,6 @@ import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Receipt;
 import io.processhub.workflow.Clerk.Request;
 
-import static org.awaitility.Awaitility.await;
-
 /**
  * Tasks that run the {@link Steps step} with their name.
  */

@@ -25,6 +25,7 @@ import io.processhub.engine.store.StoreRequests;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 
@@ -126,7 +127,7 @@ public final class AbsentRecipients {
 				heads.put(id, Head.MESSAGE);
 			}
 			else if (processes.contains(hub, id)) {
-				heads.put(id, Head.OUTCOME);
+				heads.put(id, needsRegularStart(processes, id) ? Head.MESSAGE : Head.OUTCOME);
 			}
 			else {
 				this.messages.discard(hub, first.id(), outcome);
@@ -134,6 +135,16 @@ public final class AbsentRecipients {
 			}
 		}));
 		return heads;
+	}
+
+	/**
+	 * Return whether a process is passivated although its type has no idle time, for
+	 * example after a start that timed out. Only a regular start activates such a
+	 * process.
+	 */
+	private boolean needsRegularStart(ProcessStore processes, String id) {
+		ProcessType type = OnDemand.find(this.context.types().values(), id);
+		return type != null && type.idle(id) == null && !processes.asleep(this.context.hubId(), List.of(id)).isEmpty();
 	}
 
 	/**

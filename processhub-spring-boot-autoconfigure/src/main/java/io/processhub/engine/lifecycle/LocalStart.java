@@ -246,7 +246,7 @@ public final class LocalStart {
 			// record holds handover state, which the removal would lose
 			outcomes.putAll(this.startErrors.timedOut(claimed.values().stream().map(ProcessRecord::spec).toList()));
 			startWithRetries(claimed.values().stream().filter((record) -> record.handover() != null).toList());
-			return abandon(claimed.values().stream().filter((record) -> record.handover() == null).toList())
+			return abandon(claimed.values().stream().filter((record) -> record.handover() == null).toList(), Map.of())
 				.thenApply((removed) -> outcomes);
 		}
 		// 'repeated' holds the processes that an earlier attempt of this request created
@@ -258,7 +258,7 @@ public final class LocalStart {
 			.thenCompose((failures) -> {
 				failures.forEach((id, failure) -> outcomes.put(id, this.startErrors.failed(id, failure)));
 				this.stored.started(claimed.keySet().stream().filter((id) -> !failures.containsKey(id)).toList());
-				return abandon(failures.keySet().stream().map(claimed::get).toList())
+				return abandon(failures.keySet().stream().map(claimed::get).toList(), failures)
 					.thenCompose((removed) -> replicate(claimed, failures.keySet(), deadline))
 					.thenApply((started) -> {
 						outcomes.putAll(started);
@@ -358,12 +358,13 @@ public final class LocalStart {
 	 * @return a stage that completes when the removal has ended, or after a short
 	 * timeout; the ids stay marked as busy until the removal has ended
 	 */
-	private CompletionStage<Void> abandon(Collection<ProcessRecord> records) {
+	private CompletionStage<Void> abandon(Collection<ProcessRecord> records, Map<String, Throwable> failures) {
 		List<String> ids = records.stream().map(ProcessRecord::id).toList();
 		this.busy.mark(ids);
 		CompletionStage<Void> abandoned = this.removal.abandon(records)
-			.thenCompose((gone) -> this.stored
-				.removeFailed(records.stream().filter((record) -> gone.contains(record.id())).toList()))
+			.thenCompose((gone) -> this.stored.removeFailed(
+					records.stream().filter((record) -> gone.contains(record.id())).toList(),
+					(id) -> failures.get(id) instanceof TimeoutException))
 			.whenComplete((removed, failure) -> this.busy.unmark(ids));
 		return TimeLimit.withTimeout(this.context, abandoned, REMOVAL_TIMEOUT, () -> null);
 	}

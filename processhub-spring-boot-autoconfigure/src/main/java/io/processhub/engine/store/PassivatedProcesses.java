@@ -238,6 +238,25 @@ public final class PassivatedProcesses {
 		return this.store.retryUntilDone(requests, this::passivate, List.of(false));
 	}
 
+	/**
+	 * Passivate processes whose start has timed out, and find those that have saved a
+	 * state nevertheless. The rows are passivated first, so that no save can follow the
+	 * check.
+	 * @return the processes that may have a state
+	 */
+	CompletionStage<List<ProcessRecord>> passivateSaved(List<ProcessRecord> records) {
+		String hub = this.context.hubId();
+		return this.store.retryUntilDone(records, (store, some) -> {
+			// Activate them once more, because their state may have reminders
+			TombstonedRows.passivate(store, hub,
+					some.stream()
+						.map((record) -> new SleepRequest(record.id(), record.epoch(),
+								mayPassivate(record.id()) ? now().plus(BACKOFF.maxDelay()) : null))
+						.toList());
+			return some.stream().filter((record) -> TombstonedRows.mayHaveState(store, hub, record)).toList();
+		}, List.of());
+	}
+
 	private Instant now() {
 		return Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
 	}

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -348,12 +349,18 @@ public final class StoredProcesses {
 	 * and no other node has taken it since, because the same start may have succeeded on
 	 * another side of a partition.
 	 * @return completes when the store has been updated
+	 * @param timedOut whether the start of a process has timed out, in which case the
+	 * process may have run and saved a state, which is kept
 	 */
-	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes) {
+	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes, Predicate<String> timedOut) {
 		CompletionStage<?> asleep = this.passivated.passivateAgain(processes);
-		CompletionStage<?> removed = remove(
-				processes.stream().filter((record) -> this.created.remove(record.id(), record.epoch())).toList(),
-				(record) -> new RemoveRequest(record.process(), record.incarnation(), record.epoch(), 0));
+		List<ProcessRecord> own = processes.stream()
+			.filter((record) -> this.created.remove(record.id(), record.epoch()))
+			.toList();
+		CompletionStage<?> removed = this.passivated
+			.passivateSaved(own.stream().filter((record) -> timedOut.test(record.id())).toList())
+			.thenCompose((kept) -> remove(own.stream().filter((record) -> !kept.contains(record)).toList(),
+					(record) -> new RemoveRequest(record.process(), record.incarnation(), record.epoch(), 0)));
 		return removed.thenCombine(asleep, (done, again) -> null);
 	}
 

@@ -78,7 +78,7 @@ final class TombstonedRows {
 		for (ProcessRecord record : records) {
 			ProcessType type = this.context.types().get(record.spec().type());
 			if ((type != null && type.idle(record.id()) != null)
-					|| (timedOut.test(record) && mayHaveState(store, record))) {
+					|| (timedOut.test(record) && mayHaveState(store, this.context.hubId(), record))) {
 				// Add 1 to get the epoch of the row, because DirectoryRestorer.record()
 				// has subtracted 1
 				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
@@ -94,22 +94,22 @@ final class TombstonedRows {
 			store.remove(this.context.hubId(), removals);
 		}
 		if (!passivations.isEmpty()) {
-			passivate(store, passivations);
+			passivate(store, this.context.hubId(), passivations);
 		}
 	}
 
-	private void passivate(ProcessStore store, List<SleepRequest> requests) {
+	static void passivate(ProcessStore store, String hub, List<SleepRequest> requests) {
 		try {
-			store.sleep(this.context.hubId(), requests);
+			store.sleep(hub, requests);
 		}
 		catch (UnsupportedOperationException ex) {
 			logger.debug("The store cannot passivate processes, so their rows remain marked as running", ex);
 		}
 	}
 
-	private boolean mayHaveState(ProcessStore store, ProcessRecord record) {
+	static boolean mayHaveState(ProcessStore store, String hub, ProcessRecord record) {
 		try {
-			StoredState state = store.state(this.context.hubId(), record.id());
+			StoredState state = store.state(hub, record.id());
 			return state.state() != null || state.calls() != null;
 		}
 		catch (UnsupportedOperationException ex) {
