@@ -41,6 +41,15 @@ class SuspendingWorkflowTests @Autowired constructor(
 		assertThat(tester.process("greeter-1", Greeter::class.java).greeting).isEqualTo("Anna: hello 1")
 	}
 
+	@Test
+	fun replyOfASuspendingTaskKeepsItsElementType() {
+		hub.send("greeter-2", Count(2))
+		tester.awaitQuiet()
+		assertThat(tester.process("greeter-2", Greeter::class.java).greeting).isEqualTo("2: 3")
+	}
+
+	class Count(var limit: Long = 0)
+
 	@HubProcess(value = "greeter", onDemand = "greeter-*", durable = Durability.STORE)
 	class Greeter {
 
@@ -59,6 +68,16 @@ class SuspendingWorkflowTests @Autowired constructor(
 			greeting = "$name: $text"
 		}
 
+		@OnMessage
+		fun count(count: Count, context: ProcessContext) {
+			context.request(count)
+		}
+
+		@OnReply
+		fun counted(count: Count, numbers: List<Count>) {
+			greeting = "${count.limit}: ${numbers.sumOf { it.limit }}"
+		}
+
 	}
 
 	class Composer {
@@ -67,6 +86,12 @@ class SuspendingWorkflowTests @Autowired constructor(
 		suspend fun compose(name: String, task: TaskContext): String {
 			yield()
 			return if (name.isEmpty()) "" else "hello ${task.attempt()}"
+		}
+
+		@HubTask
+		suspend fun count(count: Count): List<Count> {
+			yield()
+			return (1..count.limit).map { Count(it) }
 		}
 
 	}

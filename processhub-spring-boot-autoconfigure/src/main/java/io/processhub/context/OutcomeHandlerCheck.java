@@ -5,6 +5,7 @@
 
 package io.processhub.context;
 
+import java.lang.reflect.WildcardType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +47,7 @@ final class OutcomeHandlerCheck {
 
 	private static void check(String hub, TaskType task, OutcomeHandlers.Entry handler) {
 		ResolvableType parameter = handler.resultType();
-		ResolvableType reply = task.method().replyType();
+		ResolvableType reply = withoutWildcard(task.method().replyType());
 		if (parameter == null || parameter.toClass() == Object.class || parameter.isAssignableFrom(reply)) {
 			return;
 		}
@@ -54,6 +55,18 @@ final class OutcomeHandlerCheck {
 				"The @OnReply method %s takes a %s, but the task %s returns %s."
 					.formatted(handler.handler().method().name(), parameter, task.method().name(), reply),
 				"Give the second parameter the type that the task returns, or remove that parameter.");
+	}
+
+	/**
+	 * Replace a wildcard with its bound. Kotlin declares the result of a suspending
+	 * function as {@code ? super T}.
+	 */
+	private static ResolvableType withoutWildcard(ResolvableType type) {
+		if (!(type.getType() instanceof WildcardType)) {
+			return type;
+		}
+		return type.hasGenerics() ? ResolvableType.forClassWithGenerics(type.toClass(), type.getGenerics())
+				: ResolvableType.forClass(type.toClass());
 	}
 
 }
