@@ -57,6 +57,15 @@ class WorkflowSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798446546), plan).failure()).isNull();
 	}
 
+	/**
+	 * In this course, a task queue starts again on the same node after an aborted move.
+	 */
+	@Test
+	void queueKeepsItsRateAfterAnAbortedMove() {
+		SimulationPlan plan = new WorkflowsPlan();
+		assertThat(SimulationRun.of(plan.course(1798447944), plan).failure()).isNull();
+	}
+
 	private static void assertInvariants(String name, SimulationPlan plan) {
 		Coverage coverage = SimulationCheck.assertInvariants(name, plan, SEEDS);
 		assertThat(coverage.percent(Coverage.Check.OUTCOMES)).isGreaterThan(75);

@@ -51,7 +51,8 @@ public final class TaskPacer implements ProcessLifecycle, HandoverAware<Long> {
 
 	@Override
 	public void started(ProcessContext context) {
-		this.continued = context.startCause() != ProcessStart.CREATED;
+		// After an aborted move, the queue may be created again with its previous state
+		this.continued = context.startCause() != ProcessStart.CREATED || context.isStateRestored();
 		if (context.startCause() != ProcessStart.MOVED) {
 			// A failover may restore the outdated time of an earlier move
 			this.lastStartMillis = 0;
