@@ -208,6 +208,32 @@ class WorkflowDatabaseTests {
 		}
 
 		@Test
+		void refusedReplyIsAFailedAttemptAndDoesNotBlockOtherTasks() {
+			JdbcTemplate jdbc = this.cluster.database().jdbc();
+			String requester = "atomic-" + this.name;
+			CountDownLatch accepted = new CountDownLatch(1);
+			this.steps.on(this.name, (run) -> {
+				if (run.attempt() > 1) {
+					accepted.await();
+				}
+			});
+			jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE ADD CONSTRAINT NO_REPLY CHECK (PROCESS_ID <> '%s')"
+				.formatted(requester));
+			try {
+				this.steps.once("ask", (run) -> run.context().request(new Job(this.name)));
+				this.hub.call(requester, new Work("ask")).join();
+				await().atMost(DatabaseCluster.TIMEOUT).until(() -> this.steps.runs(this.name).size() > 1);
+				IntStream.range(0, 10).forEach((i) -> this.hub.submit(new Job("other " + this.name)).join());
+				await().atMost(DatabaseCluster.TIMEOUT).untilAsserted(() -> assertThat(messageNames()).hasSize(1));
+			}
+			finally {
+				jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE DROP CONSTRAINT NO_REPLY");
+				accepted.countDown();
+			}
+			assertOutcome("reply");
+		}
+
+		@Test
 		void taskThatWasRemovedMeanwhileCannotCommit() {
 			CompletableFuture<Integer> status = new CompletableFuture<>();
 			this.steps.on(this.name, (run) -> {

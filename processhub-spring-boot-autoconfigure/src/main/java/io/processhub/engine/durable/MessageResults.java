@@ -8,10 +8,12 @@ package io.processhub.engine.durable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
@@ -26,6 +28,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubMonitor;
 import io.processhub.store.CompletedMessage;
+import io.processhub.store.EntryRefusedException;
 import io.processhub.store.MessageStore;
 import io.processhub.supervisor.DurableDelivery.Result;
 
@@ -119,10 +122,15 @@ public final class MessageResults {
 			.filter((each) -> each.losses() == losses)
 			.map((each) -> each.message().toCompleted())
 			.toList();
+		Map<Long, EntryRefusedException> refused = new ConcurrentHashMap<>();
 		CompletionStage<Boolean> removed = safe.isEmpty() ? CompletableFuture.completedStage(true)
-				: this.table.changeWithRetries((store, hub) -> remove(store, hub, safe));
+				: this.table.changeWithRetries((store, hub) -> {
+					refused.clear();
+					remove(store, hub, safe, refused);
+				});
 		for (Removal each : batch) {
-			CompletionStage<Boolean> recorded = (each.losses() == losses) ? removed
+			CompletionStage<Boolean> recorded = (each.losses() == losses)
+					? removed.thenCompose((done) -> failIfRefused(each.message(), refused))
 					: fail(each.message(), new UnrecordedResultException(
 							"A durable message that its handler may have sent was not stored", null));
 			recorded.whenComplete((done, failure) -> each.done().complete(failure == null));
@@ -130,12 +138,33 @@ public final class MessageResults {
 		return removed;
 	}
 
-	private void remove(MessageStore store, String hub, List<CompletedMessage> completed) {
+	private CompletionStage<Boolean> failIfRefused(ReceivedMessage message, Map<Long, EntryRefusedException> refused) {
+		EntryRefusedException refusal = refused.get(message.id());
+		return (refusal != null) ? fail(message, new UnrecordedResultException("The store refused the reply", refusal))
+				: CompletableFuture.completedStage(true);
+	}
+
+	/**
+	 * Remove messages, and store their replies. A reply that the store refuses does not
+	 * affect the other messages.
+	 * @param refused collects the refusals by message id
+	 */
+	private void remove(MessageStore store, String hub, List<CompletedMessage> completed,
+			Map<Long, EntryRefusedException> refused) {
 		if (completed.stream().allMatch((each) -> each.outcome() == null)) {
 			store.remove(hub, completed.stream().map(CompletedMessage::message).toList());
+			return;
 		}
-		else {
+		try {
 			this.messages.replace(hub, completed);
+		}
+		catch (EntryRefusedException ex) {
+			if (completed.size() == 1) {
+				refused.put(completed.get(0).message().id(), ex);
+			}
+			else {
+				completed.forEach((each) -> remove(store, hub, List.of(each), refused));
+			}
 		}
 	}
 
