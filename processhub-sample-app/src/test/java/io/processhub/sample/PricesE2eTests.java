@@ -48,7 +48,8 @@ class PricesE2eTests {
 			try (ReverseProxy proxy = new ReverseProxy(first)) {
 				openPrices(browser, proxy);
 
-				// The proxy notices late: EventSource gives up, and the page resubscribes
+				// The proxy still routes to the stopped node. Its 502 response closes
+				// the EventSource, so the page has to resubscribe
 				shutDown(first);
 				SampleCluster.await(TIMEOUT).until(() -> proxy.badGateways() > 0);
 				proxy.routeTo(second);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the class name of the request, without the package
  * @param recipient the id of the receiving process or task queue
  * @param sentAt when the request was made
- * @param failureReported whether the requester has been told that the outcome is unknown
+ * @param failureReported whether an unknown outcome has been reported to the requester
  */
 public record OpenRequest(String id, String name, String recipient, Instant sentAt, boolean failureReported) {
 

@@ -54,8 +54,8 @@ public interface DurableMessage {
 	NewMessage failure(Throwable error);
 
 	/**
-	 * Return a delayed message that tells the requester that the outcome of this request
-	 * is unknown.
+	 * Return a delayed message that notifies the requester that the outcome of this
+	 * request is unknown.
 	 */
 	NewMessage missingReply();
 

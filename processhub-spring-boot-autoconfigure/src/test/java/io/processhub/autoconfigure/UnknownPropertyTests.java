@@ -31,8 +31,8 @@ import io.processhub.annotation.HubProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for environment variables and system properties that do not configure what the
- * user intended.
+ * Tests for environment variables and system properties that do not bind to the intended
+ * configuration property.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertyTests {

@@ -234,7 +234,7 @@ class SimulationPlan {
 	}
 
 	/**
-	 * Return whether the store is away at times.
+	 * Return whether this plan simulates store outages.
 	 */
 	boolean hasOutages() {
 		return false;

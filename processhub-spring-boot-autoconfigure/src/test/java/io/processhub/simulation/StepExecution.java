@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a handler or task for a {@link Step}. It takes simulated time, and its reply
- * is its unique number.
+ * An execution of a handler or task for a {@link Step}. Each execution takes simulated
+ * time, and replies with its unique number.
  */
 final class StepExecution {
 

@@ -32,8 +32,8 @@ import org.springframework.util.ObjectUtils;
  * <li>a scalar value where nested properties are expected</li>
  * <li>a Kubernetes service link variable whose name collides with a property</li>
  * </ul>
- * It also binds an empty section to its defaults, which Spring Boot does only from 4.1
- * on.
+ * This handler also binds an empty section to its defaults, which Spring Boot does only
+ * from 4.1 on.
  */
 public final class ValueBindHandler extends AbstractBindHandler {
 

@@ -25,9 +25,9 @@ import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.HubScheduler;
 
 /**
- * One count of the unhandled messages of a hub. Each task has a limit of its own for each
- * status, and all other messages share one, so that a large backlog does not hide the
- * others. Not thread-safe.
+ * Counts the unhandled messages of a hub during a single scan. The count is capped
+ * separately for each task and status, and all other messages share one cap per status,
+ * so that a large backlog does not hide the others. Not thread-safe.
  */
 final class BacklogCounter {
 

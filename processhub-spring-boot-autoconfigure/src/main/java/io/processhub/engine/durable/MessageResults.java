@@ -92,8 +92,8 @@ public final class MessageResults {
 		if (result == Result.COMMITTED) {
 			String timeout = removal.message().obsoleteTimeout();
 			if (timeout != null) {
-				// One attempt is enough, because the requester ignores the timeout of a
-				// closed request
+				// A failed cancellation is not retried, because the requester ignores
+				// the timeout of a closed request
 				this.table.query(RequestKind.CONDITIONAL_WRITE,
 						(store, hub) -> this.table.workflows().cancel(hub, timeout));
 			}

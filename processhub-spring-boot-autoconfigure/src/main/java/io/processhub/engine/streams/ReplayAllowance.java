@@ -48,7 +48,7 @@ final class ReplayAllowance {
 	}
 
 	/**
-	 * Give up the space that exceeds the given number of items.
+	 * Release the reserved capacity that exceeds the given number of items.
 	 */
 	void shrinkTo(int backlog) {
 		if (backlog < this.items) {
