@@ -102,6 +102,17 @@ class OrphanedRowRecoveryTests {
 	}
 
 	@Test
+	void orphanIsNotReportedAsMissingWhileUnreachableNodesKeepTakingItsRow() {
+		createOrphan();
+		this.cluster.beforeEpochQuery = () -> {
+			StoredProcess row = row();
+			this.cluster.store.take(HUB, List.of(new TakeRequest(ID, Slots.of(ID), row.incarnation(), row.epoch() + 1,
+					"isolated", row.spec(), TakeCause.CONTINUED)));
+		};
+		assertThatException().isThrownBy(this::count).withCauseInstanceOf(CallTimeoutException.class);
+	}
+
+	@Test
 	void stoppedProcessIsReportedAsMissingWhileItsRowRemains() {
 		this.cluster.advance(Duration.ofMinutes(2));
 		this.cluster.await(this.first.hub.start(ProcessSpec.of(ID, TestCluster.TYPE)));

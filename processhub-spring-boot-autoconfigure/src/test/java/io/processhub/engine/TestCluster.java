@@ -278,6 +278,9 @@ final class TestCluster {
 	Runnable beforeSave = () -> {
 	};
 
+	Runnable beforeEpochQuery = () -> {
+	};
+
 	/**
 	 * Where processes are that are to survive the end of all nodes.
 	 */
@@ -373,6 +376,7 @@ final class TestCluster {
 		public synchronized Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
 			reach();
 			TestCluster.this.confirmed.add(List.copyOf(ids));
+			TestCluster.this.beforeEpochQuery.run();
 			return super.runningEpochs(hub, ids);
 		}
 

@@ -69,7 +69,7 @@ public final class OrphanedRowLookup {
 	private CompletionStage<List<String>> findOrphans(Set<String> ids) {
 		TreeSet<Integer> slots = new TreeSet<>(ids.stream().map(Slots::of).toList());
 		return this.recovery.findRows(slots, (row) -> ids.contains(row.id()), new ArrayList<>())
-			.thenCompose((rows) -> this.recovery.unchanged(rows).thenCompose(this::notStopped).thenApply((orphans) -> {
+			.thenCompose((rows) -> notStopped(this.recovery.recoverable(rows)).thenApply((orphans) -> {
 				recover(rows, Set.copyOf(orphans));
 				return orphans;
 			}));

@@ -241,18 +241,22 @@ public final class OrphanedRowRecovery {
 
 	/**
 	 * Check the given rows in the store again, and create directory records for those
-	 * that are still marked as running with the same epoch. Skips unreadable rows, and
-	 * types that some node does not store.
+	 * that are still marked as running with the same epoch.
 	 */
-	CompletionStage<List<ProcessRecord>> unchanged(List<StoredProcess> rows) {
+	private CompletionStage<List<ProcessRecord>> unchanged(List<StoredProcess> rows) {
 		List<String> ids = rows.stream().map(StoredProcess::id).toList();
 		CompletionStage<Map<String, Long>> current = this.store
 			.attempt((store) -> store.runningEpochs(this.context.hubId(), ids));
-		return current.thenApply((epochs) -> rows.stream()
-			.filter((row) -> Long.valueOf(row.epoch()).equals(epochs.get(row.id())))
-			.flatMap(this::read)
-			.filter(this::isStoredEverywhere)
-			.toList());
+		return current.thenApply((epochs) -> recoverable(
+				rows.stream().filter((row) -> Long.valueOf(row.epoch()).equals(epochs.get(row.id()))).toList()));
+	}
+
+	/**
+	 * Create directory records for rows. Skips unreadable rows, and types that some node
+	 * does not store.
+	 */
+	List<ProcessRecord> recoverable(List<StoredProcess> rows) {
+		return rows.stream().flatMap(this::read).filter(this::isStoredEverywhere).toList();
 	}
 
 	private Stream<ProcessRecord> read(StoredProcess row) {
