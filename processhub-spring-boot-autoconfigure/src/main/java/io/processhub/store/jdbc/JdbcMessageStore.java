@@ -59,18 +59,18 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	private final MessageRows rows;
 
-	private final AcknowledgedSaves acknowledged;
+	private final PostgresqlBatches batches;
 
 	private final TransactionMarkers markers;
 
 	JdbcMessageStore(JdbcTemplate jdbc, ReadCommittedTransactions transaction, DataSource applicationDataSource,
-			String table, MessageRows rows, AcknowledgedSaves acknowledged, TransactionMarkers markers) {
+			String table, MessageRows rows, PostgresqlBatches batches, TransactionMarkers markers) {
 		this.jdbc = jdbc;
 		this.transaction = transaction;
 		this.applicationDataSource = applicationDataSource;
 		this.table = table;
 		this.rows = rows;
-		this.acknowledged = acknowledged;
+		this.batches = batches;
 		this.markers = markers;
 		this.queues = new MessageQueues(jdbc, table);
 		this.access = new IndexedAccess(transaction);
@@ -80,6 +80,15 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	public void add(String hub, List<NewMessage> messages) {
 		AtomicBoolean committing = new AtomicBoolean();
 		try {
+			if (this.transaction.isPostgresql()) {
+				// With auto-commit, every broken connection would leave the outcome
+				// unknown
+				this.transaction.executeAndCommit(() -> {
+					this.batches.add(hub, messages);
+					committing.set(true);
+				});
+				return;
+			}
 			this.transaction.executeWithoutResult((status) -> {
 				this.rows.add(this.jdbc, hub, messages);
 				committing.set(true);
@@ -98,22 +107,21 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public List<Boolean> save(String hub, List<StateCommit> commits) {
-		List<Boolean> saved = this.access.change(() -> this.rows.save(this.jdbc, hub, commits));
-		for (int i = 0; i < commits.size(); i++) {
-			if (saved.get(i)) {
-				this.acknowledged.add(hub, commits.get(i).save());
-			}
-		}
-		return saved;
+		return this.batches.save(hub, commits,
+				(skipped) -> this.access.change(() -> this.rows.save(this.jdbc, hub, skipped)));
 	}
 
 	@Override
 	public Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
-		return this.access.read(() -> this.queues.read(hub, processIds, 0, limit));
+		return this.transaction.read(() -> this.queues.read(hub, processIds, 0, limit));
 	}
 
 	@Override
 	public void remove(String hub, List<HandledMessage> messages) {
+		if (this.transaction.isPostgresql()) {
+			this.batches.remove(messages);
+			return;
+		}
 		this.access.change(() -> {
 			this.rows.remove(this.jdbc, messages);
 			return true;
@@ -212,7 +220,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit) {
-		return this.access.read(() -> this.queues.read(hub, List.of(processId), after, limit))
+		return this.transaction.read(() -> this.queues.read(hub, List.of(processId), after, limit))
 			.getOrDefault(processId, new Slice<>(List.of(), false));
 	}
 

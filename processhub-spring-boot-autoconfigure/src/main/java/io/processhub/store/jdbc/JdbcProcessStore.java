@@ -31,6 +31,7 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
+import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreTransaction;
 import io.processhub.store.StoredProcess;
@@ -41,9 +42,10 @@ import io.processhub.store.WorkflowProcessStore;
 import io.processhub.store.jdbc.StateRows.Row;
 
 /**
- * {@link ProcessStore} that keeps each process in a row of a table. The statements are
- * the same for every database, and only the schema differs. The update counts of drivers
- * are not trusted: if a count is not 1, the row is read to determine the result.
+ * {@link ProcessStore} that keeps each process in a row of a table. Most statements are
+ * the same for every database; PostgreSQL receives frequent batches as one statement. The
+ * update counts of drivers are not trusted: if a count is not 1, the row is read to
+ * determine the result.
  *
  * @since 0.1.0
  */
@@ -77,6 +79,8 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	private final StateRows states;
 
 	private final TakenRows taken;
+
+	private final PostgresqlBatches batches;
 
 	private final Tombstones tombstones;
 
@@ -134,13 +138,15 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.table = tablePrefix + "PROCESS";
 		this.tombstones = new Tombstones(this.jdbc, this.table, REMOVED);
 		this.states = new StateRows(this.table, clock);
+		this.batches = new PostgresqlBatches(dataSource, this.transaction, tablePrefix, this.states.acknowledged(),
+				clock);
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.markers = new TransactionMarkers(dataSource, this.table, clock);
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states);
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
-				tablePrefix + "MESSAGE", this.messageRows, this.states.acknowledged(), this.markers);
+				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers);
 		this.noMessages = noMessages;
 	}
 
@@ -154,12 +160,14 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	@Override
 	public List<Boolean> save(String hub, List<StateSave> saves) {
+		return this.batches.save(hub, saves.stream().map((save) -> new StateCommit(save, List.of())).toList(),
+				(skipped) -> saveRowByRow(hub, skipped.stream().map(StateCommit::save).toList()));
+	}
+
+	private List<Boolean> saveRowByRow(String hub, List<StateSave> saves) {
 		List<StateSave> sorted = saves.stream().sorted(Comparator.comparing(StateSave::id)).toList();
-		Map<String, Boolean> saved = this.transaction
-			.update((condition) -> this.states.save(this.jdbc, hub, sorted, condition));
-		saves.stream()
-			.filter((save) -> saved.getOrDefault(save.id(), false))
-			.forEach((save) -> this.states.acknowledged().add(hub, save));
+		Map<String, Boolean> saved = Objects
+			.requireNonNull(this.transaction.execute((status) -> this.states.save(this.jdbc, hub, sorted)));
 		return saves.stream().map((save) -> saved.getOrDefault(save.id(), false)).toList();
 	}
 

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.MessageInfo;
@@ -38,26 +40,48 @@ final class MessageQueues {
 	 */
 	private static final int MAX_BATCHED_BODY_SIZE = 16 * 1024;
 
+	private static final String SELECT = "SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
+			+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY";
+
 	private final JdbcTemplate jdbc;
 
 	private final String table;
 
-	private final Supplier<Boolean> mysql;
+	private final Supplier<String> product;
+
+	private final PostgresqlStatement readByArray;
+
+	private final PostgresqlStatement readBody;
+
+	private final String selectBody;
 
 	MessageQueues(JdbcTemplate jdbc, String table) {
-		this.mysql = SingletonSupplier.of(() -> Set.of("MySQL", "MariaDB").contains(StoreTemplate.product(jdbc)));
+		this.product = SingletonSupplier.of(() -> StoreTemplate.product(jdbc));
+		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
+				"SELECT M.* FROM UNNEST(?) U (RECIPIENT), LATERAL (" + SELECT + " FROM " + table + " WHERE PHASE = "
+						+ MessageRows.WAITING
+						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > ? "
+						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT ?) M");
+		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";
+		this.readBody = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()), this.selectBody);
 		this.jdbc = jdbc;
 		this.table = table;
 	}
 
 	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, long after, int limit) {
-		String part = "(SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
-				+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY" + ofProcess(MessageRows.WAITING, limit) + ")";
 		Map<String, List<Row>> rows = new HashMap<>();
-		this.jdbc.query(String.join(" UNION ALL ", Collections.nCopies(processIds.size(), part)), (row) -> {
-			rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
-				.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
-		}, processIds.stream().flatMap((id) -> Stream.of(hub, id, id, after)).toArray());
+		RowCallbackHandler collector = (row) -> rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
+			.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
+		if ("PostgreSQL".equals(this.product.get())) {
+			this.readByArray.query(
+					new ArrayParameters().texts(processIds, (id) -> id).value(hub).value(after).value(limit),
+					collector);
+		}
+		else {
+			String part = "(" + SELECT + ofProcess(MessageRows.WAITING, limit) + ")";
+			this.jdbc.query(String.join(" UNION ALL ", Collections.nCopies(processIds.size(), part)), collector,
+					processIds.stream().flatMap((id) -> Stream.of(hub, id, id, after)).toArray());
+		}
 		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
 		rows.forEach((id, found) -> queues.put(id, untilLarge(found, limit)));
 		return queues;
@@ -69,13 +93,21 @@ final class MessageQueues {
 		for (Row row : rows) {
 			byte[] body = row.body();
 			if (body == null) {
-				messages.addAll(this.jdbc.query("SELECT BODY FROM " + this.table + " WHERE ID = ? AND BODY IS NOT NULL",
-						(large, number) -> row.with(large.getBytes(1)), row.id()));
+				readBody(row.id(), (large) -> messages.add(row.with(large.getBytes(1))));
 				return new Slice<>(messages, true);
 			}
 			messages.add(row.with(body));
 		}
 		return new Slice<>(messages, rows.size() == limit);
+	}
+
+	private void readBody(long id, RowCallbackHandler handler) {
+		if ("PostgreSQL".equals(this.product.get())) {
+			this.readBody.query(new ArrayParameters().value(id), handler);
+		}
+		else {
+			this.jdbc.query(this.selectBody, handler, id);
+		}
 	}
 
 	Slice<String> recipients(String hub, String after, int limit) {
@@ -128,7 +160,7 @@ final class MessageQueues {
 	 * constant columns are left out.
 	 */
 	private String range(int phase, String condition, String varying, int limit) {
-		boolean mysql = this.mysql.get();
+		boolean mysql = Set.of("MySQL", "MariaDB").contains(this.product.get());
 		return " FROM " + this.table + (mysql ? " FORCE INDEX (BY_PROCESS)" : "") + " WHERE PHASE = " + phase
 				+ " AND HUB_ID = ? AND " + condition + " ORDER BY "
 				+ (mysql ? varying : "PHASE, HUB_ID, PROCESS_ID, ID") + " LIMIT " + limit;

@@ -55,7 +55,7 @@ final class MessageRows {
 	/**
 	 * The version of the format of the {@code BODY} column, stored with each message.
 	 */
-	private static final int FORMAT = 1;
+	static final int FORMAT = 1;
 
 	private final String table;
 
@@ -169,10 +169,14 @@ final class MessageRows {
 				+ "SENT_AT, FORMAT, ATTEMPTS) VALUES (?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
 	}
 
+	static int phase(NewMessage message) {
+		return (message.dueAt() != null) ? DELAYED : WAITING;
+	}
+
 	private static Object[] values(String hub, NewMessage message) {
-		return new Object[] { hub, message.processId(), (message.dueAt() != null) ? DELAYED : WAITING,
-				time(message.dueAt()), new SqlParameterValue(Types.VARCHAR, message.key()), message.name(),
-				message.body(), message.sentAt().toEpochMilli() };
+		return new Object[] { hub, message.processId(), phase(message), time(message.dueAt()),
+				new SqlParameterValue(Types.VARCHAR, message.key()), message.name(), message.body(),
+				message.sentAt().toEpochMilli() };
 	}
 
 	/**

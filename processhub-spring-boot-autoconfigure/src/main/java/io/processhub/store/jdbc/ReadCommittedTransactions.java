@@ -9,7 +9,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
@@ -20,6 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionCallback;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -79,22 +79,36 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	}
 
 	/**
-	 * Run a transaction in which only one (batched) {@code UPDATE} statement takes locks.
-	 * Where possible, that statement sets PostgreSQL's idle timeout itself, which saves
-	 * the round trip for a separate {@code SET LOCAL}.
-	 * @param update runs the statement, and receives the text to append to its
-	 * {@code WHERE} clause
+	 * Run a {@link PostgresqlStatement} as a transaction. It runs in auto-commit mode if
+	 * the default settings of the connections allow that, and if it cannot join a
+	 * transaction of the application.
 	 */
-	<T> T update(Function<String, T> update) {
-		if (!isPostgresql() || !this.readCommitted) {
-			return Objects.requireNonNull(execute((status) -> update.apply("")));
+	void executeSingle(Runnable statement) {
+		initialize();
+		if (this.readsNeedTransaction || TransactionSynchronizationManager.isSynchronizationActive()) {
+			executeAndCommit(statement);
 		}
-		return Objects.requireNonNull(executeKeepingFirstFailure(
-				(status) -> update.apply(" AND SET_CONFIG('idle_in_transaction_session_timeout', '" + this.idleMillis
-						+ "', TRUE) IS NOT NULL")));
+		else {
+			statement.run();
+		}
 	}
 
-	private static long idleMillis(Connection connection) throws SQLException {
+	/**
+	 * Run a {@link PostgresqlStatement}, which brings its own settings, and then send a
+	 * {@code COMMIT}.
+	 */
+	void executeAndCommit(Runnable statement) {
+		initialize();
+		executeKeepingFirstFailure((status) -> {
+			if (!this.readCommitted) {
+				this.jdbc.execute(LOCAL_SETTINGS + this.idleMillis);
+			}
+			statement.run();
+			return true;
+		});
+	}
+
+	static long idleMillis(Connection connection) throws SQLException {
 		long timeout = connection.getNetworkTimeout();
 		return (timeout > 0) ? Math.min(2 * timeout, MAX_IDLE_MILLIS) : MAX_IDLE_MILLIS;
 	}

@@ -100,15 +100,7 @@ final class StateRows {
 	 * @return whether each save is now durable, by process id
 	 */
 	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves) {
-		return save(jdbc, hub, saves, "");
-	}
-
-	/**
-	 * Save state as {@link #save(JdbcTemplate, String, List)} does.
-	 * @param condition the text to append to the {@code WHERE} clause of the update
-	 */
-	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition) {
-		return save(jdbc, hub, saves, condition, true);
+		return save(jdbc, hub, saves, true);
 	}
 
 	/**
@@ -117,9 +109,8 @@ final class StateRows {
 	 * the last acknowledged one. Such a row has lost a save: it is read, which logs the
 	 * loss, and is overwritten in a second attempt
 	 */
-	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
-			boolean checked) {
-		int[] counts = write(jdbc, hub, saves, condition,
+	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, boolean checked) {
+		int[] counts = write(jdbc, hub, saves,
 				(save) -> checked ? this.acknowledged.lowestRevision(hub, save) : Long.MIN_VALUE, StateSave::revision);
 		Map<String, Boolean> saved = new HashMap<>();
 		List<StateSave> doubtful = new ArrayList<>();
@@ -142,7 +133,7 @@ final class StateRows {
 				}
 			}
 			if (!behind.isEmpty()) {
-				saved.putAll(save(jdbc, hub, behind, condition, false));
+				saved.putAll(save(jdbc, hub, behind, false));
 			}
 		}
 		return saved;
@@ -154,7 +145,7 @@ final class StateRows {
 	 * @param states the saves, sorted by process id
 	 */
 	void replace(JdbcTemplate jdbc, String hub, List<StateSave> states) {
-		write(jdbc, hub, states, "", (state) -> Long.MIN_VALUE, (state) -> Long.MAX_VALUE);
+		write(jdbc, hub, states, (state) -> Long.MIN_VALUE, (state) -> Long.MAX_VALUE);
 	}
 
 	/**
@@ -163,13 +154,13 @@ final class StateRows {
 	 * @param highest returns the highest revision that a save may overwrite
 	 * @return the update counts
 	 */
-	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, String condition,
-			ToLongFunction<StateSave> lowest, ToLongFunction<StateSave> highest) {
+	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, ToLongFunction<StateSave> lowest,
+			ToLongFunction<StateSave> highest) {
 		long now = this.clock.millis();
 		return jdbc.batchUpdate(
 				"UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, CHANGED_AT = ? "
 						+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNNING
-						+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?" + condition,
+						+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?",
 				saves.stream()
 					.map((save) -> new @Nullable Object[] { save.state().version(), save.state().state(),
 							save.state().calls(), save.revision(), now, save.id(), hub, save.epoch(),

@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 import javax.sql.DataSource;
 
@@ -77,11 +78,15 @@ final class StoreTemplate extends JdbcTemplate {
 		super.applyStatementSettings(statement);
 		Connection connection = statement.getConnection();
 		if ("PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
-			int networkTimeout = connection.getNetworkTimeout() / 1000;
-			if (networkTimeout > 1 && statement.getQueryTimeout() == 0) {
-				statement.setQueryTimeout(networkTimeout - 1);
+			int timeout = timeoutSeconds(connection);
+			if (timeout > 0 && statement.getQueryTimeout() == 0) {
+				statement.setQueryTimeout(timeout);
 			}
 		}
+	}
+
+	static int timeoutSeconds(Connection connection) throws SQLException {
+		return connection.getNetworkTimeout() / 1000 - 1;
 	}
 
 	@Override
@@ -114,12 +119,13 @@ final class StoreTemplate extends JdbcTemplate {
 	 */
 	@Override
 	public int[] batchUpdate(String sql, List<? extends Object[]> rows) {
-		long size = rows.stream().mapToLong(StoreTemplate::size).sum();
-		long limit = (size > SAFE_PACKET_SIZE) ? packetLimit() : Long.MAX_VALUE;
+		// Escaping at most doubles the size
+		long limit = (2 * size(rows, (bytes) -> bytes.length) > SAFE_PACKET_SIZE) ? packetLimit() : Long.MAX_VALUE;
 		try {
 			return super.batchUpdate(sql, rows);
 		}
 		catch (DataAccessException ex) {
+			long size = size(rows, StoreTemplate::escapedSize);
 			if (size + SAFE_PACKET_SIZE / 64 < limit) {
 				throw ex;
 			}
@@ -142,18 +148,20 @@ final class StoreTemplate extends JdbcTemplate {
 		return (limit != null) ? limit : Long.MAX_VALUE;
 	}
 
-	/**
-	 * Return the size of the binary values of a row as escaped SQL literals.
-	 */
-	private static long size(@Nullable Object[] row) {
+	private static long size(List<? extends Object[]> rows, ToLongFunction<byte[]> sizeOfValue) {
 		long size = 0;
-		for (Object value : row) {
-			if (value instanceof byte[] bytes) {
-				size += bytes.length;
-				for (byte each : bytes) {
-					size += (each == '"' || each == '\'' || each == '\\' || each == 0) ? 1 : 0;
-				}
+		for (Object[] row : rows) {
+			for (Object value : row) {
+				size += (value instanceof byte[] bytes) ? sizeOfValue.applyAsLong(bytes) : 0;
 			}
+		}
+		return size;
+	}
+
+	private static long escapedSize(byte[] bytes) {
+		long size = bytes.length;
+		for (byte each : bytes) {
+			size += (each == '"' || each == '\'' || each == '\\' || each == 0) ? 1 : 0;
 		}
 		return size;
 	}

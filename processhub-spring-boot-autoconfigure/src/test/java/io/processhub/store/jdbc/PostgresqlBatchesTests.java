@@ -1,0 +1,217 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
+import io.processhub.store.HandledMessage;
+import io.processhub.store.MessageChange;
+import io.processhub.store.MessageStore;
+import io.processhub.store.NewMessage;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StateCommit;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoredMessage;
+import io.processhub.store.StoredState;
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
+import io.processhub.testing.DatabaseServer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for the properties of {@link PostgresqlBatches} that the store contract does not
+ * cover.
+ */
+@Tag("database")
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PostgresqlBatchesTests {
+
+	private static final String HUB = "shop";
+
+	private final HikariDataSource pool = new HikariDataSource();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(this.pool);
+
+	private DatabaseServer server;
+
+	private ProcessStore store;
+
+	@BeforeAll
+	void start() {
+		this.server = DatabaseServer.postgresql();
+		this.pool.setJdbcUrl(this.server.url());
+		this.pool.setMaximumPoolSize(1);
+	}
+
+	@AfterAll
+	void stop() {
+		this.pool.close();
+		if (this.server != null) {
+			this.server.close();
+		}
+	}
+
+	@BeforeEach
+	void createTables() {
+		this.jdbc.execute("DROP TABLE IF EXISTS PROCESSHUB_PROCESS, PROCESSHUB_MESSAGE");
+		new ResourceDatabasePopulator(new ClassPathResource("schema-postgresql.sql", JdbcProcessStore.class),
+				new ClassPathResource("messages-postgresql.sql", JdbcProcessStore.class))
+			.execute(this.pool);
+		this.jdbc.execute(
+				"ALTER TABLE PROCESSHUB_PROCESS SET (autovacuum_enabled = off); ALTER TABLE PROCESSHUB_MESSAGE SET (autovacuum_enabled = off)");
+		this.store = store(this.pool);
+		take(Stream.of("a", "b"));
+	}
+
+	@Test
+	void statesAndMessagesOfABatchAreWrittenByOneStatement() {
+		this.store.messages().save(HUB, List.of(commit("b", 1, message("first")), commit("a", 1, message("second"))));
+		assertThat(this.jdbc.queryForList(
+				"SELECT XMIN || ':' || CMIN FROM PROCESSHUB_PROCESS UNION SELECT XMIN || ':' || CMIN FROM PROCESSHUB_MESSAGE"))
+			.hasSize(1);
+		assertThat(waiting()).extracting(StoredMessage::key).containsExactly("first", "second");
+	}
+
+	@Test
+	void commitMayReuseTheKeyOfAMessageThatItCancels() {
+		this.store.messages().add(HUB, List.of(message("timeout")));
+		long cancelled = waiting().get(0).id();
+		this.store.messages()
+			.save(HUB, List.of(commit("a", 1, new HandledMessage(cancelled, null), message("timeout"))));
+		assertThat(waiting()).singleElement().satisfies((message) -> assertThat(message.id()).isGreaterThan(cancelled));
+	}
+
+	@Test
+	void fencedAndRetriedCommitsInABatchChangeNoMessages() {
+		StateCommit retried = commit("a", 1, message(null));
+		this.store.messages().save(HUB, List.of(retried));
+		StateCommit fenced = commit("gone", 1, new HandledMessage(waiting().get(0).id(), null), message("fenced"));
+		assertThat(this.store.messages().save(HUB, List.of(fenced, commit("b", 1, message("new")), retried)))
+			.containsExactly(false, true, true);
+		assertThat(waiting()).extracting(StoredMessage::key).containsExactly(null, "new");
+	}
+
+	@Test
+	void plansFromSmallTablesDoNotScanLargeOnes() {
+		this.jdbc.execute("VACUUM ANALYZE PROCESSHUB_PROCESS, PROCESSHUB_MESSAGE");
+		IntStream.rangeClosed(1, 15).forEach(this::runEachStatement);
+		take(IntStream.range(0, 2000).mapToObj(Integer::toString));
+		this.store.messages().add(HUB, Collections.nCopies(2000, message(null)));
+		long before = rowsRead();
+		runEachStatement(16);
+		assertThat(rowsRead() - before).isBetween(14L, 100L);
+	}
+
+	@Test
+	void saveFailsWithoutTheAcknowledgementOfASynchronousStandby() {
+		setStandby("absent");
+		try {
+			ProcessStore impatient = storeWithTimeout();
+			AtomicLong revision = new AtomicLong();
+			// The setting takes effect asynchronously
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(30))
+				.untilAsserted(() -> assertThatExceptionOfType(DataAccessException.class)
+					.isThrownBy(() -> impatient.save(HUB, List.of(commit("a", revision.incrementAndGet()).save()))));
+		}
+		finally {
+			setStandby("");
+		}
+	}
+
+	@Test
+	void serverCancelsASaveThatWaitsForALock() throws SQLException {
+		try (Connection other = this.pool.getConnection()) {
+			other.setAutoCommit(false);
+			other.prepareStatement("UPDATE PROCESSHUB_PROCESS SET SLOT = 2").execute();
+			assertThatExceptionOfType(DataAccessException.class)
+				.isThrownBy(() -> storeWithTimeout().save(HUB, List.of(commit("a", 1).save())));
+			JdbcTemplate observer = new JdbcTemplate(new DriverManagerDataSource(this.server.url()));
+			Awaitility.await()
+				.until(() -> observer.queryForList("SELECT PID FROM PG_LOCKS WHERE NOT GRANTED"), List::isEmpty);
+		}
+	}
+
+	private void runEachStatement(int round) {
+		List<HandledMessage> handled = List.of(new HandledMessage(0, null), new HandledMessage(0, Instant.EPOCH));
+		this.store.save(HUB, List.of(commit("a", 2L * round).save(), commit("b", 2L * round).save()));
+		this.store.messages()
+			.save(HUB,
+					List.of(commit("a", 2L * round + 1, handled.get(0)), commit("b", 2L * round + 1, handled.get(1))));
+		this.store.messages().remove(HUB, handled);
+		waiting();
+	}
+
+	private long rowsRead() {
+		this.jdbc.execute("SELECT PG_STAT_FORCE_NEXT_FLUSH()");
+		return this.jdbc.queryForObject(
+				"SELECT SUM(PG_STAT_GET_TUPLES_RETURNED(OID)) FROM PG_CLASS WHERE RELNAME LIKE 'processhub%'",
+				Long.class);
+	}
+
+	private void setStandby(String name) {
+		this.jdbc.execute("ALTER SYSTEM SET synchronous_standby_names = '" + name + "'");
+		this.jdbc.execute("SELECT PG_RELOAD_CONF()");
+	}
+
+	private ProcessStore storeWithTimeout() {
+		return store(new DriverManagerDataSource(this.server.url() + "&socketTimeout=2"));
+	}
+
+	private static ProcessStore store(DataSource database) {
+		return new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC(), null);
+	}
+
+	private void take(Stream<String> ids) {
+		this.store.take(HUB,
+				ids.map((id) -> new TakeRequest(id, 1, 1, 1, "node", new byte[0], TakeCause.STARTED)).toList());
+	}
+
+	private List<StoredMessage> waiting() {
+		MessageStore.Slice<StoredMessage> queue = this.store.messages().read(HUB, List.of("a"), 10).get("a");
+		return (queue != null) ? queue.items() : List.of();
+	}
+
+	private static NewMessage message(@Nullable String key) {
+		return new NewMessage("a", key, "Text", new byte[1], Instant.EPOCH, null);
+	}
+
+	private static StateCommit commit(String id, long revision, MessageChange... changes) {
+		return new StateCommit(new StateSave(id, 1, revision, new StoredState(1, new byte[1], null)),
+				Stream.of(changes).map((change) -> new StateCommit.Change(revision, change)).toList());
+	}
+
+}
