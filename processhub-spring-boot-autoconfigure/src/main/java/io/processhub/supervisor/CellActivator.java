@@ -59,12 +59,12 @@ final class CellActivator {
 				}
 			}
 			else if (this.resuming && current.resumeKept(activation)) {
-				this.batch.started();
+				this.batch.started(fresh.id);
 				return;
 			}
 			else if (isAtLeastAsNew(current, activation) && !(this.resuming && current.isSuspended())
 					|| current.raiseEpoch(activation)) {
-				this.batch.started();
+				this.batch.started(fresh.id);
 				return;
 			}
 			else if (current.resume(activation, this.batch)) {

@@ -112,7 +112,7 @@ final class InstanceStarter {
 		this.cell.recordActivity(this.context.scheduler.nanoTime());
 		RestartHistory restarts = this.cell.restarts();
 		if (batch != null) {
-			batch.started();
+			batch.started(this.cell.id);
 		}
 		else if (restarts != null) {
 			int total = restarts.total();
@@ -134,7 +134,7 @@ final class InstanceStarter {
 		if (batch == null || (batch.restartsOnFailure() && !unreadable)) {
 			new RestartHandler(this.cell, instance).handleStartFailure(error);
 			if (batch != null) {
-				batch.started();
+				batch.started(this.cell.id);
 			}
 			return;
 		}

@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -130,6 +131,16 @@ public final class ProcessSupervisor {
 	 */
 	public CompletionStage<Map<String, Throwable>> start(Collection<Activation> activations, boolean restartOnFailure) {
 		return start(activations, StartBatch.ofKeptStates(restartOnFailure), false);
+	}
+
+	/**
+	 * Start processes like {@link #start(Collection, boolean)}, without retrying a failed
+	 * start.
+	 * @param onStarted receives the id of each process as soon as it has started
+	 */
+	public CompletionStage<Map<String, Throwable>> startOnce(Collection<Activation> activations,
+			Consumer<String> onStarted) {
+		return start(activations, StartBatch.reportingTo(onStarted), false);
 	}
 
 	/**

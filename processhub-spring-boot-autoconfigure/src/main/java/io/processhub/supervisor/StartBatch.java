@@ -7,6 +7,7 @@ package io.processhub.supervisor;
 
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Collects the results of processes that are started together, and defines how a failed
@@ -14,22 +15,28 @@ import java.util.concurrent.CompletionStage;
  */
 final class StartBatch {
 
+	private static final Consumer<String> NO_CALLBACK = (id) -> {
+	};
+
 	private final BatchResults<Throwable> failures = new BatchResults<>();
 
 	private final boolean onTrial;
 
 	private final boolean stateKept;
 
+	private final Consumer<String> onStarted;
+
 	private volatile boolean restartOnFailure;
 
 	StartBatch(boolean restartOnFailure) {
-		this(restartOnFailure, false, false);
+		this(restartOnFailure, false, false, NO_CALLBACK);
 	}
 
-	private StartBatch(boolean restartOnFailure, boolean onTrial, boolean stateKept) {
+	private StartBatch(boolean restartOnFailure, boolean onTrial, boolean stateKept, Consumer<String> onStarted) {
 		this.restartOnFailure = restartOnFailure;
 		this.onTrial = onTrial;
 		this.stateKept = stateKept;
+		this.onStarted = onStarted;
 	}
 
 	/**
@@ -40,14 +47,22 @@ final class StartBatch {
 	 * failure
 	 */
 	static StartBatch ofKeptStates(boolean restartOnFailure) {
-		return new StartBatch(restartOnFailure, false, true);
+		return new StartBatch(restartOnFailure, false, true, NO_CALLBACK);
+	}
+
+	/**
+	 * Create a batch like {@link #ofKeptStates}, without restarts, that reports each
+	 * process as soon as it has started.
+	 */
+	static StartBatch reportingTo(Consumer<String> onStarted) {
+		return new StartBatch(false, false, true, onStarted);
 	}
 
 	/**
 	 * Create a batch whose processes continue on another node if they fail to start.
 	 */
 	static StartBatch onTrial() {
-		return new StartBatch(false, true, true);
+		return new StartBatch(false, true, true, NO_CALLBACK);
 	}
 
 	/**
@@ -89,7 +104,8 @@ final class StartBatch {
 	 * Record that the batch need no longer wait for one of its processes, and that there
 	 * is no failure to report for it.
 	 */
-	void started() {
+	void started(String id) {
+		this.onStarted.accept(id);
 		this.failures.skip();
 	}
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -147,12 +148,14 @@ public final class Activator {
 	 * Run newly started processes on this node, and announce the running ones to the
 	 * other nodes. A process that fails to start is not retried. The caller adds the
 	 * replicas of the processes that did start.
+	 * @param onStarted receives the id of each process as soon as it has started
 	 * @param records the records, which assign the processes to this node
 	 * @param why whether the processes are new or are activated after passivation
 	 * @return the failures by process id
 	 */
-	CompletionStage<Map<String, Throwable>> activateNew(Collection<ProcessRecord> records, ProcessStart why) {
-		return activate(records, (activations) -> this.supervisor.start(activations, false), Duration.ZERO,
+	CompletionStage<Map<String, Throwable>> activateNew(Collection<ProcessRecord> records, ProcessStart why,
+			Consumer<String> onStarted) {
+		return activate(records, (activations) -> this.supervisor.startOnce(activations, onStarted), Duration.ZERO,
 				StartCause.REQUESTED, why);
 	}
 

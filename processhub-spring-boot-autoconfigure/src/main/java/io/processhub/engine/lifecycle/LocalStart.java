@@ -305,13 +305,14 @@ public final class LocalStart {
 	 */
 	private CompletionStage<Map<String, Throwable>> activate(ProcessStartRequest request,
 			Map<String, ProcessRecord> claimed, long deadline) {
+		Set<String> started = ConcurrentHashMap.newKeySet();
 		CompletionStage<Map<String, Throwable>> activated = this.activator.activateNew(claimed.values(),
-				request.activating() ? ProcessStart.WOKEN : ProcessStart.CREATED);
+				request.activating() ? ProcessStart.WOKEN : ProcessStart.CREATED, started::add);
 		List<ProcessRecord> others = claimed.values()
 			.stream()
 			.filter((record) -> !request.retrying() && record.handover() == null)
 			.toList();
-		return awaitStarted(activated, others, deadline).thenApply((failures) -> {
+		return awaitStarted(activated, others, started, deadline).thenApply((failures) -> {
 			Map<String, Throwable> left = new HashMap<>(failures);
 			List<ProcessRecord> again = claimed.values().stream().filter((record) -> {
 				Throwable failure = failures.get(record.id());
@@ -373,14 +374,16 @@ public final class LocalStart {
 	 * Return the failures once every process has started or failed, or the deadline has
 	 * passed. A process that has not started by the deadline is stopped and reported as
 	 * failed.
+	 * @param started the processes that have started so far. They may have handled
+	 * messages, so they count as started even if they are no longer up
 	 */
 	private CompletionStage<Map<String, Throwable>> awaitStarted(CompletionStage<Map<String, Throwable>> activation,
-			Collection<ProcessRecord> records, long deadline) {
+			Collection<ProcessRecord> records, Set<String> started, long deadline) {
 		return TimeLimit.withTimeout(this.context, activation, TimeLimit.remaining(this.context, deadline), () -> {
 			Map<String, Throwable> late = new HashMap<>();
 			Map<String, Long> epochs = new HashMap<>();
 			for (ProcessRecord record : records) {
-				if (!this.supervisor.isUp(record.id(), record.epoch())) {
+				if (!started.contains(record.id()) && !this.supervisor.isUp(record.id(), record.epoch())) {
 					late.put(record.id(), new TimeoutException("The process did not start in time"));
 					epochs.put(record.id(), record.epoch());
 				}
