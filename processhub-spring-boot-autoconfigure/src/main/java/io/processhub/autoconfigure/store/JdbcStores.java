@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.NonTransientDataAccessException;
+import org.springframework.dao.PermissionDeniedDataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ScriptException;
@@ -78,12 +78,7 @@ final class JdbcStores {
 		if (dataSource != applicationDataSource) {
 			checkRouting(dataSource, table);
 		}
-		try {
-			jdbc.queryForList("SELECT PROCESS_ID FROM " + table + " WHERE 1 = 0");
-		}
-		catch (NonTransientDataAccessException ex) {
-			throw unusable(table, ex, (ex instanceof BadSqlGrammarException) ? schema.diagnoseFailure() : null);
-		}
+		checkProcessTable(jdbc, table, schema);
 		if (application != null) {
 			TableOwner.check(jdbc, new TransactionTemplate(new JdbcTransactionManager(dataSource)), table, application,
 					clock);
@@ -95,6 +90,40 @@ final class JdbcStores {
 		flushAtCommit(jdbc);
 		return new JdbcProcessStore(connections, applicationDataSource, properties.tablePrefix(), clock,
 				checkMessageTable(dataSource, properties));
+	}
+
+	private static void checkProcessTable(JdbcTemplate jdbc, String table, ProcessStoreSchema schema) {
+		if (probe(jdbc, table) == null) {
+			return;
+		}
+		// The second run of the scripts succeeds if the first one met a temporary failure
+		ScriptException failure = schema.diagnoseFailure();
+		DataAccessException error = probe(jdbc, table);
+		if (error != null) {
+			throw unusable(table, error, failure);
+		}
+	}
+
+	/**
+	 * Query the process table.
+	 * @return the error if the table is missing or access is denied, otherwise
+	 * {@code null}
+	 * @throws InvalidHubPropertyException if the query fails for another reason
+	 */
+	private static @Nullable DataAccessException probe(JdbcTemplate jdbc, String table) {
+		try {
+			jdbc.queryForList("SELECT PROCESS_ID FROM " + table + " WHERE 1 = 0");
+			return null;
+		}
+		catch (BadSqlGrammarException | PermissionDeniedDataAccessException ex) {
+			return ex;
+		}
+		catch (DataAccessException ex) {
+			throw new InvalidHubPropertyException("spring.datasource.url",
+					"The database of the process store has failed to query the table %s: %s".formatted(table,
+							ErrorText.rootMessage(ex)),
+					"Check the database and the properties that begin with 'spring.datasource', and start again.", ex);
+		}
 	}
 
 	private static void checkRouting(DataSource primary, String table) {

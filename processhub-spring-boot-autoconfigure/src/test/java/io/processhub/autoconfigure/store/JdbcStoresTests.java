@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.store;
+
+import java.time.Clock;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.store.jdbc.JdbcProcessStore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link JdbcStores} with a database that fails during startup.
+ */
+class JdbcStoresTests {
+
+	private static final StoreProperties.Jdbc PROPERTIES = new StoreProperties.Jdbc(
+			StoreProperties.SchemaInitialization.ALWAYS, "classpath:io/processhub/store/jdbc/schema-h2.sql", "h2",
+			"PROCESSHUB_");
+
+	private final SingleConnectionDataSource database = new SingleConnectionDataSource("jdbc:h2:mem:", true);
+
+	private final ProcessStoreSchema schema = new ProcessStoreSchema(this.database, PROPERTIES);
+
+	@AfterEach
+	void close() {
+		this.database.destroy();
+	}
+
+	@Test
+	void lostConnectionIsNotReportedAsAMissingTable() {
+		this.schema.initializeDatabase();
+		new JdbcTemplate(this.database).execute("SHUTDOWN");
+		assertThatExceptionOfType(InvalidHubPropertyException.class).isThrownBy(this::create)
+			.withMessageContaining("has failed to query")
+			.withMessageNotContaining("missing");
+	}
+
+	@Test
+	void tableThatOnlyTheSecondRunOfTheScriptsCreatesIsUsed() {
+		assertThat(create().contains("hub", "id")).isFalse();
+	}
+
+	private JdbcProcessStore create() {
+		return JdbcStores.create(this.database, this.database, this.schema, PROPERTIES, null, Clock.systemUTC());
+	}
+
+}
