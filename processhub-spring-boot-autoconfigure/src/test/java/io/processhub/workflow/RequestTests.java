@@ -22,6 +22,7 @@ import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.util.Assert;
 
+import io.processhub.InvalidProcessException;
 import io.processhub.MessageInfo;
 import io.processhub.MessageSerializationException;
 import io.processhub.MessageStatus;
@@ -263,6 +264,16 @@ class RequestTests extends AbstractWorkflowTests {
 		this.steps.on("b", (run) -> run.context().request(new Job("a")));
 		assertThatThrownBy(() -> this.hub.call("plain-1", new Work("b")).join())
 			.hasMessageContaining("durable = STORE");
+		assertThat(messages()).isEmpty();
+	}
+
+	@Test
+	void recipientWhoseIdEndsInABlankIsRefused() {
+		assertThatExceptionOfType(InvalidProcessException.class)
+			.isThrownBy(() -> this.hub.send("stored-1 ", "a", DURABLE))
+			.withMessageContaining("end with a blank");
+		ask(REQUESTER, (context) -> assertThatExceptionOfType(InvalidProcessException.class)
+			.isThrownBy(() -> context.request("stored-1 ", new Work("a"))));
 		assertThat(messages()).isEmpty();
 	}
 

@@ -114,7 +114,7 @@ public final class DurableSender {
 	 * within an observation.
 	 */
 	<S, R> R send(String id, Object message, Function<Content, S> serializer, Function<S, R> committer) {
-		this.specs.checkId(id);
+		this.specs.checkStartableId(id);
 		HubObservation sending = this.observer.message(HubActivity.SEND, id, message);
 		try {
 			R result = committer.apply(

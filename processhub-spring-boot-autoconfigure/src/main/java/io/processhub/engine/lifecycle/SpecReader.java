@@ -85,12 +85,7 @@ public final class SpecReader {
 			if (spec == null) {
 				throw invalid(null, "A process spec must not be null");
 			}
-			checkId(spec.id());
-			if (Ids.hasSurroundingWhitespace(spec.id())) {
-				throw invalid(spec.id(),
-						"The process id '%s' must not begin or end with a blank, because it would look like another id"
-							.formatted(spec.id()));
-			}
+			checkStartableId(spec.id());
 			if (!ids.add(spec.id())) {
 				throw invalid(spec.id(), "Process '%s' is given twice. Ids must be unique within hub '%s'"
 					.formatted(spec.id(), this.context.hubId()));
@@ -153,6 +148,18 @@ public final class SpecReader {
 		}
 		if (id.indexOf('\0') >= 0) {
 			throw invalid(id, "A process id must not contain the character U+0000, which not every database can keep");
+		}
+	}
+
+	/**
+	 * Check that an id is valid, and that a process can be started with it.
+	 */
+	public void checkStartableId(String id) {
+		checkId(id);
+		if (Ids.hasSurroundingWhitespace(id)) {
+			throw invalid(id,
+					"The process id '%s' must not begin or end with a blank, because it would look like another id"
+						.formatted(id));
 		}
 	}
 
