@@ -6,6 +6,8 @@
 package io.processhub.context;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.function.Function;
@@ -163,6 +165,18 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	}
 
 	Method invocable(Method method) {
+		if (Proxy.isProxyClass(this.exposedClass)) {
+			// The method of a generic interface has other parameter types than its
+			// implementation
+			for (Class<?> type : this.exposedClass.getInterfaces()) {
+				for (Method declared : type.getMethods()) {
+					if (!Modifier.isStatic(declared.getModifiers())
+							&& AopUtils.getMostSpecificMethod(declared, this.userClass).equals(method)) {
+						return declared;
+					}
+				}
+			}
+		}
 		return AopUtils.selectInvocableMethod(method, this.exposedClass);
 	}
 
