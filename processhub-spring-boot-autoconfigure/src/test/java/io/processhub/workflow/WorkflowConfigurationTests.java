@@ -45,6 +45,7 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
+import io.processhub.test.ProcessHubTester;
 import io.processhub.workflow.Clerk.Read;
 import io.processhub.workflow.Clerk.Work;
 import io.processhub.workflow.Jobs.Job;
@@ -92,6 +93,17 @@ class WorkflowConfigurationTests {
 	@Test
 	void taskNeedsAStore() {
 		assertRefused(this.withoutStore.withUserConfiguration(Jobs.class), "needs a store");
+	}
+
+	@Test
+	void wildcardTypeDoesNotTakeTheQueueOfAnUnknownTask() {
+		this.runner.withUserConfiguration(Expiring.class).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			hub.send("processhub.task:Jobs.Job:", new Job("a"), SendOptions.durable()).join();
+			context.getBean(ProcessHubTester.class).awaitQuiet();
+			assertThat(hub.size()).isZero();
+			assertThat(hub.messages(MessageQuery.of(MessageStatus.STUCK)).join().items()).hasSize(1);
+		});
 	}
 
 	@Test

@@ -37,10 +37,13 @@ public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Durati
 	}
 
 	/**
-	 * Return whether the process with the given id starts on demand.
+	 * Return whether the process with the given id starts on demand. The ids of task
+	 * queues never match a pattern of the application, even on a node that does not have
+	 * the task.
 	 */
 	public boolean matches(String id) {
-		return PatternMatchUtils.simpleMatch(this.pattern, id);
+		return PatternMatchUtils.simpleMatch(this.pattern, id)
+				&& (!id.startsWith(TaskType.PREFIX) || this.pattern.startsWith(TaskType.PREFIX));
 	}
 
 	/**
