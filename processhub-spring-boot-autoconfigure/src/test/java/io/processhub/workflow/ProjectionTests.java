@@ -13,11 +13,18 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.annotation.Autowired;
+
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.StopOptions;
 import io.processhub.StopResult;
+import io.processhub.directory.Slots;
 import io.processhub.process.ProcessContext;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.SleepRequest;
+import io.processhub.store.TakeCause;
+import io.processhub.store.TakeRequest;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Later;
 import io.processhub.workflow.Clerk.Work;
@@ -124,6 +131,19 @@ class ProjectionTests extends AbstractWorkflowTests {
 			.join();
 		this.time.advance(Duration.ofDays(91));
 		assertThat(isStored("listed-request")).isFalse();
+	}
+
+	@Test
+	void unreadableRowStopsNeitherReprojectionNorExpiry(@Autowired ProcessStore store) {
+		String damaged = "listed-0";
+		store.take(this.hub.hubId(), List
+			.of(new TakeRequest(damaged, Slots.of(damaged), 1, 1, "node", new byte[] { '{' }, TakeCause.STARTED)));
+		store.sleep(this.hub.hubId(), List.of(new SleepRequest(damaged, 1, null)));
+		this.hub.call(ID, "a").join();
+		assertThat(this.hub.reproject("listed").join()).isOne();
+		this.time.advance(Duration.ofDays(91));
+		assertThat(isStored(ID)).isFalse();
+		assertThat(store.contains(this.hub.hubId(), damaged)).isTrue();
 	}
 
 	@Test

@@ -94,7 +94,7 @@ public final class ProcessExpiry {
 			page.stream()
 				.filter((row) -> row.asleep() && row.wakeAt() == null && !row.changedAt().isAfter(cutoff))
 				.map(ListedProcess::process)
-				.filter((process) -> this.store.projected().typeOf(process) == rule.type()
+				.filter((process) -> this.store.projected().hasType(process, rule.type())
 						&& !hasWork(store, process.id()))
 				.forEach((process) -> epochs.put(process.id(), process.epoch()));
 			return page;

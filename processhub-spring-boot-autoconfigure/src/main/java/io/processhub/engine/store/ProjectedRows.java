@@ -167,7 +167,22 @@ public final class ProjectedRows {
 		}
 	}
 
-	@Nullable ProcessType typeOf(StoredProcess process) {
+	/**
+	 * Return whether a row belongs to a type. A row with an unreadable spec belongs to
+	 * none, so that it does not abort a scan.
+	 */
+	boolean hasType(StoredProcess process, ProcessType type) {
+		try {
+			return typeOf(process) == type;
+		}
+		catch (RuntimeException ex) {
+			this.warnings.warn(() -> "Hub '%s' skips the stored process '%s', because its spec cannot be read: %s"
+				.formatted(this.context.hubId(), process.id(), ErrorText.withRoot(ex)));
+			return false;
+		}
+	}
+
+	private @Nullable ProcessType typeOf(StoredProcess process) {
 		return this.context.types().get(specOf(process).type());
 	}
 

@@ -76,7 +76,7 @@ public final class Reprojection {
 		while (!page.isEmpty()) {
 			page.stream()
 				.map(ListedProcess::process)
-				.filter((process) -> this.rows.typeOf(process) == type)
+				.filter((process) -> this.rows.hasType(process, type))
 				.forEach((process) -> project(type, projection, process));
 			page = this.rows.store().list(hub, "", page.get(page.size() - 1).process().id(), PAGE);
 		}
