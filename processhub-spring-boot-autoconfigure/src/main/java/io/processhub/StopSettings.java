@@ -8,7 +8,7 @@ package io.processhub;
 import java.time.Duration;
 
 /**
- * {@link StopOptions}, and the settings that this record has no components for.
+ * The settings of a stop: the {@link StopOptions}, and whether the processes are erased.
  * Immutable.
  *
  * @since 0.1.0

@@ -181,7 +181,8 @@ public final class PassivatedProcesses {
 
 	/**
 	 * Remove those of the given processes that are passivated.
-	 * @return completes with the ids of the removed processes
+	 * @return completes with the removed processes, and an error for each failed
+	 * projection
 	 */
 	public CompletionStage<StopResult> remove(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();

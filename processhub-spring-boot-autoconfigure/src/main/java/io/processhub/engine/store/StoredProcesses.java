@@ -348,9 +348,9 @@ public final class StoredProcesses {
 	 * being activated is passivated again. A row is removed only if this start created it
 	 * and no other node has taken it since, because the same start may have succeeded on
 	 * another side of a partition.
-	 * @return completes when the store has been updated
 	 * @param timedOut whether the start of a process has timed out, in which case the
 	 * process may have run and saved a state, which is kept
+	 * @return completes when the store has been updated
 	 */
 	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes, Predicate<String> timedOut) {
 		CompletionStage<?> asleep = this.passivated.passivateAgain(processes);
