@@ -19,8 +19,8 @@ import io.processhub.process.RequestFailure;
 
 /**
  * A stored process that makes requests, and keeps them and their outcomes in its state.
- * The workload always starts it with an argument and sends it no message, so a requester
- * without one has been created on demand by an outcome.
+ * The workload always passes a spec with an argument, so a requester without one has
+ * wrongly been created on demand, for example by an outcome.
  */
 final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecycle {
 
@@ -42,7 +42,7 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 	@Override
 	public void started(ProcessContext context) {
 		if (context.argument() == null) {
-			this.cluster.ledger().violated("D11", context.id() + " was created by an outcome");
+			this.cluster.ledger().violated("D11", context.id() + " was created without its argument");
 		}
 		int count = this.cluster.workflows().takeOrders(context.id());
 		if (count > 0) {

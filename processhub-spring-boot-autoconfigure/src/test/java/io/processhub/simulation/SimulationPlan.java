@@ -219,6 +219,13 @@ class SimulationPlan {
 	}
 
 	/**
+	 * Return whether requesters are started by calls with a spec, instead of explicitly.
+	 */
+	boolean callsRequesters() {
+		return false;
+	}
+
+	/**
 	 * Return the type of the queues of a task. Slow tasks outlast its shutdown timeout.
 	 */
 	ProcessType queueType(TaskType task) {

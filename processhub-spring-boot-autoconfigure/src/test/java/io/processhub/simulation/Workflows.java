@@ -125,8 +125,15 @@ final class Workflows {
 			return;
 		}
 		String id = Requester.TYPE + "-" + random.nextInt(REQUESTERS);
-		this.orders.merge(id, 1 + random.nextInt(2), Integer::sum);
-		member.hub().start(List.of(ProcessSpec.of(id, Requester.TYPE, 1)), StartOptions.defaults());
+		ProcessSpec spec = ProcessSpec.of(id, Requester.TYPE, 1);
+		int count = 1 + random.nextInt(2);
+		if (this.cluster.plan().callsRequesters()) {
+			member.hub().call(spec, count);
+		}
+		else {
+			this.orders.merge(id, count, Integer::sum);
+			member.hub().start(List.of(spec), StartOptions.defaults());
+		}
 		if (random.chance(0.12)) {
 			member.later(random.nanosBetween(0, 3_000_000), () -> {
 				if (member.isUp()) {

@@ -21,6 +21,11 @@ class WorkflowsPlan extends SimulationPlan {
 		return new QuorumPlan(Durability.STORE, 3, new StaticQuorum(2, true)) {
 
 			@Override
+			boolean callsRequesters() {
+				return true;
+			}
+
+			@Override
 			Course course(long seed) {
 				return faultsOf(super.course(seed));
 			}
@@ -38,6 +43,11 @@ class WorkflowsPlan extends SimulationPlan {
 	 */
 	static SimulationPlan withOutageCopies() {
 		return new WorkflowsPlan() {
+
+			@Override
+			boolean callsRequesters() {
+				return true;
+			}
 
 			@Override
 			boolean copiesDuringOutages() {

@@ -343,7 +343,7 @@ final class MessageBuffer {
 	 */
 	private void failIfAbsent(String id, String process) {
 		Queue queue = this.queues.get(id);
-		Set<RoutedMessage> waiting = (queue != null) ? queue.beginAbsenceCheck() : null;
+		Set<RoutedMessage> waiting = (queue != null) ? queue.beginAbsenceCheck(onDemandSpec(id) != null) : null;
 		if (queue == null || waiting == null) {
 			return;
 		}
@@ -380,8 +380,7 @@ final class MessageBuffer {
 		Queue queue = this.queues.get(id);
 		ProcessSpec wanted = (queue != null) ? queue.creation() : null;
 		boolean demanded = queue != null && queue.hasDemand();
-		ProcessSpec onDemand = (wanted == null && demanded && !ReplicaId.isAdditionalReplica(id))
-				? this.context.onDemand(id) : null;
+		ProcessSpec onDemand = (wanted == null && demanded) ? onDemandSpec(id) : null;
 		ProcessSpec spec = (wanted != null) ? wanted : onDemand;
 		if (queue == null || spec == null) {
 			return false;
@@ -403,6 +402,10 @@ final class MessageBuffer {
 			retry(id);
 		});
 		return true;
+	}
+
+	private @Nullable ProcessSpec onDemandSpec(String id) {
+		return ReplicaId.isAdditionalReplica(id) ? null : this.context.onDemand(id);
 	}
 
 	private void failAll(String id, Consumer<RoutedMessage> end) {
@@ -472,21 +475,24 @@ final class MessageBuffer {
 		}
 
 		synchronized boolean hasDemand() {
-			return this.messages.isEmpty() || this.messages.stream().anyMatch(RoutedMessage::startsOnDemand);
+			return this.messages.stream().anyMatch(RoutedMessage::startsOnDemand);
 		}
 
 		/**
 		 * Begin a check of whether the process exists.
+		 * @param onDemand whether the process can be started on demand
 		 * @return the queued messages that fail if it does not exist, or {@code null} if
 		 * a check is already in flight
 		 */
-		synchronized @Nullable Set<RoutedMessage> beginAbsenceCheck() {
+		synchronized @Nullable Set<RoutedMessage> beginAbsenceCheck(boolean onDemand) {
 			if (this.checkingAbsence) {
 				return null;
 			}
 			this.checkingAbsence = true;
 			Set<RoutedMessage> covered = Collections.newSetFromMap(new IdentityHashMap<>());
-			this.messages.stream().filter((message) -> message.creation() == null).forEach(covered::add);
+			this.messages.stream()
+				.filter((message) -> message.creation() == null && !(onDemand && message.startsOnDemand()))
+				.forEach(covered::add);
 			return covered;
 		}
 

@@ -197,7 +197,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 
 	@Override
 	public boolean startsOnDemand() {
-		return this.demand;
+		return this.demand && this.creation == null;
 	}
 
 	@Override

@@ -74,10 +74,11 @@ public interface RoutedMessage extends Envelope {
 	}
 
 	/**
-	 * Return whether the message starts an on-demand process that is not running.
+	 * Return whether the message starts an on-demand process with the default spec of its
+	 * type. A message with {@linkplain #creation() a spec of its own} never does.
 	 */
 	default boolean startsOnDemand() {
-		return true;
+		return creation() == null && !isFlush();
 	}
 
 	/**

@@ -51,6 +51,12 @@ final class SerializedMessage extends ForwardableMessage {
 
 	private int callers;
 
+	/**
+	 * Whether only the node of the caller may start the process. Specs are not sent with
+	 * calls, so this node reports a missing process to the caller instead.
+	 */
+	private boolean startLeftToCaller;
+
 	private @Nullable ProcessSpec creation;
 
 	private SenderContext context = SenderContext.NONE;
@@ -103,6 +109,7 @@ final class SerializedMessage extends ForwardableMessage {
 		if (reader.remaining() > 0) {
 			message.callers = reader.readInt();
 		}
+		message.startLeftToCaller = reader.remaining() > 0 && reader.readBoolean();
 		return message;
 	}
 
@@ -117,7 +124,8 @@ final class SerializedMessage extends ForwardableMessage {
 		byte[] context = message.serializedContext();
 		long unsettled = correlation - message.settledBelow();
 		boolean known = message.isCall() && unsettled >= 0 && unsettled < Integer.MAX_VALUE;
-		boolean withContext = context.length > 0 || message.callers() != 0;
+		boolean startLeftToCaller = message.isCall() && !message.startsOnDemand();
+		boolean withContext = context.length > 0 || message.callers() != 0 || startLeftToCaller;
 		if (known || withContext) {
 			writer.writeBoolean(message.isRetried()).writeInt(known ? (int) unsettled : Integer.MAX_VALUE);
 		}
@@ -126,6 +134,9 @@ final class SerializedMessage extends ForwardableMessage {
 		}
 		if (withContext) {
 			writer.writeBytes(context).writeInt(message.callers());
+		}
+		if (startLeftToCaller) {
+			writer.writeBoolean(true);
 		}
 		return writer.toByteArray();
 	}
@@ -138,6 +149,11 @@ final class SerializedMessage extends ForwardableMessage {
 	@Override
 	public @Nullable ProcessSpec creation() {
 		return this.creation;
+	}
+
+	@Override
+	public boolean startsOnDemand() {
+		return this.creation == null && !this.startLeftToCaller;
 	}
 
 	SerializedMessage creating(@Nullable ProcessSpec creation) {
