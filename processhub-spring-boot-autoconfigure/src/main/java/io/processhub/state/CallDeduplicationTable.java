@@ -6,13 +6,10 @@
 package io.processhub.state;
 
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +41,19 @@ public final class CallDeduplicationTable {
 
 	private static final int CALLER_SHIFT = 40;
 
-	private final Map<Long, RecordedReply> replies = new LinkedHashMap<>();
+	private static final long[] NO_IDS = {};
+
+	private static final RecordedReply[] NO_REPLIES = {};
+
+	/**
+	 * The ids of the calls, oldest first. The table is small, and is changed and
+	 * serialized for every call, so it uses arrays that are updated in place.
+	 */
+	private long[] ids = NO_IDS;
+
+	private RecordedReply[] replies = NO_REPLIES;
+
+	private int size;
 
 	private final Map<Long, Long> highestEvictedIds = new LinkedHashMap<>();
 
@@ -54,13 +63,38 @@ public final class CallDeduplicationTable {
 	 * yet, and which must not be evicted
 	 */
 	public void add(long id, RecordedReply reply, int waiting) {
-		this.replies.remove(id);
-		this.replies.put(id, reply);
-		Iterator<Long> oldest = this.replies.keySet().iterator();
-		while (this.replies.size() > Math.max(CAPACITY, waiting + 1)) {
-			markEvicted(oldest.next());
-			oldest.remove();
+		remove(id);
+		int evicted = Math.max(0, this.size - Math.max(CAPACITY - 1, waiting));
+		for (int i = 0; i < evicted; i++) {
+			markEvicted(this.ids[i]);
 		}
+		removeRange(0, evicted);
+		append(id, reply);
+	}
+
+	private void append(long id, RecordedReply reply) {
+		if (this.size == this.ids.length) {
+			this.ids = Arrays.copyOf(this.ids, Math.max(2, 2 * this.size));
+			this.replies = Arrays.copyOf(this.replies, this.ids.length);
+		}
+		this.ids[this.size] = id;
+		this.replies[this.size++] = reply;
+	}
+
+	private void removeRange(int from, int to) {
+		System.arraycopy(this.ids, to, this.ids, from, this.size - to);
+		System.arraycopy(this.replies, to, this.replies, from, this.size - to);
+		Arrays.fill(this.replies, this.size - (to - from), this.size, RecordedReply.SETTLED);
+		this.size -= to - from;
+	}
+
+	private int indexOf(long id) {
+		for (int i = 0; i < this.size; i++) {
+			if (this.ids[i] == id) {
+				return i;
+			}
+		}
+		return -1;
 	}
 
 	/**
@@ -71,9 +105,11 @@ public final class CallDeduplicationTable {
 	 * @param below the lowest call id that this node may still retry
 	 */
 	public void dropRepliesBelow(long id, long below) {
-		Long caller = caller(id);
-		this.replies.replaceAll(
-				(other, reply) -> (other < below && caller(other).equals(caller)) ? RecordedReply.SETTLED : reply);
+		for (int i = 0; i < this.size; i++) {
+			if (this.replies[i] != RecordedReply.SETTLED && this.ids[i] < below && caller(this.ids[i]) == caller(id)) {
+				this.replies[i] = RecordedReply.SETTLED;
+			}
+		}
 	}
 
 	private void markEvicted(long id) {
@@ -85,7 +121,7 @@ public final class CallDeduplicationTable {
 		}
 	}
 
-	private static Long caller(long id) {
+	private static long caller(long id) {
 		return id >>> CALLER_SHIFT;
 	}
 
@@ -96,7 +132,8 @@ public final class CallDeduplicationTable {
 	 * evicted, or {@code null} if the call has not been handled
 	 */
 	public @Nullable RecordedReply find(long id, boolean retried) {
-		RecordedReply reply = this.replies.get(id);
+		int index = indexOf(id);
+		RecordedReply reply = (index >= 0) ? this.replies[index] : null;
 		if (reply == null && retried && id <= this.highestEvictedIds.getOrDefault(caller(id), Long.MIN_VALUE)) {
 			return RecordedReply.EVICTED;
 		}
@@ -108,47 +145,57 @@ public final class CallDeduplicationTable {
 	 * retry of the call then runs the handler again.
 	 */
 	public void remove(long id) {
-		this.replies.remove(id);
+		int index = indexOf(id);
+		if (index >= 0) {
+			removeRange(index, index + 1);
+		}
 	}
 
 	/**
 	 * Return the serialized table, or {@code null} if the table is empty.
 	 */
 	byte @Nullable [] toBytes() {
-		if (this.replies.isEmpty() && this.highestEvictedIds.isEmpty()) {
+		if (this.size == 0 && this.highestEvictedIds.isEmpty()) {
 			return null;
 		}
-		Map<Long, SortedSet<Long>> settled = new TreeMap<>();
-		List<Map.Entry<Long, RecordedReply>> unsettled = new ArrayList<>();
-		for (Map.Entry<Long, RecordedReply> call : this.replies.entrySet()) {
-			if (call.getValue() == RecordedReply.SETTLED) {
-				settled.computeIfAbsent(caller(call.getKey()), (caller) -> new TreeSet<>()).add(call.getKey());
-			}
-			else {
-				unsettled.add(call);
+		long[] settled = new long[this.size];
+		int count = 0;
+		for (int i = 0; i < this.size; i++) {
+			if (this.replies[i] == RecordedReply.SETTLED) {
+				settled[count++] = this.ids[i];
 			}
 		}
-		WireWriter writer = new WireWriter(64 + 64 * unsettled.size() + 3 * this.replies.size());
-		writer.writeAll(unsettled, (to, call) -> {
-			to.writeLong(call.getKey());
-			call.getValue().writeTo(to);
-		});
+		WireWriter writer = new WireWriter(64 + 64 * (this.size - count) + 3 * count).writeInt(this.size - count);
+		for (int i = 0; i < this.size; i++) {
+			if (this.replies[i] != RecordedReply.SETTLED) {
+				this.replies[i].writeTo(writer.writeLong(this.ids[i]));
+			}
+		}
 		writer.writeAll(this.highestEvictedIds.values(), WireWriter::writeLong);
-		writer.writeAll(settled.values(), CallDeduplicationTable::writeIds);
+		return writer.writeAll(groupByCaller(settled, count), CallDeduplicationTable::writeIds).toByteArray();
+	}
 
-		return writer.toByteArray();
+	private static List<long[]> groupByCaller(long[] ids, int count) {
+		Arrays.sort(ids, 0, count);
+		List<long[]> groups = new ArrayList<>();
+		int from = 0;
+		for (int to = 1; to <= count; to++) {
+			if (to == count || caller(ids[to]) != caller(ids[from])) {
+				groups.add(Arrays.copyOfRange(ids, from, to));
+				from = to;
+			}
+		}
+		return groups;
 	}
 
 	/**
 	 * Write the call ids of one caller as deltas, which take only a byte or two each.
 	 */
-	private static void writeIds(WireWriter writer, SortedSet<Long> ids) {
-		long[] before = { ids.first() };
-		writer.writeLong(before[0]).writeAll(ids.tailSet(before[0] + 1), (to, id) -> {
-			long distance = id - before[0];
-			before[0] = id;
-			to.writeInt((int) Math.min(distance, Integer.MAX_VALUE));
-		});
+	private static void writeIds(WireWriter writer, long[] ids) {
+		writer.writeLong(ids[0]).writeInt(ids.length - 1);
+		for (int i = 1; i < ids.length; i++) {
+			writer.writeInt((int) Math.min(ids[i] - ids[i - 1], Integer.MAX_VALUE));
+		}
 	}
 
 	private static List<Long> readIds(WireReader reader) {
@@ -167,9 +214,9 @@ public final class CallDeduplicationTable {
 			// Insert the calls that will not be retried (SETTLED) before the others. The
 			// table evicts in insertion order, so these calls are evicted first
 			reader.readAll(CallDeduplicationTable::readIds)
-				.forEach((ids) -> ids.forEach((id) -> calls.replies.put(id, RecordedReply.SETTLED)));
+				.forEach((ids) -> ids.forEach((id) -> calls.append(id, RecordedReply.SETTLED)));
 		}
-		unsettled.forEach((call) -> calls.replies.put(call.getKey(), call.getValue()));
+		unsettled.forEach((call) -> calls.append(call.getKey(), call.getValue()));
 		return calls;
 	}
 

@@ -205,13 +205,13 @@ public final class StoreStateWriter implements StateWriter {
 	private @Nullable Throwable write(List<Save> saves, List<StateCommit> states) {
 		long began = this.context.now();
 		Map<StateCommit, StoreRefusedException> refused = new IdentityHashMap<>();
+		List<Boolean> saved;
 		try {
-			List<Boolean> saved = this.store.execute(RequestKind.WRITE, states, this::commit, (state, refusal) -> {
+			saved = this.store.execute(RequestKind.WRITE, states, this::commit, (state, refusal) -> {
 				refused.put(state, refusal);
 				return List.of(false);
 			});
-			this.context.background().execute(() -> finish(saves, saved, states.stream().map(refused::get).toList()));
-			return null;
+
 		}
 		catch (RuntimeException | Error ex) {
 			this.monitor.notSaved(saves.size(), Duration.ofNanos(this.context.now() - began));
@@ -220,6 +220,10 @@ public final class StoreStateWriter implements StateWriter {
 				.formatted(this.context.hubId(), saves.size(), saves.get(0).id(), ErrorText.withRoot(ex)));
 			return ex;
 		}
+		// Release the replies on this thread, which saves a hand-off, and lets the next
+		// batch grow
+		finish(saves, saved, states.stream().map(refused::get).toList());
+		return null;
 	}
 
 	private List<Boolean> commit(ProcessStore store, List<StateCommit> commits) {
@@ -251,7 +255,7 @@ public final class StoreStateWriter implements StateWriter {
 				save.done().completeExceptionally(refusal);
 			}
 			else if (save.assignment().get() != null) {
-				fence(save.id());
+				this.context.background().execute(() -> fence(save.id()));
 			}
 		}
 	}
