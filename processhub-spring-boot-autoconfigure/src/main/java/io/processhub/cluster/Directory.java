@@ -8,6 +8,7 @@ package io.processhub.cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotReply;
@@ -83,6 +84,18 @@ public interface Directory {
 	 */
 	default String signature() {
 		return "";
+	}
+
+	/**
+	 * Ask the directory to postpone its rebalancing after the loss of a member, because a
+	 * migrating slot accepts no claims. The promotion of backups is never postponed, and
+	 * the rebalancing only briefly.
+	 * @param failingOver whether processes still wait for their failover; must not block
+	 * @return the registration, which the caller closes
+	 */
+	default Registration deferRebalancingWhile(BooleanSupplier failingOver) {
+		return () -> {
+		};
 	}
 
 }

@@ -458,11 +458,10 @@ final class HubParts {
 		MoveBatches batches = new MoveBatches(this.context, this.registry, this.directory, this.synchronizer,
 				this.supervisor, this.router, this.sharedCopies, moveOrders,
 				new StatePartSender(this.context, this.nodes, this.requests), rollback);
-		this.mover = new Mover(this.context, planner, batches, removal, observer, this.events, strategies.migration(),
-				settings.maxConcurrentMigrations());
-		Takeover takeover = new Takeover(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
-				this.busy, this.supervisor, this.replicas, ports.monitor(), observer, this.events, this.loads,
-				activator);
+		this.mover = new Mover(this.context, this.nodes, planner, batches, removal, observer, this.events,
+				strategies.migration(), settings.maxConcurrentMigrations());
+		Takeover takeover = new Takeover(this.context, this.registry, this.synchronizer, this.nodes, this.busy,
+				this.supervisor, this.replicas, ports.monitor(), observer, this.events, this.loads, activator);
 		this.checkpointRestarter = new CheckpointRestarter(this.context, this.registry, this.busy, readiness, takeover);
 		this.orphanAssigner = new OrphanAssigner(this.context, this.registry, this.nodes, this.replicas, this.requests,
 				readiness, takeover);

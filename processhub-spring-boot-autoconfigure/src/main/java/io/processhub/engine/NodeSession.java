@@ -57,6 +57,8 @@ final class NodeSession {
 
 	private final Registration membership;
 
+	private final Registration rebalancing;
+
 	private final ConfiguredProcesses configured;
 
 	private final StartupSteps startup;
@@ -93,6 +95,7 @@ final class NodeSession {
 			};
 			case REPLICATED_MAP -> ports.broadcast().receive(receiver::changes);
 		};
+		this.rebalancing = ports.directory().deferRebalancingWhile(this.hub.reconciler::isFailingOver);
 		this.inbox = ports.messaging().receive(receiver);
 		this.membership = ports.membership().listen(() -> ports.background().execute(this::membersChanged));
 	}
@@ -387,6 +390,7 @@ final class NodeSession {
 		this.hub.reconciler.stop();
 		this.hub.supervisor.stopPauseDetection();
 		this.membership.close();
+		this.rebalancing.close();
 		if (this.hub.durable != null) {
 			this.hub.durable.close();
 		}

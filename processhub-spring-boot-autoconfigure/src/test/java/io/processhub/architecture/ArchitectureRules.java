@@ -54,7 +54,7 @@ final class ArchitectureRules {
 	static final List<String> KNOWN_PACKAGES = List.of("", "annotation", "process", "hook", "strategy",
 			"strategy.distribution", "strategy.redundancy", "strategy.migration", "strategy.synchronization",
 			"strategy.partition", "time", "logging", "memory", "diagnostics", "value", "wire", "directory", "registry",
-			"cluster", "cluster.direct", "cluster.tls", "cluster.netty", "cluster.hazelcast",
+			"cluster", "cluster.direct", "cluster.tls", "cluster.local", "cluster.netty", "cluster.hazelcast",
 			"cluster.hazelcast.bootstrap", "cluster.hazelcast.discovery", "cluster.hazelcast.membership",
 			"cluster.hazelcast.value", "cluster.hazelcast.tls", "cluster.hazelcast.transport", "observation",
 			"propagation", "work", "store", "store.jackson", "store.jdbc", "client", "supervisor",
@@ -65,7 +65,7 @@ final class ArchitectureRules {
 			"core", "health", "metrics", "context", "actuate.endpoint", "dashboard", "web", "autoconfigure",
 			"autoconfigure.bind", "autoconfigure.hazelcast", "autoconfigure.strategy", "autoconfigure.threads",
 			"autoconfigure.dashboard", "autoconfigure.endpoint", "autoconfigure.health", "autoconfigure.metrics",
-			"autoconfigure.store", "autoconfigure.web", "test");
+			"autoconfigure.store", "autoconfigure.warmup", "autoconfigure.web", "test");
 
 	/**
 	 * The packages that run without Spring Boot, from the root through {@code core}.
@@ -104,8 +104,8 @@ final class ArchitectureRules {
 			"CompletionThreads", "ConfiguredTypes", "HazelcastClusterRuntimeHints", "InstanceSerialization",
 			"JoinGuard", "JoinProgress", "JoinRejectionDetector", "KubernetesApi", "KubernetesJson",
 			"MastershipWatchdog", "MemberPortCheck", "MemberRejoin", "MemberZones", "MergePrecheck", "PromotionGuard",
-			"MemberNodeContext", "SharedSchemas", "ShutdownAnnouncer", "ShutdownLogFilter", "TlsInbound", "TlsLink",
-			"TlsMember", "TlsNodeContext", "TlsOutbound");
+			"MemberTimer", "MemberNodeContext", "SharedSchemas", "ShutdownAnnouncer", "ShutdownLogFilter", "TlsInbound",
+			"TlsLink", "TlsMember", "TlsNodeContext", "TlsOutbound");
 
 	private static final Set<String> AMBIENT_CLOCK_CONSTRUCTORS = Set.of(Date.class.getName(), "java.util.Timer",
 			"java.util.GregorianCalendar");

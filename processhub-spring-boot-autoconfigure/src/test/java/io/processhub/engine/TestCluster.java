@@ -125,6 +125,11 @@ final class TestCluster {
 	 */
 	boolean heldUp;
 
+	/**
+	 * The slots whose commands wait for {@link #release()}.
+	 */
+	final Set<Integer> stalledSlots = new HashSet<>();
+
 	private final List<Runnable> onTheirWay = new ArrayList<>();
 
 	/**
@@ -635,7 +640,8 @@ final class TestCluster {
 			bySlot.values().forEach(this.commands);
 			bySlot.forEach((slot, command) -> replies.put(slot, execute(slot, command)));
 			return replies;
-		}, this.heldUp ? this.onTheirWay::add : this.executor);
+		}, (this.heldUp || !Collections.disjoint(this.stalledSlots, bySlot.keySet())) ? this.onTheirWay::add
+				: this.executor);
 	}
 
 	private SlotReply execute(int number, SlotCommand command) {
@@ -653,6 +659,7 @@ final class TestCluster {
 	 * Let the commands arrive that were held up.
 	 */
 	void release() {
+		this.stalledSlots.clear();
 		this.heldUp = false;
 		this.onTheirWay.forEach(this.executor::execute);
 		this.onTheirWay.clear();

@@ -16,6 +16,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
@@ -27,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Directory;
+import io.processhub.cluster.Registration;
 import io.processhub.directory.SlotCommand;
+import io.processhub.directory.SlotOperation;
 import io.processhub.directory.SlotReply;
 import io.processhub.directory.Slots;
 
@@ -36,6 +41,13 @@ import io.processhub.directory.Slots;
  * command is submitted as an entry processor, and all commands of a call run in parallel.
  */
 public final class MapDirectory implements Directory {
+
+	private static final long BATCH_TICK_MILLIS = 10;
+
+	/**
+	 * With fewer concurrent writes, waiting for a batch costs more than it saves.
+	 */
+	private static final int MAX_UNBATCHED_WRITES = 8;
 
 	private final String hub;
 
@@ -49,11 +61,19 @@ public final class MapDirectory implements Directory {
 
 	private final int backups;
 
+	private final Function<BooleanSupplier, Registration> rebalancing;
+
 	private final BackedUpSubmitter backedUp;
+
+	private final OwnerBatches batches;
+
+	private final AtomicInteger writes = new AtomicInteger();
 
 	private final Partition[] partitions = new Partition[Slots.COUNT];
 
-	public MapDirectory(String hub, HazelcastInstance instance, Executor callbackExecutor) {
+	public MapDirectory(String hub, HazelcastInstance instance, Executor callbackExecutor,
+			Function<BooleanSupplier, Registration> rebalancing) {
+		this.rebalancing = rebalancing;
 		this.hub = hub;
 		this.callbackExecutor = callbackExecutor;
 		this.partitionService = instance.getPartitionService();
@@ -62,6 +82,7 @@ public final class MapDirectory implements Directory {
 		this.backups = instance.getConfig().findMapConfig(HubObjects.directory(hub)).getTotalBackupCount();
 		this.backedUp = new BackedUpSubmitter(this.map, this.cluster,
 				instance.getConfig().findMapConfig(HubObjects.directory(hub)).getBackupCount());
+		this.batches = new OwnerBatches(this::runCallback, new MemberTimer(this.map, BATCH_TICK_MILLIS));
 		for (int slot = 0; slot < Slots.COUNT; slot++) {
 			this.partitions[slot] = instance.getPartitionService().getPartition(slot);
 		}
@@ -81,12 +102,51 @@ public final class MapDirectory implements Directory {
 		if (commands.isEmpty()) {
 			return CompletableFuture.completedFuture(Map.of());
 		}
-		Execution execution = new Execution(new ArrayList<>(commands.keySet()));
-		for (int i = 0; i < execution.slots.size(); i++) {
-			Integer slot = execution.slots.get(i);
-			submit(submitter, slot, commands.get(slot), i, execution);
+		CompletableFuture<Map<Integer, SlotReply>> result = new CompletableFuture<>();
+		Consumer<Executor> operation = (callbacks) -> {
+			Execution execution = new Execution(new ArrayList<>(commands.keySet()), callbacks, result);
+			for (int i = 0; i < execution.slots.size(); i++) {
+				Integer slot = execution.slots.get(i);
+				submit(submitter, slot, commands.get(slot), i, execution);
+			}
+		};
+		Member owner = (commands.size() == 1) ? ownerOfStateWrite(commands.entrySet().iterator().next()) : null;
+		if (owner != null) {
+			result.whenComplete((replies, failure) -> this.writes.decrementAndGet());
 		}
-		return execution.result;
+		if (owner != null && this.writes.incrementAndGet() > MAX_UNBATCHED_WRITES) {
+			this.batches.submit(owner, operation);
+		}
+		else {
+			operation.accept(this::runCallback);
+		}
+		return result;
+	}
+
+	/**
+	 * Return the member that executes a write of state or a confirmation of ownership, or
+	 * {@code null} for any other command, which is not batched.
+	 */
+	private @Nullable Member ownerOfStateWrite(Map.Entry<Integer, SlotCommand> command) {
+		int slot = command.getKey();
+		if (slot < 0 || slot >= Slots.COUNT || !(command.getValue() instanceof SlotCommand.Change change)) {
+			return null;
+		}
+		for (SlotOperation operation : change.operations()) {
+			if (!(operation instanceof SlotOperation.Checkpoint || operation instanceof SlotOperation.ClearHandover)) {
+				return null;
+			}
+		}
+		return this.partitions[slot].getOwner();
+	}
+
+	private void runCallback(Runnable callback) {
+		try {
+			this.callbackExecutor.execute(callback);
+		}
+		catch (RejectedExecutionException ex) {
+			callback.run();
+		}
 	}
 
 	private void submit(Submitter submitter, Integer slot, @Nullable SlotCommand command, int index,
@@ -156,6 +216,11 @@ public final class MapDirectory implements Directory {
 		return "backup count " + this.backups;
 	}
 
+	@Override
+	public Registration deferRebalancingWhile(BooleanSupplier failingOver) {
+		return this.rebalancing.apply(failingOver);
+	}
+
 	private interface Submitter {
 
 		CompletionStage<byte[]> submit(Integer slot, SlotProcessor processor);
@@ -175,9 +240,13 @@ public final class MapDirectory implements Directory {
 
 		private final AtomicInteger missing;
 
-		private final CompletableFuture<Map<Integer, SlotReply>> result = new CompletableFuture<>();
+		private final Executor callbacks;
 
-		Execution(List<Integer> slots) {
+		private final CompletableFuture<Map<Integer, SlotReply>> result;
+
+		Execution(List<Integer> slots, Executor callbacks, CompletableFuture<Map<Integer, SlotReply>> result) {
+			this.callbacks = callbacks;
+			this.result = result;
 			this.slots = slots;
 			this.replies = new AtomicReferenceArray<>(slots.size());
 			this.missing = new AtomicInteger(slots.size());
@@ -187,12 +256,7 @@ public final class MapDirectory implements Directory {
 			this.replies.set(index,
 					(reply != null) ? reply : (failure != null) ? failure : new IllegalStateException("No reply"));
 			if (this.missing.decrementAndGet() == 0) {
-				try {
-					MapDirectory.this.callbackExecutor.execute(this);
-				}
-				catch (RejectedExecutionException ex) {
-					run();
-				}
+				this.callbacks.execute(this);
 			}
 		}
 

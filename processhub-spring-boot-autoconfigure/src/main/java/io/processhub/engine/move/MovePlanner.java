@@ -387,6 +387,10 @@ public final class MovePlanner {
 	 */
 	record PlannedBatch(HubNode target, List<String> ids, boolean urgent) {
 
+		PlannedBatch slice(int from, int to) {
+			return new PlannedBatch(this.target, this.ids.subList(from, to), this.urgent);
+		}
+
 		PlannedBatch without(Set<String> some) {
 			return new PlannedBatch(this.target, this.ids.stream().filter((id) -> !some.contains(id)).toList(),
 					this.urgent);

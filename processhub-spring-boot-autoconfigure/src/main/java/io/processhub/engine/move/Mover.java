@@ -6,13 +6,12 @@
 package io.processhub.engine.move;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
@@ -33,8 +33,10 @@ import io.processhub.engine.move.MovePlanner.Plan;
 import io.processhub.engine.move.MovePlanner.PlannedBatch;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.Nodes;
 import io.processhub.observation.HubActivity;
 import io.processhub.strategy.MigrationStrategy;
+import io.processhub.strategy.migration.ColdSwap;
 
 /**
  * Moves processes of this node to the nodes where they belong, a limited number at a
@@ -45,6 +47,8 @@ public final class Mover {
 	private static final Log logger = LogFactory.getLog(Mover.class);
 
 	private final HubContext context;
+
+	private final Nodes nodes;
 
 	private final MovePlanner planner;
 
@@ -66,9 +70,10 @@ public final class Mover {
 
 	private final LongAdder abortedTotal = new LongAdder();
 
-	public Mover(HubContext context, MovePlanner planner, MoveBatches batches, InstanceRemoval removal,
+	public Mover(HubContext context, Nodes nodes, MovePlanner planner, MoveBatches batches, InstanceRemoval removal,
 			Observer observer, HookEvents events, MigrationStrategy migration, int maxMoves) {
 		this.context = context;
+		this.nodes = nodes;
 		this.planner = planner;
 		this.batches = batches;
 		this.removal = removal;
@@ -189,7 +194,11 @@ public final class Mover {
 
 		private final Plan plan;
 
-		private final Queue<PlannedBatch> parts;
+		private final List<PlannedBatch> parts;
+
+		private final Map<HubNode, MoveWindow> windows = new HashMap<>();
+
+		private final List<HubNode> targets = Mover.this.nodes.cluster().view().targets();
 
 		private final CompletableFuture<Void> done = new CompletableFuture<>();
 
@@ -206,16 +215,19 @@ public final class Mover {
 
 		MoveRound(Plan plan) {
 			this.plan = plan;
-			this.parts = new ArrayDeque<>(Mover.this.planner.divide(plan, Mover.this.migration.batchSize()));
+			this.parts = new ArrayList<>(Mover.this.planner.divide(plan, Mover.this.migration.batchSize()));
 		}
 
 		void next() {
 			List<PlannedBatch> ready = new ArrayList<>();
 			boolean finished;
 			synchronized (this) {
-				while (!this.parts.isEmpty() && (this.active == 0
-						|| Mover.this.moving.get() + this.parts.element().ids().size() <= Mover.this.maxMoves)) {
-					PlannedBatch part = this.parts.remove();
+				if (!this.targets.equals(Mover.this.nodes.cluster().view().targets())) {
+					// Plan again, so that a paced round delays neither a failover nor a
+					// shutdown
+					this.parts.removeIf(this::isPaced);
+				}
+				for (PlannedBatch part = takeAdmissible(); part != null; part = takeAdmissible()) {
 					this.active++;
 					Mover.this.moving.addAndGet(part.ids().size());
 					ready.add(part);
@@ -228,10 +240,57 @@ public final class Mover {
 			ready.forEach(this::move);
 		}
 
+		private @Nullable PlannedBatch takeAdmissible() {
+			for (int i = 0; i < this.parts.size(); i++) {
+				PlannedBatch part = this.parts.get(i);
+				int size = part.ids().size();
+				int count = isPaced(part) ? window(part).admissible(size) : size;
+				if (count == 0) {
+					continue;
+				}
+				if (this.active > 0 && Mover.this.moving.get() + count > Mover.this.maxMoves) {
+					return null;
+				}
+				this.parts.remove(i);
+				if (count < size) {
+					this.parts.add(i, part.slice(count, size));
+				}
+				if (isPaced(part)) {
+					window(part).begin(count);
+				}
+				return part.slice(0, count);
+			}
+			return null;
+		}
+
+		/**
+		 * Return whether a batch is subject to a {@link MoveWindow}. A node that leaves
+		 * has a deadline, and a hot swap keeps its processes available until the target
+		 * is ready.
+		 */
+		private boolean isPaced(PlannedBatch part) {
+			return !this.plan.leaving() && (part.urgent() || Mover.this.migration instanceof ColdSwap);
+		}
+
+		private MoveWindow window(PlannedBatch part) {
+			return this.windows.computeIfAbsent(part.target(), (target) -> new MoveWindow());
+		}
+
+		private void releaseWindow(PlannedBatch part, CompletionStage<Void> ended, long from) {
+			TimeLimit.withTimeout(Mover.this.context, ended, MoveWindow.TIMEOUT, () -> null)
+				.whenComplete((nothing, failure) -> {
+					synchronized (this) {
+						window(part).end(part.ids().size(), Duration.ofNanos(Mover.this.context.now() - from));
+					}
+					next();
+				});
+		}
+
 		private void move(PlannedBatch part) {
+			long from = Mover.this.context.now();
 			CompletionStage<Set<String>> asked = this.plan.asksConsent() ? Mover.this.planner.deferred().ask(part.ids())
 					: CompletableFuture.completedStage(Set.of());
-			asked.thenCompose((declined) -> {
+			CompletionStage<Void> ended = asked.thenCompose((declined) -> {
 				this.deferred.addAndGet(declined.size());
 				return moveNow(part.without(declined));
 			}).whenComplete((nothing, failure) -> {
@@ -241,6 +300,9 @@ public final class Mover {
 				}
 				next();
 			});
+			if (isPaced(part)) {
+				releaseWindow(part, ended, from);
+			}
 		}
 
 		private CompletionStage<Void> moveNow(PlannedBatch part) {

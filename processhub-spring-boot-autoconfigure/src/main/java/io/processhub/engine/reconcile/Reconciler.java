@@ -108,6 +108,10 @@ public final class Reconciler {
 		return this.trigger.isReconciling() || this.mover.isMoving();
 	}
 
+	public boolean isFailingOver() {
+		return this.running && this.takeover.isPending();
+	}
+
 	/**
 	 * Reconcile now, and also migrate the processes that would otherwise be allowed to
 	 * stay on this node.

@@ -8,12 +8,15 @@ package io.processhub.engine.reconcile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -26,7 +29,6 @@ import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.Activator;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Replicas;
-import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.DirectoryCommit;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
@@ -55,8 +57,6 @@ public final class Takeover {
 
 	private final Registry registry;
 
-	private final DirectoryClient directory;
-
 	private final Synchronizer synchronizer;
 
 	private final Nodes nodes;
@@ -77,12 +77,12 @@ public final class Takeover {
 
 	private final Activator activator;
 
-	public Takeover(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Replicas replicas, HubMonitor monitor,
-			Observer observer, HookEvents events, Loads loads, Activator activator) {
+	public Takeover(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes, BusyIds busy,
+			ProcessSupervisor supervisor, Replicas replicas, HubMonitor monitor, Observer observer, HookEvents events,
+			Loads loads, Activator activator) {
 		this.context = context;
 		this.registry = registry;
-		this.directory = directory;
+
 		this.synchronizer = synchronizer;
 		this.nodes = nodes;
 		this.busy = busy;
@@ -119,6 +119,14 @@ public final class Takeover {
 		return takeOver(mine);
 	}
 
+	/**
+	 * Return whether the registry still assigns processes to a departed node, although
+	 * the hub has the quorum to take them over.
+	 */
+	public boolean isPending() {
+		return this.nodes.cluster().quorum() && this.registry.nodes().stream().anyMatch(this.nodes::isDeparted);
+	}
+
 	private boolean belongsHere(Cluster cluster, ProcessRecord record) {
 		return record.replicaNumber() == 0 && this.context.node().id().equals(this.replicas.successor(cluster, record));
 	}
@@ -130,11 +138,7 @@ public final class Takeover {
 	 * directory did not respond
 	 */
 	CompletionStage<Void> takeOver(Collection<ProcessRecord> records) {
-		// Claim the processes in two batches. Directory slots that the departed member
-		// owned are blocked until they have a new owner, and must not delay the processes
-		// in other slots
-		Map<String, ProcessRecord> ready = new LinkedHashMap<>();
-		Map<String, ProcessRecord> others = new LinkedHashMap<>();
+		Map<String, ProcessRecord> orphans = new LinkedHashMap<>();
 		Cluster cluster = this.nodes.cluster();
 		List<ProcessRecord> reassigned = new ArrayList<>();
 		for (ProcessRecord record : records) {
@@ -149,11 +153,11 @@ public final class Takeover {
 			}
 			else if (record.state() != ProcessState.FAILED && this.context.types().get(record.spec().type()) != null
 					&& cluster.fitsHere(record.spec()) && this.busy.tryMark(record.id())) {
-				(this.directory.isReady(record.id()) ? ready : others).put(record.id(), record);
+				orphans.put(record.id(), record);
 			}
 		}
 		this.synchronizer.restoreIfLost(reassigned);
-		return claim(ready).thenCombine(claim(others), (first, second) -> null);
+		return claim(orphans);
 	}
 
 	/**
@@ -173,14 +177,28 @@ public final class Takeover {
 		List<SlotOperation> assignments = new ArrayList<>(orphans.size());
 		orphans.values().forEach((record) -> assignments.add(assignment(record, token)));
 		HubObservation observation = this.observer.operation(HubActivity.TAKEOVER, orphans::keySet, null);
-		return this.synchronizer.commit(assignments, (commit) -> activate(orphans, commit, from))
-			.thenAccept((started) -> report(orphans, started.records(), started.failures(), from, observation))
-			.whenComplete((nothing, failure) -> {
-				this.busy.unmark(orphans.keySet());
+		Set<String> unanswered = new HashSet<>(orphans.keySet());
+		List<ProcessRecord> taken = new ArrayList<>(orphans.size());
+		Map<String, Throwable> failures = new ConcurrentHashMap<>();
+		List<CompletableFuture<?>> starts = new ArrayList<>();
+		return this.synchronizer.commitBySlot(assignments, (commit) -> {
+			List<ProcessRecord> accepted = accepted(commit, from);
+			taken.addAll(accepted);
+			starts.add(this.activator.activate(accepted).thenAccept(failures::putAll).toCompletableFuture());
+			unanswered.removeAll(commit.replies().keySet());
+			this.busy.unmark(commit.replies().keySet());
+		}).whenComplete((nothing, failure) -> {
+			this.busy.unmark(unanswered);
+			CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new)).thenRun(() -> {
+				report(orphans, taken, failures, from);
 				if (failure != null) {
 					observation.end(failure);
 				}
+				else {
+					Observer.end(observation, taken.size(), failures, null);
+				}
 			});
+		});
 	}
 
 	/**
@@ -199,9 +217,9 @@ public final class Takeover {
 		return new SlotOperation.Assign(orphan.id(), orphan.epoch(), local, continued, null, here.id());
 	}
 
-	private Started activate(Map<String, ProcessRecord> orphans, DirectoryCommit commit, long from) {
-		List<ProcessRecord> taken = new ArrayList<>(orphans.size());
-		for (String id : orphans.keySet()) {
+	private List<ProcessRecord> accepted(DirectoryCommit commit, long from) {
+		List<ProcessRecord> taken = new ArrayList<>();
+		for (String id : commit.replies().keySet()) {
 			ProcessRecord current = commit.acceptedOrRefresh(id);
 			if (current != null) {
 				taken.add(current);
@@ -211,28 +229,25 @@ public final class Takeover {
 		if (!taken.isEmpty()) {
 			this.events.assigned(from);
 		}
-		return new Started(taken, this.activator.activate(taken));
+		return taken;
 	}
 
-	private void report(Map<String, ProcessRecord> orphans, List<ProcessRecord> taken,
-			CompletionStage<Map<String, Throwable>> activated, long from, HubObservation observation) {
-		activated.thenAccept((failures) -> {
-			recordDowntime(taken.size() - failures.size(), orphans.values());
-			Observer.end(observation, taken.size(), failures, null);
-			if (!taken.isEmpty() && logger.isDebugEnabled()) {
-				logger.debug("Hub '%s' took over %d processes in %d ms".formatted(this.context.hubId(),
-						taken.size() - failures.size(), (this.context.now() - from) / 1_000_000));
-			}
-			Map<String, Throwable> others = new LinkedHashMap<>(failures);
-			// Leave processes with unreadable state out of the warning, because
-			// ProcessRedirector handles and logs them
-			others.keySet().removeAll(UnreadableStateException.filter(failures).keySet());
-			if (!others.isEmpty()) {
-				Map.Entry<String, Throwable> first = others.entrySet().iterator().next();
-				logger.warn("Hub '%s' could not take over %d processes, the first is '%s': %s"
-					.formatted(this.context.hubId(), others.size(), first.getKey(), first.getValue()));
-			}
-		});
+	private void report(Map<String, ProcessRecord> orphans, List<ProcessRecord> taken, Map<String, Throwable> failures,
+			long from) {
+		recordDowntime(taken.size() - failures.size(), orphans.values());
+		if (!taken.isEmpty() && logger.isDebugEnabled()) {
+			logger.debug("Hub '%s' took over %d processes in %d ms".formatted(this.context.hubId(),
+					taken.size() - failures.size(), (this.context.now() - from) / 1_000_000));
+		}
+		Map<String, Throwable> others = new LinkedHashMap<>(failures);
+		// Leave processes with unreadable state out of the warning, because
+		// ProcessRedirector handles and logs them
+		others.keySet().removeAll(UnreadableStateException.filter(failures).keySet());
+		if (!others.isEmpty()) {
+			Map.Entry<String, Throwable> first = others.entrySet().iterator().next();
+			logger.warn("Hub '%s' could not take over %d processes, the first is '%s': %s"
+				.formatted(this.context.hubId(), others.size(), first.getKey(), first.getValue()));
+		}
 	}
 
 	/**
@@ -252,10 +267,6 @@ public final class Takeover {
 			.mapToLong((since) -> now - since)
 			.max()
 			.ifPresent((nanos) -> this.monitor.takenOver(running, Duration.ofNanos(nanos)));
-	}
-
-	private record Started(List<ProcessRecord> records, CompletionStage<Map<String, Throwable>> failures) {
-
 	}
 
 }

@@ -267,7 +267,7 @@ public final class DirectoryClient {
 		return reply;
 	}
 
-	private static <T> Map<Integer, List<T>> group(Collection<? extends T> elements, Function<T, String> id) {
+	static <T> Map<Integer, List<T>> group(Collection<? extends T> elements, Function<T, String> id) {
 		Map<Integer, List<T>> bySlot = new HashMap<>();
 		for (T element : elements) {
 			bySlot.computeIfAbsent(Slots.of(id.apply(element)), (slot) -> new ArrayList<>()).add(element);

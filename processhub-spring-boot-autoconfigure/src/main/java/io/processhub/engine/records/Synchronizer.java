@@ -132,6 +132,20 @@ public final class Synchronizer {
 	}
 
 	/**
+	 * Change the directory as {@link #commit} does, but call the handler for each group
+	 * of slots as soon as they have answered. The calls do not overlap.
+	 * @return completes when all replies have been handled; exceptionally if any slot has
+	 * failed
+	 */
+	public CompletionStage<Void> commitBySlot(Collection<SlotOperation> operations, Consumer<DirectoryCommit> handler) {
+		return new SlotwiseChange(this.context, this.directory, (replies) -> {
+			DirectoryCommit commit = new DirectoryCommit(this, replies);
+			handler.accept(commit);
+			applyAndPublish(commit.changes());
+		}).send(operations);
+	}
+
+	/**
 	 * Apply changes to the local registry, and publish them to the other nodes. This node
 	 * must already have made the changes in the directory.
 	 */

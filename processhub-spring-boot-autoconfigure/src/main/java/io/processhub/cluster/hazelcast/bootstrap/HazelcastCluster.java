@@ -119,7 +119,8 @@ public final class HazelcastCluster implements AutoCloseable {
 		CompletionThreads.reuse();
 		HubObjects.configure(this.instance.getConfig(), hubId);
 		InstanceMembership membership = new InstanceMembership(this.instance);
-		MapDirectory directory = new MapDirectory(hubId, this.instance, this.callbackExecutor);
+		MapDirectory directory = new MapDirectory(hubId, this.instance, this.callbackExecutor,
+				(failingOver) -> PromotionGuard.deferRebalancingWhile(this.instance.getCluster(), failingOver));
 		InstancePayloadCodec codec = new InstancePayloadCodec(hubId, this.instance);
 		FallbackMessaging messaging = new ExecutorMessaging(hubId, this.instance, membership, this.memory);
 		MapBroadcast broadcast = new MapBroadcast(hubId, this.instance, membership, this.callbackExecutor);

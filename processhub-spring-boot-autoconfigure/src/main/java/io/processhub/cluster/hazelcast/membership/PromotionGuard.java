@@ -6,6 +6,7 @@
 package io.processhub.cluster.hazelcast.membership;
 
 import java.util.Collection;
+import java.util.function.BooleanSupplier;
 
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
@@ -21,6 +22,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.cluster.Registration;
+
 /**
  * Makes sure that a promotion does not stop halfway. In a promotion, Hazelcast makes this
  * member the owner of partitions whose backups it holds.
@@ -35,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <li>One of the partitions is still migrating. The guard releases the permit and makes
  * Hazelcast retry the promotion.</li>
  * </ul>
+ * A member has only one interceptor, so this class also drives the
+ * {@link RebalanceDelay}.
  */
 public final class PromotionGuard implements MigrationInterceptor {
 
@@ -43,6 +48,8 @@ public final class PromotionGuard implements MigrationInterceptor {
 	private final InternalPartitionServiceImpl partitions;
 
 	private final OperationServiceImpl operations;
+
+	private final RebalanceDelay delay = new RebalanceDelay();
 
 	private PromotionGuard(InternalPartitionServiceImpl partitions, OperationServiceImpl operations) {
 		this.partitions = partitions;
@@ -67,9 +74,36 @@ public final class PromotionGuard implements MigrationInterceptor {
 		}
 	}
 
+	/**
+	 * Postpone the rebalancing after a promotion while a condition holds. Has no effect
+	 * unless the guard is installed and this member is the master.
+	 */
+	public static Registration deferRebalancingWhile(Cluster cluster, BooleanSupplier failingOver) {
+		try {
+			if (cluster instanceof ClusterServiceImpl service
+					&& service.getNodeEngine().getPartitionService() instanceof InternalPartitionServiceImpl partitions
+					&& partitions.getMigrationInterceptor() instanceof PromotionGuard guard) {
+				return guard.delay.register(failingOver);
+			}
+		}
+		catch (LinkageError ex) {
+			logger.debug("Could not defer the rebalancing of partitions", ex);
+		}
+		return () -> {
+		};
+	}
+
+	@Override
+	public void onMigrationStart(MigrationParticipant participant, MigrationInfo migration) {
+		if (participant == MigrationParticipant.MASTER) {
+			this.delay.beforeMigration();
+		}
+	}
+
 	@Override
 	public void onPromotionStart(MigrationParticipant participant, Collection<MigrationInfo> promotions) {
 		if (participant != MigrationParticipant.DESTINATION) {
+			this.delay.onPromotion();
 			return;
 		}
 		try {

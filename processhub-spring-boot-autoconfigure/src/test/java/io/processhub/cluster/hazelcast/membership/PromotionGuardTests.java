@@ -6,8 +6,11 @@
 package io.processhub.cluster.hazelcast.membership;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,6 +88,24 @@ class PromotionGuardTests {
 		loseMember();
 		assertThatOwnersAreMissingFor(Duration.ofSeconds(2));
 		partitions.getPartitionStateManager().clearMigratingFlag(promoted);
+		assertThatClusterRecovers();
+	}
+
+	@Test
+	void rebalancingWaitsForAFailoverButNotForEver() {
+		List<Long> versions = new CopyOnWriteArrayList<>();
+		AtomicBoolean promoted = new AtomicBoolean(true);
+		PromotionGuard.deferRebalancingWhile(this.members.instance(0).getCluster(), () -> {
+			promoted.compareAndSet(true, allPartitionsHaveOwners());
+			return versions.add(engine(0).getPartitionService().getPartitionStateStamp());
+		});
+		loseMember();
+		await().atMost(TIMEOUT).until(() -> !versions.isEmpty());
+		this.members.awaitBackups();
+		assertThat(promoted).isTrue();
+		assertThat(versions).hasSizeGreaterThan(1)
+			.containsOnly(versions.get(0))
+			.doesNotContain(engine(0).getPartitionService().getPartitionStateStamp());
 		assertThatClusterRecovers();
 	}
 
