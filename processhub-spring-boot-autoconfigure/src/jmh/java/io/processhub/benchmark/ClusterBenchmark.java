@@ -32,12 +32,13 @@ import io.processhub.benchmark.node.BenchmarkApplication;
  *     --counts=1000,10000,100000 --moved=10000 --rate=1000 --seconds=2 --warm-up=60 --heap=1g --out=target/benchmarks
  * </pre>
  * <p>
- * There are also {@code tls}; {@code quorum}; {@code messages}; {@code kill-oldest};
- * {@code call-alone} and {@code durable-store}, which leave out the comparisons;
- * {@code store}, which kills one node and then all, with {@code --counts} processes in a
- * database; and {@code large}, which starts a million processes. {@code --jvm-arguments}
- * are for the nodes. {@code --before=JAR} takes each measurement with another build of
- * {@code processhub-spring-boot-autoconfigure} first.
+ * There are also {@code baseline}, which compares durable calls with {@code pgbench} and
+ * {@code IMap.set}; {@code cold}; {@code move-busy}; {@code tls}; {@code quorum};
+ * {@code messages}; {@code kill-oldest}; {@code call-alone} and {@code durable-store},
+ * which leave out the comparisons; {@code store}, which kills one node and then all, with
+ * {@code --counts} processes in a database; and {@code large}, which starts a million
+ * processes. {@code --jvm-arguments} are for the nodes. {@code --before=JAR} takes each
+ * measurement with another build of {@code processhub-spring-boot-autoconfigure} first.
  * <p>
  * {@code call} and {@code start-one} print a timeline across all nodes for the median,
  * the 99th and 99.9th percentile and the slowest one, from a round of their own.
@@ -69,6 +70,8 @@ public final class ClusterBenchmark {
 		measurements.put("tls", new TlsMeasurement());
 		measurements.put("durable", new DurableMeasurement("none", "auto", "cluster", "store"));
 		measurements.put("durable-store", new DurableMeasurement("store"));
+		measurements.put("baseline", new BaselineMeasurement());
+		measurements.put("cold", new ColdNodeMeasurement());
 		measurements.put("quorum", new QuorumMeasurement());
 		measurements.put("kill", new KillMeasurement(false));
 		measurements.put("kill-oldest", new KillMeasurement(true));
@@ -77,7 +80,8 @@ public final class ClusterBenchmark {
 		measurements.put("messages-h2", new MessageMeasurement(true));
 		measurements.put("wake", new WakeMeasurement());
 		measurements.put("remind", new RemindMeasurement());
-		measurements.put("move", new MoveMeasurement());
+		measurements.put("move", new MoveMeasurement(false));
+		measurements.put("move-busy", new MoveMeasurement(true));
 		measurements.put("pause", new PauseMeasurement());
 		measurements.put("memory", new MemoryMeasurement());
 		measurements.put("network", new NetworkMeasurement());

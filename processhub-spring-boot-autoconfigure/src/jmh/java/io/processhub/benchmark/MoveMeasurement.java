@@ -7,6 +7,9 @@ package io.processhub.benchmark;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 
 import io.processhub.benchmark.cluster.NodeCluster;
 import io.processhub.benchmark.cluster.NodeProcess;
@@ -23,19 +26,44 @@ final class MoveMeasurement implements Measurement {
 
 	private static final long MESSAGES_PER_NODE = 1L << 40;
 
+	private final boolean busy;
+
 	private long answered;
+
+	/**
+	 * Create a measurement.
+	 * @param busy whether other threads keep all processors busy. Nodes then only join
+	 * and leave under load
+	 */
+	MoveMeasurement(boolean busy) {
+		this.busy = busy;
+	}
 
 	@Override
 	public void run(Bench bench) {
-		for (boolean loaded : List.of(false, true)) {
-			try (NodeCluster<BenchmarkNode> cluster = new NodeCluster<>(bench.setup(), BenchmarkNode.class).launch(bench.options().nodes() - 1)) {
+		for (boolean loaded : this.busy ? List.of(true) : List.of(false, true)) {
+			ExecutorService competitors = Executors.newCachedThreadPool();
+			try (NodeCluster<BenchmarkNode> cluster = new NodeCluster<>(bench.setup(), BenchmarkNode.class)
+				.launch(bench.options().nodes() - 1)) {
 				Bench.start(cluster, Bench.PREFIX, bench.options().moved());
 				this.answered = 0;
+				for (int i = 0; this.busy && i < Runtime.getRuntime().availableProcessors(); i++) {
+					competitors.execute(MoveMeasurement::spin);
+				}
 				for (int i = 0; i <= bench.options().runs(); i++) {
 					join(bench, cluster, loaded, i == 0);
 					leave(bench, cluster, loaded, i == 0);
 				}
 			}
+			finally {
+				competitors.shutdownNow();
+			}
+		}
+	}
+
+	private static void spin() {
+		while (!Thread.currentThread().isInterrupted()) {
+			ThreadLocalRandom.current().nextGaussian();
 		}
 	}
 
@@ -47,8 +75,7 @@ final class MoveMeasurement implements Measurement {
 		cluster.awaitAgent(joined);
 		Settled settled = cluster.awaitSettled(bench.options().moved(), Bench.PATIENCE, Settled::isBalanced);
 		long up = settled.newestSince();
-		bench.figures()
-			.addMillis(measure + ", from being up until balanced and agreed", cold, settled.since() - up);
+		bench.figures().addMillis(measure + ", from being up until balanced and agreed", cold, settled.since() - up);
 		stopLoad(bench, cluster, stable, loaded, cold, measure);
 	}
 
@@ -62,16 +89,15 @@ final class MoveMeasurement implements Measurement {
 		boolean exited = leaving.awaitExit(120);
 		long exit = System.nanoTime();
 		Settled settled = cluster.awaitSettled(bench.options().moved(), Bench.PATIENCE);
-		bench.figures()
-			.addMillis(measure + ", from SIGTERM until balanced and agreed", cold, settled.since() - from);
+		bench.figures().addMillis(measure + ", from SIGTERM until balanced and agreed", cold, settled.since() - from);
 		if (exited) {
 			bench.figures().addMillis(measure + ", from SIGTERM until the JVM ends", cold, exit - from);
 		}
 		stopLoad(bench, cluster, stable, loaded, cold, measure);
 	}
 
-	private static String title(Bench bench, boolean loaded) {
-		return Bench.number(bench.options().moved())
+	private String title(Bench bench, boolean loaded) {
+		return Bench.number(bench.options().moved()) + (this.busy ? ", busy machine" : "")
 				+ (loaded ? ", %,d calls/s on each other node".formatted(bench.options().rate()) : "");
 	}
 
@@ -87,8 +113,8 @@ final class MoveMeasurement implements Measurement {
 		}
 	}
 
-	private void stopLoad(Bench bench, NodeCluster<BenchmarkNode> cluster, List<NodeProcess<BenchmarkNode>> nodes, boolean loaded, boolean cold,
-			String measure) {
+	private void stopLoad(Bench bench, NodeCluster<BenchmarkNode> cluster, List<NodeProcess<BenchmarkNode>> nodes,
+			boolean loaded, boolean cold, String measure) {
 		if (!loaded) {
 			return;
 		}
@@ -101,8 +127,7 @@ final class MoveMeasurement implements Measurement {
 				results.stream().mapToLong(LoadResult::failed).sum());
 		figures.add(measure + ", longest call", "ms", cold,
 				results.stream().mapToLong((result) -> result.latencies().max()).max().orElse(0) / 1e6);
-		figures.add(measure + ", answered calls that the state does not have", "calls", cold,
-				Math.max(0, -difference));
+		figures.add(measure + ", answered calls that the state does not have", "calls", cold, Math.max(0, -difference));
 		figures.add(measure + ", calls that the state has too often", "calls", cold, Math.max(0, difference));
 		results.stream()
 			.filter((result) -> !result.failures().isEmpty())

@@ -36,6 +36,14 @@ final class Timeline {
 		this.events.sort(Comparator.comparingLong((event) -> event.mark().time()));
 	}
 
+	/**
+	 * Leave out the messages between nodes, which would hide the other events under load.
+	 */
+	Timeline withoutMessages() {
+		this.events.removeIf((event) -> event.mark().what().matches("(call|answer|handler|control message) .*"));
+		return this;
+	}
+
 	static void begin(NodeCluster<BenchmarkNode> cluster) {
 		cluster.nodes().forEach((node) -> node.tell(BenchmarkNode::beginTrace));
 	}
@@ -51,8 +59,8 @@ final class Timeline {
 	}
 
 	/**
-	 * Print the events of a span. Those of the same kind that are close together on a node
-	 * get one line.
+	 * Print the events of a span. Those of the same kind that are close together on a
+	 * node get one line.
 	 */
 	void print(String title, Span span) {
 		long length = span.to() - span.from();

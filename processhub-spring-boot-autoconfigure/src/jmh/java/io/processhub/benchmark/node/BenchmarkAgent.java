@@ -203,8 +203,8 @@ class BenchmarkAgent extends ExportedAgent implements BenchmarkNode {
 			case TCP_ECHO -> Meter.measure(this.echo.exchange(), 1, callers, duration);
 			case EXECUTOR_LOCAL -> Meter.measure(this.hazelcast.task(true), 1, callers, duration);
 			case EXECUTOR_REMOTE -> Meter.measure(this.hazelcast.task(false), 1, callers, duration);
-			case MAP_GET_REMOTE -> measureMap((map, key) -> this.sink = map.get(key), callers, duration);
-			case MAP_SET_REMOTE -> measureMap((map, key) -> map.set(key, 1L), callers, duration);
+			case MAP_GET_REMOTE -> measureMap((map, key) -> this.sink = map.get(key).length, callers, duration);
+			case MAP_SET_REMOTE -> measureMap((map, key) -> map.set(key, HazelcastBaseline.VALUE), callers, duration);
 		};
 	}
 
@@ -253,8 +253,8 @@ class BenchmarkAgent extends ExportedAgent implements BenchmarkNode {
 			.toArray(String[]::new);
 	}
 
-	private Latencies measureMap(BiConsumer<IMap<Integer, Long>, Integer> action, int callers, Duration duration) {
-		IMap<Integer, Long> map = this.hazelcast.map();
+	private Latencies measureMap(BiConsumer<IMap<Integer, byte[]>, Integer> action, int callers, Duration duration) {
+		IMap<Integer, byte[]> map = this.hazelcast.map();
 		int[] keys = this.hazelcast.remoteKeys();
 		return Meter.measure((index) -> action.accept(map, keys[index]), keys.length, callers, duration);
 	}

@@ -5,6 +5,10 @@
 
 package io.processhub.benchmark.node;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -15,18 +19,23 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
 
 /**
- * A process whose state has about one kilobyte and changes with each message, at every
- * level of durability.
+ * A process whose state is a cart of ten lines (one kilobyte of JSON), which changes with
+ * each message, at every level of durability.
  */
 abstract class DurableCounter implements HandoverAware<DurableCounter.State> {
 
-	private static final int SIZE = 1000;
+	private static final int LINES = 10;
 
-	private State state = new State(0, "x".repeat(SIZE));
+	private State state = new State(0, "customer-4711", Instant.EPOCH,
+			IntStream.range(0, LINES)
+				.mapToObj(
+						(i) -> new Line("article-" + i, "The name of article " + i, i + 1, 1999L * i, Status.RESERVED))
+				.toList());
 
 	@OnMessage
 	long add(Add command) {
-		this.state = new State(this.state.value() + command.amount(), this.state.rest());
+		this.state = new State(this.state.value() + command.amount(), this.state.customer(), this.state.created(),
+				this.state.lines());
 		return this.state.value();
 	}
 
@@ -40,13 +49,15 @@ abstract class DurableCounter implements HandoverAware<DurableCounter.State> {
 		this.state = state;
 	}
 
-	/**
-	 * The state.
-	 *
-	 * @param value the count
-	 * @param rest makes it larger
-	 */
-	record State(long value, String rest) {
+	record State(long value, String customer, Instant created, List<Line> lines) {
+	}
+
+	record Line(String article, String name, int quantity, long cents, Status status) {
+	}
+
+	enum Status {
+
+		OPEN, RESERVED
 
 	}
 

@@ -25,12 +25,13 @@ import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomize
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-
 /**
  * The same instance of Hazelcast without a hub in between, for comparison.
  */
 @Component
 class HazelcastBaseline {
+
+	static final byte[] VALUE = new byte[1000];
 
 	private static final int FACTORY = 1000;
 
@@ -84,7 +85,7 @@ class HazelcastBaseline {
 		};
 	}
 
-	IMap<Integer, Long> map() {
+	IMap<Integer, byte[]> map() {
 		return this.instance.getMap(NAME);
 	}
 
@@ -94,10 +95,10 @@ class HazelcastBaseline {
 	 */
 	int[] remoteKeys() {
 		Member self = this.instance.getCluster().getLocalMember();
-		IMap<Integer, Long> map = map();
+		IMap<Integer, byte[]> map = map();
 		return IntStream.range(0, KEYS)
 			.filter((key) -> !self.equals(this.instance.getPartitionService().getPartition(key).getOwner()))
-			.peek((key) -> map.set(key, (long) key))
+			.peek((key) -> map.set(key, VALUE))
 			.toArray();
 	}
 

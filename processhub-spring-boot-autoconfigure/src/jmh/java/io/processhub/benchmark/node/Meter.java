@@ -26,7 +26,11 @@ import io.processhub.benchmark.cluster.Span;
  */
 final class Meter {
 
-	private static final int DIGITS = 3;
+	/**
+	 * With more digits, the histograms of 512 callers would keep the garbage collector
+	 * busy.
+	 */
+	private static final int DIGITS = 2;
 
 	private Meter() {
 	}

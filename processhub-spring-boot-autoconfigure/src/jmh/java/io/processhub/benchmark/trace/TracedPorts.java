@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -83,6 +84,16 @@ public final class TracedPorts implements BeanPostProcessor {
 			}
 			Trace.mark("claim is sent");
 			return this.directory.execute(commands).whenComplete((replies, failure) -> Trace.mark("claim is answered"));
+		}
+
+		@Override
+		public CompletionStage<Map<Integer, SlotReply>> executeBackedUp(Map<Integer, SlotCommand> commands) {
+			return this.directory.executeBackedUp(commands);
+		}
+
+		@Override
+		public Registration deferRebalancingWhile(BooleanSupplier failingOver) {
+			return this.directory.deferRebalancingWhile(failingOver);
 		}
 
 		private static boolean claims(Map<Integer, SlotCommand> commands) {
