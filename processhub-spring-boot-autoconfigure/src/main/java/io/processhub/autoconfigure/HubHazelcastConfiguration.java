@@ -44,6 +44,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.util.unit.DataSize;
 
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
@@ -54,6 +55,7 @@ import io.processhub.autoconfigure.hazelcast.HazelcastEngineFactory;
 import io.processhub.autoconfigure.hazelcast.HazelcastLog;
 import io.processhub.autoconfigure.hazelcast.JoinLogSilencer;
 import io.processhub.autoconfigure.threads.HubExecutors;
+import io.processhub.autoconfigure.warmup.WarmUp;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.direct.DirectSettings;
@@ -66,6 +68,7 @@ import io.processhub.cluster.hazelcast.discovery.HazelcastClusterVersionExceptio
 import io.processhub.cluster.hazelcast.tls.HazelcastClusterTlsException;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.context.HubConfigurationException;
+import io.processhub.context.ManagedProcessHubs;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEngineStore;
 import io.processhub.memory.MemoryBudget;
@@ -191,6 +194,15 @@ class HubHazelcastConfiguration {
 				(processes != null) ? new HubEngineStore(processes, executors.store(),
 						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable(), executors.tasks(),
 						CommitFaults.NONE) : null);
+	}
+
+	@Bean
+	@ConditionalOnBooleanProperty(name = "processhub.warm-up", matchIfMissing = true)
+	WarmUp processHubWarmUp(HubScheduler scheduler, ObjectProvider<ManagedProcessHubs> hubs) {
+		// Look the hubs up only once the application is ready, which keeps the order in
+		// which beans are created
+		SingletonSupplier<List<ManagedProcessHubs>> managed = SingletonSupplier.of(() -> hubs.stream().toList());
+		return new WarmUp(scheduler, () -> managed.obtain().stream().anyMatch(ManagedProcessHubs::hasOtherNodes));
 	}
 
 	private static MemoryBudget memoryBudget(@Nullable DataSize limit) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -30,6 +31,8 @@ import org.springframework.util.unit.DataSize;
  * while a hub has no quorum.
  * @param showStates Whether the actuator endpoint and the dashboard show the state of
  * stored processes, including any user data, to everyone who can access them.
+ * @param warmUp Whether to load and compile the code for calls and failovers in the
+ * background once the application is ready.
  * @param cluster Membership of this node in the cluster.
  * @param executor Threads that run processes.
  * @param messages Context propagation, retries and memory limit of messages.
@@ -43,15 +46,27 @@ import org.springframework.util.unit.DataSize;
 public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nullable String nodeName,
 		@DefaultValue("hub-started") AcceptProcesses acceptProcesses,
 		@DefaultValue("true") boolean readinessFollowsQuorum, @DefaultValue("false") boolean showStates,
-		@NestedConfigurationProperty @DefaultValue ClusterProperties cluster, @DefaultValue Executor executor,
-		@DefaultValue Messages messages, @DefaultValue Observations observations, @DefaultValue Dashboard dashboard,
-		@NestedConfigurationProperty @DefaultValue StoreProperties store,
+		@DefaultValue("true") boolean warmUp, @NestedConfigurationProperty @DefaultValue ClusterProperties cluster,
+		@DefaultValue Executor executor, @DefaultValue Messages messages, @DefaultValue Observations observations,
+		@DefaultValue Dashboard dashboard, @NestedConfigurationProperty @DefaultValue StoreProperties store,
 		@DefaultValue Map<String, HubProperties> hubs) {
 
 	static final String PREFIX = "processhub";
 
+	@ConstructorBinding
 	public ProcessHubProperties {
 		nodeName = (nodeName != null) ? nodeName.strip() : null;
+	}
+
+	/**
+	 * Create properties with the warm-up enabled.
+	 */
+	public ProcessHubProperties(boolean enabled, @Nullable String nodeName, AcceptProcesses acceptProcesses,
+			boolean readinessFollowsQuorum, boolean showStates, ClusterProperties cluster, Executor executor,
+			Messages messages, Observations observations, Dashboard dashboard, StoreProperties store,
+			Map<String, HubProperties> hubs) {
+		this(enabled, nodeName, acceptProcesses, readinessFollowsQuorum, showStates, true, cluster, executor, messages,
+				observations, dashboard, store, hubs);
 	}
 
 	/**
@@ -82,6 +97,18 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	 */
 	public record Messages(@DefaultValue List<String> propagate, @DefaultValue Retry retry,
 			@DefaultValue("1d") Duration keepKeys, @Nullable DataSize memoryLimit) {
+
+		@ConstructorBinding
+		public Messages {
+		}
+
+		/**
+		 * Create properties with the default memory limit.
+		 */
+		public Messages(List<String> propagate, Retry retry, Duration keepKeys) {
+			this(propagate, retry, keepKeys, null);
+		}
+
 	}
 
 	/**

@@ -159,6 +159,16 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	}
 
 	/**
+	 * Return whether any hub runs on more than one node.
+	 */
+	public boolean hasOtherNodes() {
+		return this.hubs.values()
+			.stream()
+			.flatMap((lifecycle) -> lifecycle.hub().view().stream())
+			.anyMatch((view) -> view.nodes().size() > 1);
+	}
+
+	/**
 	 * Notify all hubs of an event, such as a commit, in the transaction of the calling
 	 * thread.
 	 * @param event the callback to invoke with the transaction listener of each hub

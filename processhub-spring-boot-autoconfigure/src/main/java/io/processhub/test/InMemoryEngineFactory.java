@@ -25,6 +25,7 @@ import io.processhub.MessageStatus;
 import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
+import io.processhub.cluster.local.InMemoryMember;
 import io.processhub.context.SendableArguments;
 import io.processhub.context.SendableTypes;
 import io.processhub.engine.HubEngine;

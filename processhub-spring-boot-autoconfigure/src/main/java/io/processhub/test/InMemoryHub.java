@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.ProcessInfo;
+import io.processhub.cluster.local.InMemoryCluster;
+import io.processhub.cluster.local.InMemoryMember;
 import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;

@@ -10,6 +10,7 @@ import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessInfo;
+import io.processhub.cluster.local.InMemoryMember;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.engine.HubEngine;
 

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.test;
+package io.processhub.cluster.local;
 
 import java.time.Duration;
 import java.util.EnumMap;
@@ -18,10 +18,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.Broadcast;
+import io.processhub.cluster.Broadcast.BroadcastReceiver;
 import io.processhub.cluster.Directory;
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.Membership;
 import io.processhub.cluster.Messaging;
+import io.processhub.cluster.Messaging.MessageReceiver;
 import io.processhub.cluster.Registration;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotReply;
@@ -32,7 +34,7 @@ import io.processhub.directory.Slots;
  * those of the same {@link Lane} (kind of traffic) are handled in the order in which they
  * were sent.
  */
-final class InMemoryMember implements Membership, Directory, Messaging, Broadcast {
+public final class InMemoryMember implements Membership, Directory, Messaging, Broadcast {
 
 	private final String id = UUID.randomUUID().toString();
 
@@ -53,7 +55,7 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 
 	private volatile @Nullable Runnable listener;
 
-	InMemoryMember(InMemoryCluster cluster, String address, Executor executor) {
+	public InMemoryMember(InMemoryCluster cluster, String address, Executor executor) {
 		this.cluster = cluster;
 		this.address = address;
 		this.executor = executor;
@@ -63,7 +65,7 @@ final class InMemoryMember implements Membership, Directory, Messaging, Broadcas
 	/**
 	 * Leave the cluster and continue as the only member of a new one.
 	 */
-	void leave() {
+	public void leave() {
 		InMemoryCluster left = this.cluster;
 		this.cluster = new InMemoryCluster();
 		this.cluster.join(this);

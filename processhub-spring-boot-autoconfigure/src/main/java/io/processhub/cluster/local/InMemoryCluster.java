@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.test;
+package io.processhub.cluster.local;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +22,7 @@ import io.processhub.directory.SlotReply;
  * The in-memory cluster of one hub, which consists of its members and its directory.
  * Thread-safe.
  */
-final class InMemoryCluster {
+public final class InMemoryCluster {
 
 	private final Map<String, InMemoryMember> members = Collections.synchronizedMap(new LinkedHashMap<>());
 
@@ -80,7 +80,7 @@ final class InMemoryCluster {
 	/**
 	 * Remove all entries from the directory.
 	 */
-	void clear() {
+	public void clear() {
 		synchronized (this.slots) {
 			this.slots.clear();
 		}
