@@ -125,7 +125,7 @@
 				</configuration>
 				<executions>
 					<execution>
-						<!-- Used only with -Dspring.aot.enabled=true; see docs/native-and-devtools.md. -->
+						<!-- Used only with -Dspring.aot.enabled=true; see docs/advanced/aot.md. -->
 						<id>process-aot</id>
 						<goals>
 							<goal>process-aot</goal>

@@ -333,7 +333,7 @@
 						</configuration>
 					</execution>
 					<execution>
-						<!-- What strategies of others are tested with; see docs/custom-strategies.md. -->
+						<!-- What strategies of others are tested with; see docs/advanced/custom-strategies.md. -->
 						<id>test-jar</id>
 						<goals>
 							<goal>test-jar</goal>
@@ -408,7 +408,7 @@
 									<bottom>Apache License 2.0</bottom>
 									<!-- As a module, the first page would not have the group -->
 									<legacyMode>true</legacyMode>
-									<!-- The API only, as docs/upgrading.md defines it. JavadocContentE2eTests checks this list. -->
+									<!-- The API only, as docs/operate/upgrading.md defines it. JavadocContentE2eTests checks this list. -->
 									<sourceFileIncludes>
 										<sourceFileInclude>io/processhub/*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/annotation/*.java</sourceFileInclude>

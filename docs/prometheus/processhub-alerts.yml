@@ -1,4 +1,4 @@
-# Alerts for hubs. What to do about each is in docs/operations.md.
+# Alerts for hubs. What to do about each is in docs/operate/runbook.md.
 # Thresholds are meant for a start: set them to what is usual with you.
 groups:
   - name: processhub
@@ -13,7 +13,7 @@ groups:
           summary: Hub {{ $labels.hub }} has no quorum on {{ $labels.instance }}
           description: >-
             All processes of this node are stopped, and it refuses calls. Bring back the nodes that are missing, or the
-            network between them. If they are gone for good, reset the quorum: see partition-tolerance.md.
+            network between them. If they are gone for good, reset the quorum: see operate/failures.md.
 
       - alert: ProcessHubNodesMissEachOther
         expr: min by (job, hub) (processhub_nodes) < count by (job, hub) (processhub_nodes)

@@ -103,7 +103,8 @@ public sealed interface SlotCommand {
 			writer.writeAll(this.removed.entrySet(),
 					(to, removal) -> to.writeString(removal.getKey()).writeLong(removal.getValue()));
 			// This flag is read only by nodes of the older release c2f0cb6 (see
-			// docs/upgrading.md). Without it, they would handle the rejoin by issuing
+			// docs/operate/upgrading.md). Without it, they would handle the rejoin by
+			// issuing
 			// epochs that the other side of the network partition may issue as well
 			return writer.writeBoolean(true).toByteArray();
 		}

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ConfigurationReferenceTests {
 
-	private static final Path REFERENCE = Path.of("..", "docs", "configuration-properties.md");
+	private static final Path REFERENCE = Path.of("..", "docs", "reference/properties.md");
 
 	private static final String HUB = "META-INF/spring/configuration-metadata/io.processhub.autoconfigure.HubProperties";
 
@@ -38,7 +38,7 @@ class ConfigurationReferenceTests {
 		String reference = """
 				# Configuration properties
 
-				Other values than the default are in parentheses. [Configuration](configuration.md) has examples.
+				Other values than the default are in parentheses. [Configuration](../operate/configuration.md) has examples.
 
 				## Application
 
@@ -52,8 +52,9 @@ class ConfigurationReferenceTests {
 
 				Each under `processhub.hubs.<id>.processes[<index>].`
 
-				%s""".formatted(table("META-INF/spring-configuration-metadata.json"), table(HUB + ".json"),
-				table(HUB + "$StaticProcess.json"));
+				%s"""
+			.formatted(table("META-INF/spring-configuration-metadata.json"), table(HUB + ".json"),
+					table(HUB + "$StaticProcess.json"));
 		if (Boolean.getBoolean("docs.update")) {
 			Files.writeString(REFERENCE, reference);
 		}

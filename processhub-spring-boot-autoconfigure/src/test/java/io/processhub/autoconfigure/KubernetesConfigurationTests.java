@@ -124,7 +124,7 @@ class KubernetesConfigurationTests {
 	@Test
 	void examplesOfTheGuideAreValid() throws IOException {
 		Set<ClusterSettings.Kubernetes> examples = new HashSet<>();
-		Matcher example = EXAMPLE.matcher(Files.readString(Path.of("..", "docs", "deployment.md")));
+		Matcher example = EXAMPLE.matcher(Files.readString(Path.of("..", "docs", "operate/deployment.md")));
 		while (example.find()) {
 			YamlPropertiesFactoryBean yaml = new YamlPropertiesFactoryBean();
 			yaml.setResources(new ByteArrayResource(example.group(1).getBytes(StandardCharsets.UTF_8)));

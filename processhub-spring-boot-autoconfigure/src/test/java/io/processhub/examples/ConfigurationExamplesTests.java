@@ -53,11 +53,11 @@ import io.processhub.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What docs/configuration.md says and shows, in applications that run.
+ * What docs/operate/configuration.md says and shows, in applications that run.
  */
 class ConfigurationExamplesTests {
 
-	private static final Path GUIDE = Path.of("..", "docs", "configuration.md");
+	private static final Path GUIDE = Path.of("..", "docs", "operate/configuration.md");
 
 	private static final Pattern YAML = Pattern.compile("(?s)```yaml\n(.*?)```");
 

@@ -14,18 +14,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What guides show is in the examples, which are tested: word for word, but for white
- * space, comments, the package, {@code private}, and what an ellipsis stands for.
+ * Checks that each snippet of the manual is part of a tested example, apart from white
+ * space, comments, the package, {@code private} and ellipses. A snippet that another test
+ * runs, or that shows another product, directly follows an HTML comment that says so.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentationTests {
 
-	private static final Pattern SNIPPET = Pattern.compile("(?s)```(?:java|js|yaml)\n(.*?)```");
+	private static final Pattern SNIPPET = Pattern.compile("(?s)(?<!-->\n)```(?:java|js|yaml)\n(.*?)```");
 
 	private static final Pattern IGNORED = Pattern
 		.compile("(?m)^\\s*/\\*(?s:.*?)\\*/|^package .*;$|//.*|\\bprivate\\b|\\s");
@@ -35,18 +38,23 @@ class DocumentationTests {
 			Path.of("../processhub-sample-app/src/main/resources/static/subscribe.js"),
 			Path.of("../processhub-sample-app/src/test/java/io/processhub/sample/PostgresProfileTests.java"));
 
+	private final List<String> examples;
+
+	DocumentationTests() throws IOException {
+		this.examples = examples();
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "../README.md", "durable-messages.md", "getting-started.md", "hooks.md", "many-hubs.md",
-			"messages.md", "on-demand.md", "processes.md", "recipes.md", "state.md", "streams.md", "testing.md",
-			"web.md", "workflows.md", "tasks.md", "projections.md" })
-	void snippetsAreFromExamples(String guide) throws IOException {
-		List<String> snippets = SNIPPET.matcher(Files.readString(Path.of("../docs", guide)))
+	@MethodSource("io.processhub.examples.LinkTests#pages")
+	void snippetsAreFromExamples(Path page) throws IOException {
+		List<String> snippets = SNIPPET.matcher(Files.readString(page))
 			.results()
 			.map((match) -> match.group(1))
 			.toList();
-		List<String> examples = examples();
-		assertThat(snippets).isNotEmpty()
-			.allSatisfy((snippet) -> assertThat(examples).anyMatch((example) -> shows(snippet, example)));
+		assertThat(snippets)
+			.filteredOn((snippet) -> this.examples.stream().noneMatch((example) -> shows(snippet, example)))
+			.as("snippets that no example contains")
+			.isEmpty();
 	}
 
 	private static boolean shows(String snippet, String example) {

@@ -35,7 +35,7 @@ class DocumentedPropertiesTests {
 	private static final Pattern YAML = Pattern.compile("(?s)```yaml\n(.*?)```");
 
 	@ParameterizedTest
-	@ValueSource(strings = { "actuator.md", "dashboard.md", "metrics.md" })
+	@ValueSource(strings = { "reference/endpoint.md", "operate/dashboard.md", "reference/meters.md" })
 	void propertiesExist(String guide) throws IOException {
 		Set<String> known = known();
 		List<String> shown = YAML.matcher(Files.readString(Path.of("..", "docs", guide)))

@@ -20,14 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the README and the guides link to is there: files, and headings of other pages.
- * What a build makes is left to {@code .ci/run}.
+ * Checks that the files and headings exist to which the README and the manual link.
  */
 class LinkTests {
 
 	private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$");
 
-	private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:|[^)]*/target/)([^)#]*)#?([^)]*)\\)");
+	private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)#?([^)]*)\\)");
 
 	private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
@@ -36,6 +35,7 @@ class LinkTests {
 	void linksLeadSomewhere(Path page) throws IOException {
 		assertThat(find(LINK, page)).allSatisfy((link) -> {
 			Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+			assertThat(link.group(1)).doesNotContain("target/");
 			assertThat(target).exists();
 			if (!link.group(2).isEmpty()) {
 				assertThat(find(HEADING, target)).extracting((heading) -> anchor(heading.group(1)))
@@ -45,9 +45,9 @@ class LinkTests {
 	}
 
 	static List<Path> pages() throws IOException {
-		try (Stream<Path> guides = Files.list(Path.of("..", "docs"))) {
+		try (Stream<Path> guides = Files.walk(Path.of("..", "docs"))) {
 			return Stream.concat(Stream.of(Path.of("..", "README.md")), guides)
-				.filter((file) -> file.toString().endsWith(".md"))
+				.filter((file) -> file.toString().endsWith(".md") && !file.toString().contains("/build/"))
 				.sorted()
 				.toList();
 		}

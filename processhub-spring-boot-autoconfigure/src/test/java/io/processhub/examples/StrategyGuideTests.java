@@ -52,8 +52,8 @@ class StrategyGuideTests {
 				"processhub.cluster.name=strategy-guides");
 
 	@ParameterizedTest
-	@ValueSource(strings = { "distribution.md", "redundancy.md", "migration.md", "synchronization.md",
-			"partition-tolerance.md", "custom-strategies.md" })
+	@ValueSource(strings = { "advanced/placement.md", "advanced/replication.md", "advanced/migration.md",
+			"advanced/synchronization.md", "operate/failures.md", "advanced/custom-strategies.md" })
 	void configurationsAreValid(String guide) throws IOException {
 		List<String> configurations = snippets(guide, "yaml");
 		assertThat(configurations).isNotEmpty();
@@ -61,7 +61,7 @@ class StrategyGuideTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "distribution.md", "partition-tolerance.md", "custom-strategies.md" })
+	@ValueSource(strings = { "advanced/placement.md", "operate/failures.md", "advanced/custom-strategies.md" })
 	void javaIsInThisPackage(String guide) throws IOException {
 		String sources = sources();
 		assertThat(snippets(guide, "java")).isNotEmpty()
@@ -70,7 +70,7 @@ class StrategyGuideTests {
 
 	@Test
 	void callerSaysWhereGuidedProcessesRun() throws IOException {
-		ApplicationContextRunner guided = with(snippets("distribution.md", "yaml").get(1));
+		ApplicationContextRunner guided = with(snippets("advanced/placement.md", "yaml").get(1));
 		guided.withPropertyValues("processhub.node-name=plant-south").run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			startPrinter(hub);

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class MeterReferenceTests {
 
-	private static final Path PAGE = Path.of("..", "docs", "metrics.md");
+	private static final Path PAGE = Path.of("..", "docs", "reference/meters.md");
 
 	private static final String BEGIN = "<!-- meters: made from HubMeter by MeterReferenceTests -->\n";
 

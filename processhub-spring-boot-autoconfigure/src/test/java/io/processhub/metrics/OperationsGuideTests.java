@@ -27,7 +27,7 @@ class OperationsGuideTests {
 	void everyAlertHasItsAdvice() throws IOException {
 		List<String> alerts = find("prometheus/processhub-alerts.yml", "- alert: (\\w+)");
 		assertThat(alerts).isNotEmpty();
-		assertThat(find("operations.md", "(?m)^\\| `(ProcessHub\\w+)` \\|")).isEqualTo(alerts);
+		assertThat(find("operate/runbook.md", "(?m)^\\| `(ProcessHub\\w+)` \\|")).isEqualTo(alerts);
 	}
 
 	/**

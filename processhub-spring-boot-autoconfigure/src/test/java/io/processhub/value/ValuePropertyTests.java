@@ -22,7 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Property-based tests of invariant D10: on every way, a value comes back with its class,
  * content and ordering, or is refused with the path of the offending part. A value may
- * only be refused if it has a part that {@code docs/values.md} lists as refused.
+ * only be refused if it has a part that {@code docs/reference/serialization.md} lists as
+ * refused.
  * <p>
  * Each seed composes and compiles its own types. {@code values.count} sets the number of
  * values, and {@code values.from} the first seed.

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/deployment.md}, as they stand.
+ * The examples of {@code docs/operate/deployment.md}, as they stand.
  */
 public final class Manual {
 
@@ -27,7 +27,7 @@ public final class Manual {
 	 * @return the example
 	 */
 	public static String example(String text) {
-		List<String> examples = EXAMPLE.matcher(new Host(Path.of("..", "docs")).read("deployment.md"))
+		List<String> examples = EXAMPLE.matcher(new Host(Path.of("..", "docs")).read("operate/deployment.md"))
 			.results()
 			.map((match) -> match.group(1))
 			.filter((example) -> example.contains(text))

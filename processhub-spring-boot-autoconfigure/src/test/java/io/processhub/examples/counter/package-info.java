@@ -4,7 +4,7 @@
  */
 
 /**
- * The application that the README and docs/getting-started.md begin with.
+ * The application that the README and docs/start/quick-start.md begin with.
  */
 @NullMarked
 package io.processhub.examples.counter;

@@ -4,7 +4,7 @@
  */
 
 /**
- * The application of docs/hooks.md, and a test for each hook that can be copied.
+ * The application of docs/advanced/hooks.md, and a test for each hook that can be copied.
  */
 @NullMarked
 package io.processhub.examples.fleet;

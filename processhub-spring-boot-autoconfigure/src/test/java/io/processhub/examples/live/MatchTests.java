@@ -37,7 +37,7 @@ import io.processhub.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the stream that streams.md shows.
+ * Tests for the stream that guide/streams.md shows.
  */
 @ProcessHubTest
 @ContextConfiguration(classes = MatchTests.Application.class)

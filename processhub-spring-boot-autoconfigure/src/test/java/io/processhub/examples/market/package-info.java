@@ -4,7 +4,8 @@
  */
 
 /**
- * The application of docs/recipes.md, docs/state.md, docs/messages.md and docs/web.md.
+ * The application of docs/how-to/poller-per-row.md, docs/guide/state.md,
+ * docs/guide/calling.md and docs/how-to/http-errors.md.
  */
 @NullMarked
 package io.processhub.examples.market;

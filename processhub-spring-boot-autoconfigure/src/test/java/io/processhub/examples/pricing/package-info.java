@@ -4,7 +4,7 @@
  */
 
 /**
- * The application of docs/many-hubs.md.
+ * The application of docs/advanced/several-hubs.md.
  */
 @NullMarked
 package io.processhub.examples.pricing;

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 
 /**
- * The tests that docs/testing.md begins with.
+ * The tests that docs/guide/testing.md begins with.
  */
 @ProcessHubTest
 class FirstBasketTests {
