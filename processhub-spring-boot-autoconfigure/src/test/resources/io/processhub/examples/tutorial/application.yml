@@ -1,0 +1,10 @@
+spring:
+  datasource:
+    url: jdbc:postgresql://localhost:5432/postgres
+    username: postgres
+    password: ${POSTGRES_PASSWORD}
+processhub:
+  store:
+    type: jdbc
+    jdbc:
+      initialize-schema: always
