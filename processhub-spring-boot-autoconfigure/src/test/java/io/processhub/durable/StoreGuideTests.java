@@ -124,7 +124,7 @@ class StoreGuideTests {
 		hub.client(Journal.class, "stored-1").note("Zoë 世界");
 		hub.client(Journal.class, "stored-2").note("stopped");
 		hub.stop("stored-2").join().orThrow();
-		String query = documented("guide/state.md", "(SELECT PROCESS_ID[^`]+)").replace(asText("PostgreSQL"),
+		String query = documented("reference/tables.md", "(SELECT PROCESS_ID[^`]+)").replace(asText("PostgreSQL"),
 				asText(product));
 		List<String> rows = new JdbcTemplate(context.getBean(DataSource.class)).query(query,
 				(row, number) -> row.getString("PROCESS_ID") + " " + row.getString("STATE_JSON").strip());
@@ -132,11 +132,11 @@ class StoreGuideTests {
 	}
 
 	private static String asText(String product) throws IOException {
-		return documented("guide/state.md", product + ".* \\| `(.*STATE.*)`");
+		return documented("reference/tables.md", product + ".* \\| `(.*STATE.*)`");
 	}
 
 	private void runDocumented(DatabaseServer server, String product, String redirect) throws Exception {
-		String[] command = documented("operate/runbook.md", product + ".*`(.+ " + redirect + " hub.sql)`").split(" ",
+		String[] command = documented("operate/backup.md", product + ".*`(.+ " + redirect + " hub.sql)`").split(" ",
 				2);
 		String address = (product.equals("PostgreSQL") ? " -h 127.0.0.1 -U postgres -p "
 				: " --no-defaults -h 127.0.0.1 -u root -P ")

@@ -1,0 +1,30 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.examples.stateversions;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessState;
+
+@HubProcess(value = "customer", onDemand = "customer-*", durable = Durability.STORE, stateVersion = 2)
+class CustomerProcess {
+
+	@ProcessState
+	@JsonAlias("name")
+	private String fullName = "";
+
+	@ProcessState
+	private String language = "en";
+
+	@OnMessage
+	String greet(String greeting) {
+		return "%s, %s (%s)".formatted(greeting, this.fullName, this.language);
+	}
+
+}
