@@ -78,8 +78,8 @@ class TransactionGuideTests {
 		this.hub.call("invoices-1", "order-1").join();
 		assertThatException().isThrownBy(() -> this.hub.call("invoices-1", "order-1").join());
 		this.hub.call("invoices-1", "order-2").join();
-		assertThat(this.jdbc.queryForList("SELECT number FROM invoice ORDER BY number", Long.class))
-			.containsExactly(1L, 2L);
+		assertThat(this.jdbc.queryForList("SELECT number FROM invoice ORDER BY number", Long.class)).containsExactly(1L,
+				2L);
 	}
 
 	@Test

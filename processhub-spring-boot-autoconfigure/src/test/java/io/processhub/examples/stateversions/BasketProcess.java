@@ -8,7 +8,7 @@ package io.processhub.examples.stateversions;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 
-@HubProcess(value = "basket", idle = "15m", durable = Durability.STORE)
+@HubProcess(value = "basket", durable = Durability.STORE)
 class BasketProcess extends CartProcess {
 
 }

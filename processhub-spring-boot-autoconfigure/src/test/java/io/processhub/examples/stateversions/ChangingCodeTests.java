@@ -5,17 +5,17 @@
 
 package io.processhub.examples.stateversions;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.StoredProcessInfo;
@@ -24,10 +24,8 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
-import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
+import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
-import io.processhub.test.InMemoryProcessStore;
-import io.processhub.test.ProcessHubTestAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -35,57 +33,70 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests that the second release of an application reads the state of the first.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChangingCodeTests {
 
-	private final InMemoryProcessStore store = new InMemoryProcessStore(Instant::now);
+	private final ConfigurableApplicationContext secondRelease;
 
-	@Test
-	void fieldsAreAddedRenamedAndConverted() {
-		run((hub) -> {
+	private final ProcessHubOperations hub;
+
+	ChangingCodeTests() {
+		try (ConfigurableApplicationContext firstRelease = start(FirstCustomer.class, FirstWallet.class,
+				FirstTill.class, FirstBasket.class)) {
+			ProcessHubOperations hub = firstRelease.getBean(ProcessHubOperations.class);
+			hub.call("cart-1", "tea").join();
 			hub.call("customer-1", "Ann Lee").join();
 			hub.call("wallet-1", 5L).join();
-		}, FirstCustomer.class, FirstWallet.class);
-		run((hub) -> {
-			assertThat(hub.call("customer-1", "Hello", String.class).join()).isEqualTo("Hello, Ann Lee (en)");
-			assertThat(hub.call("wallet-1", 20L, Long.class).join()).isEqualTo(520);
-		}, CustomerProcess.class, WalletProcess.class, WalletUpgrade.class);
+			hub.call("till-1", new CreditCard("4242")).join();
+			await().until(() -> !hub.stored(StoredQuery.all().withAsleep(true)).join().items().isEmpty());
+			hub.call("cart-2", "tea").join();
+		}
+		this.secondRelease = start(CustomerProcess.class, WalletProcess.class, WalletUpgrade.class, SecondTill.class,
+				CartProcess.class, BasketProcess.class);
+		this.hub = this.secondRelease.getBean(ProcessHubOperations.class);
+	}
+
+	@AfterAll
+	void close() {
+		this.secondRelease.close();
+	}
+
+	@Test
+	void fieldsAreAddedAndRenamed() {
+		assertThat(this.hub.call("customer-1", "Hello", String.class).join()).isEqualTo("Hello, Ann Lee (en)");
+	}
+
+	@Test
+	void fieldsAreConverted() {
+		assertThat(this.hub.call("wallet-1", 20L, Long.class).join()).isEqualTo(520);
 	}
 
 	@Test
 	void subtypeWithAStableNameIsRenamed() {
-		run((hub) -> {
-			hub.call("till-1", new CreditCard("4242")).join();
-			assertThat(hub.storedState("till-1").join().orElseThrow().strip())
-				.isEqualTo("{\"payments\":[{\"kind\":\"card\",\"lastDigits\":\"4242\"}]}");
-		}, FirstTill.class);
-		run((hub) -> assertThat(hub.<List<Payment>>call("till-1", new Payment.Transfer("DE02")).join())
-			.containsExactly(new Payment.Card("4242"), new Payment.Transfer("DE02")), SecondTill.class);
+		assertThat(this.hub.storedState("till-1").join().orElseThrow().strip())
+			.isEqualTo("{\"payments\":[{\"kind\":\"card\",\"lastDigits\":\"4242\"}]}");
+		assertThat(this.hub.<List<Payment>>call("till-1", new Payment.Transfer("DE02")).join())
+			.containsExactly(new Payment.Card("4242"), new Payment.Transfer("DE02"));
 	}
 
 	@Test
 	void typeIsRenamed() {
-		run((hub) -> {
-			hub.call("cart-1", "tea").join();
-			await().until(() -> !hub.stored(StoredQuery.all().withAsleep(true)).join().items().isEmpty());
-			hub.call("cart-2", "tea").join();
-		}, FirstBasket.class);
-		run((hub) -> {
-			assertThat(hub.call("cart-1", "milk", Integer.class).join()).isEqualTo(2);
-			assertThat(hub.call("cart-2", "milk", Integer.class).join()).isEqualTo(2);
-			assertThat(hub.call("cart-3", "milk", Integer.class).join()).isEqualTo(1);
-			assertThat(hub.stored(StoredQuery.all()).join().items()).extracting(StoredProcessInfo::type)
-				.containsExactly("basket", "basket", "cart");
-		}, CartProcess.class, BasketProcess.class);
+		assertThat(this.hub.call("cart-1", "milk", Integer.class).join()).isEqualTo(2);
+		assertThat(this.hub.call("cart-2", "milk", Integer.class).join()).isEqualTo(2);
+		assertThat(this.hub.call("cart-3", "milk", Integer.class).join()).isEqualTo(1);
+		assertThat(this.hub.stored(StoredQuery.all().withIdPrefix("cart-")).join().items())
+			.extracting(StoredProcessInfo::type)
+			.containsExactly("basket", "basket", "cart");
 	}
 
-	private void run(Consumer<ProcessHubOperations> test, Class<?>... beans) {
-		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(ProcessHubTestAutoConfiguration.class,
-					ProcessHubAutoConfiguration.class, ProcessStoreAutoConfiguration.class))
-			.withPropertyValues("processhub-test.time=system")
-			.withBean(InMemoryProcessStore.class, () -> this.store)
-			.withUserConfiguration(beans)
-			.run((context) -> test.accept(context.getBean(ProcessHubOperations.class)));
+	private static ConfigurableApplicationContext start(Class<?>... beans) {
+		List<Class<?>> classes = new ArrayList<>(List.of(beans));
+		classes.add(DataSourceAutoConfiguration.class);
+		classes.add(ProcessStoreAutoConfiguration.class);
+		return new LoopbackCluster(1).start(0,
+				List.of("processhub.store.type=jdbc",
+						"spring.datasource.url=jdbc:h2:mem:stateversions;DB_CLOSE_DELAY=-1"),
+				classes.toArray(Class<?>[]::new));
 	}
 
 	@HubProcess(value = "customer", onDemand = "customer-*", durable = Durability.STORE)
