@@ -1,5 +1,5 @@
-# Alerts for hubs. What to do about each is in docs/operate/runbook.md.
-# Thresholds are meant for a start: set them to what is usual with you.
+# Prometheus alert rules for ProcessHub. docs/operate/runbook.md#alerts lists the first step for each alert.
+# The thresholds are starting points. Adjust them to the normal load of your application.
 groups:
   - name: processhub
     rules:
@@ -12,8 +12,8 @@ groups:
         annotations:
           summary: Hub {{ $labels.hub }} has no quorum on {{ $labels.instance }}
           description: >-
-            All processes of this node are stopped, and it refuses calls. Bring back the nodes that are missing, or the
-            network between them. If they are gone for good, reset the quorum: see operate/failures.md.
+            This node has stopped its processes and rejects calls. Restore the missing nodes or the network. Reset the
+            quorum only if those nodes are permanently gone. See docs/operate/failures.md#lost-nodes.
 
       - alert: ProcessHubNodesMissEachOther
         expr: min by (job, hub) (processhub_nodes) < count by (job, hub) (processhub_nodes)
@@ -21,10 +21,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Nodes of hub {{ $labels.hub }} do not see all others
+          summary: Some nodes of hub {{ $labels.hub }} do not see each other
           description: >-
-            The cluster is split, or a node has not joined it: with `divergence` both sides run all processes. Compare
-            processhub_nodes of the instances, and look at the network and at processhub.cluster.members.
+            The network is partitioned, or a node has not joined. Without a quorum, processes can run on both sides.
+            Compare processhub_nodes across the instances, and check the network and processhub.cluster.members. See
+            docs/operate/runbook.md#nodes-do-not-find-each-other.
 
       - alert: ProcessHubProcessesFailed
         expr: max by (job, hub) (processhub_registry_processes{state="failed"}) > 0
@@ -32,10 +33,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value }} processes of hub {{ $labels.hub }} were given up"
+          summary: "{{ $value }} processes of hub {{ $labels.hub }} have permanently failed"
           description: >-
-            They crashed more often than processhub.hubs.<id>.supervisor allows, and do not run. The log has an error with
-            the cause for each. Remove the cause, then start them again.
+            These processes crashed more often than processhub.hubs.<id>.supervisor allows. Find the cause in the log,
+            fix it, and restart the processes. See docs/operate/runbook.md#a-process-is-failed.
 
       - alert: ProcessHubCrashLoop
         expr: sum by (job, hub, type) (increase(processhub_crashes_total[5m])) > 20
@@ -43,10 +44,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Processes of type {{ $labels.type }} in hub {{ $labels.hub }} crash again and again
+          summary: Processes of type {{ $labels.type }} in hub {{ $labels.hub }} keep crashing
           description: >-
-            {{ $value | humanize }} crashes in five minutes. Look for "crashed, restart" in the log. With the default
-            pauses they are restarted until the cause is gone; with much shorter ones they are given up.
+            {{ $value | humanize }} crashes occurred in five minutes. Search the log for "crashed, restart". With the
+            default backoff, the processes restart indefinitely. With a much shorter backoff, they become FAILED.
 
       - alert: ProcessHubStartsFail
         expr: sum by (job, hub, cause) (increase(processhub_starts_total{outcome="failed"}[5m])) > 0
@@ -54,10 +55,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Processes of hub {{ $labels.hub }} do not start
+          summary: Processes of hub {{ $labels.hub }} fail to start
           description: >-
-            {{ $value | humanize }} starts ({{ $labels.cause }}) have failed in five minutes. Whoever asked for them has
-            got the error; that of others is in the log.
+            {{ $value | humanize }} starts ({{ $labels.cause }}) failed in five minutes. If a caller requested the
+            start, that caller received the exception. Otherwise the exception is in the log.
 
       - alert: ProcessHubProcessesWaiting
         expr: max by (job, hub) (processhub_registry_processes{state="waiting"}) > 0
@@ -65,19 +66,21 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} processes of hub {{ $labels.hub }} wait for their nodes"
+          summary: "{{ $value }} processes of hub {{ $labels.hub }} are waiting for missing nodes"
           description: >-
-            They may only run on nodes that are not there. Start these nodes, or start the processes again with others.
+            These processes are restricted to missing nodes, or their state is on missing nodes. Reconnect or start
+            those nodes. You can also start a restricted process again with other nodes. See
+            docs/operate/runbook.md#a-process-is-waiting.
 
       - alert: ProcessHubSlowFailover
         expr: max by (job, hub) (processhub_failover_duration_seconds_max) > 10
         labels:
           severity: warning
         annotations:
-          summary: Hub {{ $labels.hub }} took {{ $value | humanizeDuration }} to take over processes of a node that was lost
+          summary: A failover in hub {{ $labels.hub }} took {{ $value | humanizeDuration }}
           description: >-
-            Usual is well under a second. Look for slow starts of processes, for long pauses of the JVM, and for CPU that
-            was not to be had on the nodes that are left.
+            A failover usually takes well under a second. Check the remaining nodes for slow process starts, long GC
+            pauses and a shortage of CPU.
 
       - alert: ProcessHubMigrationsGivenUp
         expr: sum by (job, hub, instance) (increase(processhub_migrations_total{outcome="given-up"}[10m])) > 0
@@ -85,10 +88,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Processes of hub {{ $labels.hub }} cannot leave {{ $labels.instance }}
+          summary: Migrations from {{ $labels.instance }} in hub {{ $labels.hub }} were aborted
           description: >-
-            They go on there. The log of that node says why: most often a handler that takes long, or a state that cannot
-            be serialized. If that is still so when the node stops, the state can be lost.
+            The processes keep running on that node, whose log has the reason. The usual causes are a slow handler and
+            unserializable state. Fix the cause before the node stops, or state can be lost.
 
       - alert: ProcessHubStateNotSerializable
         expr: processhub_states_unserializable > 0
@@ -98,8 +101,9 @@ groups:
         annotations:
           summary: "{{ $value }} processes of hub {{ $labels.hub }} on {{ $labels.instance }} cannot serialize their state"
           description: >-
-            They keep running but cannot move, and their changes are lost when the node stops. The log and the route
-            state-problems of the actuator endpoint name the processes and the fields.
+            Do not stop the node. These processes cannot migrate, so their changes would be lost. The log and the
+            state-problems route of the actuator endpoint name the processes and fields. See
+            docs/operate/runbook.md#state-problems.
 
       - alert: ProcessHubStateNotReadable
         expr: processhub_states_unreadable > 0
@@ -109,8 +113,8 @@ groups:
         annotations:
           summary: The state of {{ $value }} processes of hub {{ $labels.hub }} on {{ $labels.instance }} cannot be restored
           description: >-
-            A node has failed to read it, most often because a deployment has changed its class. The route
-            state-problems of the actuator endpoint has the reasons.
+            A node has failed to read the state, usually because a deployment changed its class. The state-problems
+            route of the actuator endpoint has the reasons. See docs/operate/runbook.md#state-problems.
 
       - alert: ProcessHubMailboxesGrow
         expr: processhub_mailbox_depth > 1000 and deriv(processhub_mailbox_depth[10m]) > 0
@@ -120,18 +124,19 @@ groups:
         annotations:
           summary: Messages pile up on {{ $labels.instance }} in hub {{ $labels.hub }}
           description: >-
-            {{ $value | humanize }} messages wait, and they become more. Compare the time of the handlers by type
-            (processhub_messages_seconds): make them quicker, spread the work over more processes, or add nodes.
+            {{ $value | humanize }} messages are queued, and the number is growing. Compare the handler durations by
+            type (processhub_messages_seconds). Speed up the handlers, spread the work over more processes, or add
+            nodes. See docs/operate/overload.md.
 
       - alert: ProcessHubMailboxFull
         expr: sum by (job, hub, instance) (increase(processhub_mailbox_rejections_total[5m])) > 0
         labels:
           severity: warning
         annotations:
-          summary: Messages are refused on {{ $labels.instance }} in hub {{ $labels.hub }}
+          summary: Messages are rejected on {{ $labels.instance }} in hub {{ $labels.hub }}
           description: >-
-            The mailbox of a process is full: callers get a MailboxFullException, and messages that nobody waits for are
-            lost. The log or the exception names the process. It hangs, or gets more than it can handle.
+            A process hangs or is overloaded, and its mailbox is full. Calls fail with a MailboxFullException, and
+            one-way messages are lost. The log or the exception names the process. See docs/operate/overload.md#memory.
 
       - alert: ProcessHubCallsFail
         expr: >-
@@ -143,8 +148,8 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to other threads and nodes fail in hub {{ $labels.hub }}"
           description: >-
-            They had no answer in time, or did not come to a process. Look whether nodes are overloaded, and whether the
-            processes that are called exist.
+            These calls timed out or did not reach a process. Check whether nodes are overloaded, and whether the called
+            processes exist. See docs/operate/runbook.md#calls-time-out.
 
       - alert: ProcessHubRegistriesDisagree
         expr: >-
@@ -154,10 +159,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Nodes of hub {{ $labels.hub }} do not know the same processes
+          summary: Nodes of hub {{ $labels.hub }} disagree about which processes exist
           description: >-
-            Their registries differ by {{ $value }} processes. They are put right every sync-interval, so either messages
-            between nodes are lost all the time, or the cluster is split.
+            The registries differ by {{ $value }} processes, although they are synchronized every sync-interval. Either
+            messages between nodes keep getting lost, or the network is partitioned.
 
       - alert: ProcessHubRegistryBehind
         expr: processhub_registry_lag_seconds > 60
@@ -167,8 +172,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is {{ $value | humanizeDuration }} behind in hub {{ $labels.hub }}"
           description: >-
-            This node knows that its registry is not up to date, but cannot read the directory. Look for errors of
-            Hazelcast in its log, and for members that hang.
+            The registry of this node is outdated, and the node cannot read the process directory. Look for Hazelcast
+            errors in its log, and for unresponsive nodes.
 
       - alert: ProcessHubStoreDoesNotAnswer
         expr: processhub_store_lag_seconds > 10
@@ -176,10 +181,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The database of the processes has not answered {{ $labels.instance }} for {{ $value | humanizeDuration }}"
+          summary: The process database has not responded to {{ $labels.instance }} for {{ $value | humanizeDuration }}
           description: >-
-            Answers and starts of hub {{ $labels.hub }} wait for it until they time out. Nothing that was answered is
-            lost. The log says what the database refuses.
+            Replies and process starts in hub {{ $labels.hub }} wait for the database until they time out. No
+            acknowledged change is lost. The log has the database error. See docs/operate/database.md.
 
       - alert: ProcessHubMessagesFailed
         expr: sum by (job, hub) (increase(processhub_durable_messages_total{outcome="failed"}[1h])) > 0
@@ -188,8 +193,9 @@ groups:
         annotations:
           summary: Durable messages have failed in hub {{ $labels.hub }}
           description: >-
-            Their last attempt has failed. They are kept until somebody repeats or drops them, also after this alert has
-            ended. The actuator endpoint and the dashboard list them with their exceptions.
+            These messages have used up their retries. They remain as dead letters until you redrive or drop them, even
+            after this alert clears. The actuator endpoint and the dashboard list them with their exceptions. See
+            docs/operate/runbook.md#a-durable-message-is-not-handled.
 
       - alert: ProcessHubHookErrors
         expr: sum by (job, hub, instance) (increase(processhub_hook_errors_total[10m])) > 0
@@ -198,8 +204,8 @@ groups:
         annotations:
           summary: Hook handlers fail on {{ $labels.instance }} in hub {{ $labels.hub }}
           description: >-
-            A handler threw, took longer than a second, or was left out. The hub goes on without it. The log names the
-            handler.
+            A hook handler threw an exception, took longer than a second, or was skipped. The hub continues without the
+            handler. The log names the handler.
 
       - alert: ProcessHubMethodTimesOut
         expr: sum by (job, hub, type, method) (rate(processhub_method_failures_total{outcome=~"timeout|rejected"}[2m])) > 0.05 * sum by (job, hub, type, method) (rate(processhub_method_messages_total[2m]))
@@ -209,7 +215,8 @@ groups:
         annotations:
           summary: Calls of {{ $labels.method }} on type {{ $labels.type }} in hub {{ $labels.hub }} time out or are refused
           description: >-
-            The method is slow or gets too many calls. The dashboard shows the stack of its slowest handler.
+            The method is slow or receives too many calls. The dashboard shows the stack trace of its slowest handler.
+            See docs/operate/runbook.md#calls-time-out.
 
       - alert: ProcessHubHandlerHangs
         expr: processhub_handler_longest_seconds > 60
@@ -219,7 +226,8 @@ groups:
         annotations:
           summary: A handler of type {{ $labels.type }} on {{ $labels.instance }} has run for {{ $value | humanizeDuration }}
           description: >-
-            Its process handles no other message meanwhile. The dashboard shows the process and the stack.
+            The process handles no other message until this handler returns. The dashboard shows the process and the
+            stack trace.
 
       - alert: ProcessHubMemoryScarce
         expr: processhub_memory_used_bytes > 0.4 * processhub_memory_limit_bytes
@@ -227,9 +235,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Waiting messages on {{ $labels.instance }} are near the memory limit
+          summary: Queued messages on {{ $labels.instance }} are approaching the memory limit
           description: >-
-            Calls to one process are refused from half of the limit on. Find it among the deepest mailboxes of the dashboard.
+            Calls to a process are rejected once its messages take half of the limit. Find the process among the deepest
+            mailboxes on the dashboard. See docs/operate/overload.md#memory.
 
       - alert: ProcessHubNodeSuspected
         expr: processhub_nodes_suspected > 0
@@ -239,7 +248,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} misses the heartbeats of {{ $value }} nodes of hub {{ $labels.hub }}"
           description: >-
-            These nodes hang, or the network loses packets. The dashboard names them.
+            These nodes are unresponsive, or the network is losing packets. The dashboard names the nodes.
 
       - alert: ProcessHubMessagesNotHandled
         expr: max by (job, hub, status) (processhub_durable_backlog{status=~"dead|stuck"}) > 0
@@ -249,4 +258,5 @@ groups:
         annotations:
           summary: "{{ $value }} durable messages of hub {{ $labels.hub }} are {{ $labels.status }}"
           description: >-
-            The dashboard groups them by error. Remove the cause, and then retry the group or start the process.
+            The dashboard groups these messages by error. Fix the cause, and then retry the group or start the missing
+            process. See docs/operate/runbook.md#a-durable-message-is-not-handled.

@@ -1,0 +1,1 @@
+processhub.messages.memory-limit: 256MB
