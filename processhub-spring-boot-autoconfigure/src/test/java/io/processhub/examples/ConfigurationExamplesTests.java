@@ -25,7 +25,6 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -37,8 +36,6 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
-import io.processhub.annotation.HubProcess;
-import io.processhub.annotation.OnMessage;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.ProcessHubProperties;
 import io.processhub.autoconfigure.ProcessHubProperties.AcceptProcesses;
@@ -46,8 +43,8 @@ import io.processhub.autoconfigure.bind.ValueBindHandler;
 import io.processhub.cluster.ClusterSettings.Detection;
 import io.processhub.cluster.ClusterSettings.FailureDetection;
 import io.processhub.core.ProcessHubs;
-import io.processhub.process.ProcessContext;
-import io.processhub.process.ProcessLifecycle;
+import io.processhub.examples.ConfiguredPoller.PollerSettings;
+import io.processhub.examples.ConfiguredPoller.Retry;
 import io.processhub.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -231,34 +228,9 @@ class ConfigurationExamplesTests {
 		return environment;
 	}
 
-	record Retry(@DefaultValue("3") int times) {
-
-	}
-
-	record PollerSettings(String feed, @DefaultValue("1s") Duration maxWait, @DefaultValue Retry retry) {
-
-	}
-
-	@HubProcess(value = "poller", argumentType = PollerSettings.class)
-	static class Poller implements ProcessLifecycle {
-
-		private PollerSettings settings;
-
-		@Override
-		public void started(ProcessContext context) {
-			this.settings = context.argument(PollerSettings.class);
-		}
-
-		@OnMessage
-		PollerSettings settings(String question) {
-			return this.settings;
-		}
-
-	}
-
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration(ProcessHubAutoConfiguration.class)
-	@Import(Poller.class)
+	@Import(ConfiguredPoller.class)
 	static class Application {
 
 	}

@@ -35,7 +35,8 @@ class DocumentedPropertiesTests {
 	private static final Pattern YAML = Pattern.compile("(?s)```yaml\n(.*?)```");
 
 	@ParameterizedTest
-	@ValueSource(strings = { "reference/endpoint.md", "operate/dashboard.md", "reference/meters.md" })
+	@ValueSource(strings = { "reference/endpoint.md", "operate/dashboard.md", "operate/observability.md",
+			"advanced/own-hazelcast.md" })
 	void propertiesExist(String guide) throws IOException {
 		Set<String> known = known();
 		List<String> shown = YAML.matcher(Files.readString(Path.of("..", "docs", guide)))

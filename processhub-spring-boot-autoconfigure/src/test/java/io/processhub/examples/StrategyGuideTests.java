@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The examples of the pages about strategies: the YAML configures applications that run,
- * and the Java is in this package.
+ * and the Java is in this package or below it.
  */
 class StrategyGuideTests {
 
@@ -65,7 +65,7 @@ class StrategyGuideTests {
 	void javaIsInThisPackage(String guide) throws IOException {
 		String sources = sources();
 		assertThat(snippets(guide, "java")).isNotEmpty()
-			.allSatisfy((snippet) -> assertThat(sources).contains(withoutBlanks(snippet)));
+			.allSatisfy((snippet) -> assertThat(sources).contains(withoutJavadocAndBlanks(snippet)));
 	}
 
 	@Test
@@ -116,16 +116,16 @@ class StrategyGuideTests {
 
 	private static String sources() throws IOException {
 		StringBuilder sources = new StringBuilder();
-		try (Stream<Path> files = Files.list(SOURCES)) {
+		try (Stream<Path> files = Files.walk(SOURCES)) {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				sources.append(Files.readString(file));
 			}
 		}
-		return withoutBlanks(sources.toString());
+		return withoutJavadocAndBlanks(sources.toString());
 	}
 
-	private static String withoutBlanks(String text) {
-		return text.replaceAll("\\s", "");
+	private static String withoutJavadocAndBlanks(String text) {
+		return text.replaceAll("(?ms)^\\h*/\\*\\*.*?\\*/", "").replaceAll("\\s", "");
 	}
 
 	@HubProcess("printer")
