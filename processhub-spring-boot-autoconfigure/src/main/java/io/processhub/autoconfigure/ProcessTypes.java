@@ -10,14 +10,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 
 import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.context.HubProcesses;
@@ -157,10 +161,24 @@ final class ProcessTypes {
 		Type upgraded = (state instanceof NamedValues fields) ? fields.owner() : state;
 		ResolvableType type = ResolvableType.forClassWithGenerics(StateUpgrade.class, ResolvableType.forType(upgraded));
 		if (beanFactory.getBeanNamesForType(type, true, false).length == 0) {
-			return null;
+			return (upgraded instanceof Class<?> owner && sharesStateWithSuperclass(owner))
+					? upgrade(owner.getSuperclass(), beanFactory) : null;
 		}
 		ObjectProvider<StateUpgrade<?>> upgrade = beanFactory.getBeanProvider(type);
 		return (stored) -> upgrade.getObject().upgrade(stored);
+	}
+
+	/**
+	 * Return whether a process class has the state fields and the state version of its
+	 * superclass, like a subclass that keeps the former name of a type.
+	 */
+	private static boolean sharesStateWithSuperclass(Class<?> type) {
+		HubProcess own = AnnotatedElementUtils.findMergedAnnotation(type, HubProcess.class);
+		HubProcess inherited = (own != null)
+				? AnnotatedElementUtils.findMergedAnnotation(type.getSuperclass(), HubProcess.class) : null;
+		return own != null && inherited != null && own.stateVersion() == inherited.stateVersion()
+				&& Stream.of(type.getDeclaredFields())
+					.noneMatch((field) -> field.isAnnotationPresent(ProcessState.class));
 	}
 
 }

@@ -233,8 +233,11 @@ final class StateFields implements StateAccess {
 
 		@Override
 		public void restoreState(Object state) {
-			Map<?, ?> values = StateFields.this.userClass.isInstance(state) ? new Values(state).handoverState()
-					: values(state);
+			// A StateUpgrade returns an instance of a class that has all the fields
+			boolean upgraded = StateFields.this.fields.values()
+				.stream()
+				.allMatch((field) -> field.getDeclaringClass().isInstance(state));
+			Map<?, ?> values = upgraded ? new Values(state).handoverState() : values(state);
 			StateFields.this.fields.forEach((name, field) -> {
 				if (values.containsKey(name)) {
 					set(field, values.get(name), values instanceof NamedValues.Values known

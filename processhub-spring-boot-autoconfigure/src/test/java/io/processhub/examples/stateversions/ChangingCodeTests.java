@@ -42,17 +42,18 @@ class ChangingCodeTests {
 
 	ChangingCodeTests() {
 		try (ConfigurableApplicationContext firstRelease = start(FirstCustomer.class, FirstWallet.class,
-				FirstTill.class, FirstBasket.class)) {
+				FirstTill.class, FirstPurse.class, FirstBasket.class)) {
 			ProcessHubOperations hub = firstRelease.getBean(ProcessHubOperations.class);
 			hub.call("cart-1", "tea").join();
 			hub.call("customer-1", "Ann Lee").join();
 			hub.call("wallet-1", 5L).join();
+			hub.call("purse-1", 7L).join();
 			hub.call("till-1", new CreditCard("4242")).join();
 			await().until(() -> !hub.stored(StoredQuery.all().withAsleep(true)).join().items().isEmpty());
 			hub.call("cart-2", "tea").join();
 		}
 		this.secondRelease = start(CustomerProcess.class, WalletProcess.class, WalletUpgrade.class, SecondTill.class,
-				CartProcess.class, BasketProcess.class);
+				SecondPurse.class, CartProcess.class, BasketProcess.class);
 		this.hub = this.secondRelease.getBean(ProcessHubOperations.class);
 	}
 
@@ -69,6 +70,7 @@ class ChangingCodeTests {
 	@Test
 	void fieldsAreConverted() {
 		assertThat(this.hub.call("wallet-1", 20L, Long.class).join()).isEqualTo(520);
+		assertThat(this.hub.call("purse-1", 20L, Long.class).join()).as("a subclass").isEqualTo(720);
 	}
 
 	@Test
@@ -122,6 +124,16 @@ class ChangingCodeTests {
 		void deposit(Long amount) {
 			this.euros += amount;
 		}
+
+	}
+
+	@HubProcess(value = "purse", onDemand = "purse-*", durable = Durability.STORE)
+	static class FirstPurse extends FirstWallet {
+
+	}
+
+	@HubProcess(value = "purse", durable = Durability.STORE, stateVersion = 2)
+	static class SecondPurse extends WalletProcess {
 
 	}
 
