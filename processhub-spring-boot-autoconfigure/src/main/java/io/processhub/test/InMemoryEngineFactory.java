@@ -17,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private final Map<String, InMemoryHub> hubs = new LinkedHashMap<>();
 
-	private final Random random = new Random(1);
+	private final Random random;
 
 	private final TestFaults faults = new TestFaults();
 
@@ -95,6 +96,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		this.failures = failures;
 		this.messages = messages;
 		this.store = store;
+		this.random = (store instanceof InMemoryProcessStore) ? new Random(1) : new UniqueIds();
 		this.work = work;
 		this.scheduler = work.track(scheduler);
 		this.observations = observations;
@@ -226,6 +228,25 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	@Override
 	public void close() {
 		this.pool.shutdownNow();
+	}
+
+	/**
+	 * Draws reproducible jitter, but new ids. A database may remember the call ids of an
+	 * earlier test context, and a call with the same id would get the earlier reply.
+	 */
+	private static final class UniqueIds extends Random {
+
+		private static final long serialVersionUID = 1L;
+
+		UniqueIds() {
+			super(1);
+		}
+
+		@Override
+		public long nextLong() {
+			return ThreadLocalRandom.current().nextLong();
+		}
+
 	}
 
 }
