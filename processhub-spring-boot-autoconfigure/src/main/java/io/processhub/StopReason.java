@@ -19,7 +19,8 @@ public enum StopReason {
 
 	/**
 	 * The process continues in a new instance, either on another node or, after the
-	 * transaction of a handler was rolled back, on the same node.
+	 * transaction of a handler was rolled back, on the same node. This reason is also
+	 * used when a process is passivated.
 	 */
 	MIGRATED,
 
