@@ -367,6 +367,7 @@
 			</activation>
 			<modules>
 				<module>processhub-integration-tests</module>
+				<module>processhub-kafka-tests</module>
 			</modules>
 		</profile>
 		<profile>

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for the live page that guide/streams.md shows, with Spring MVC and WebFlux.
+ * Tests for the live page that how-to/live-page.md shows, with Spring MVC and WebFlux.
  */
 class LivePageTests {
 

@@ -1,0 +1,15 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.examples.durablestock;
+
+interface Warehouse {
+
+	void reserve(long orderId);
+
+	record Release(long orderId) {
+	}
+
+}
